@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'playwright/test';
-import { root } from '../../src/dev/setup/install.mjs';
+import { repositoryRoot } from '../../src/dev/setup/install.mjs';
 import { launchFirefox } from './firefox.ts';
 import { launchWebKit } from './webkit.ts';
 
@@ -12,12 +12,16 @@ const STATE_HASH = /State hash:? ([0-9a-f]{8})/;
 // a lock.
 test.describe.configure({ mode: 'default', timeout: 600_000 });
 
-for (const { name, launch, needs: requiredPrograms } of [
-  { name: 'Firefox', launch: launchFirefox, needs: 'firefox or firefox-esr' },
-  { name: 'WebKit', launch: launchWebKit, needs: 'WebKitWebDriver and Xvfb' },
+for (const { name, launch, requiredPrograms } of [
+  { name: 'Firefox', launch: launchFirefox, requiredPrograms: 'firefox or firefox-esr' },
+  { name: 'WebKit', launch: launchWebKit, requiredPrograms: 'WebKitWebDriver and Xvfb' },
 ]) {
   test(`${name} plays Figure 8 to the end and reaches the same state hash as the CLI`, async ({ baseURL }) => {
-    const cliOutput = execFileSync(process.execPath, [`${root}/src/dev/raftarium.mjs`, 'run', 'figure-8']).toString();
+    const cliOutput = execFileSync(process.execPath, [
+      `${repositoryRoot}/src/dev/raftarium.mjs`,
+      'run',
+      'figure-8',
+    ]).toString();
     expect(cliOutput).toMatch(STATE_HASH);
 
     const browser = await launch();

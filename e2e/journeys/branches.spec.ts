@@ -1,14 +1,14 @@
-import { Cluster } from '../support/cluster.ts';
+import { ClusterPage } from '../support/cluster.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
 test('an action in the past creates a branch, which can be compared, renamed, deleted and restored', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
-  const leader = await cluster.leader();
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+  const leader = await cluster.leaderId();
   const electionTime = await cluster.clock.innerText();
   await page.keyboard.press('Shift+ArrowLeft');
   await page.keyboard.press('Shift+ArrowLeft');

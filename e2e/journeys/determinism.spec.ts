@@ -5,7 +5,7 @@ import { createSimulationService } from '../../src/workers/simulation/service.ts
 import type { FrameViewport } from '../../src/workers/simulation/frame/types.ts';
 import { expect, test } from '../support/test.ts';
 
-const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
+const view: FrameViewport = { logEnd: 0, logColumns: 40, messageFilterServer: 0, inspectedServer: 1, maxMessages: 100 };
 
 /**
  * Returns a run with message loss, duplicates, a slow disk, a partition, a crash, and writes on both sides of the
@@ -43,12 +43,12 @@ function runWithFaults(): Run {
 
 function requests(): readonly SimulationRequest[] {
   const frames = Array.from({ length: 30 }, (_, i): SimulationRequest => {
-    return { type: 'advance', to: (i + 1) * 333_333, budgetMs: 1e9, stopOnKey: false, view };
+    return { type: 'advance', to: (i + 1) * 333_333, budgetMs: 1e9, stopOnNonRoutineMessage: false, view };
   });
   return [
     { type: 'openRun', run: runWithFaults(), at: 0 },
     ...frames,
-    { type: 'advance', to: 60 * SECOND, budgetMs: 1e9, stopOnKey: false, view },
+    { type: 'advance', to: 60 * SECOND, budgetMs: 1e9, stopOnNonRoutineMessage: false, view },
     { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 24 } },
     { type: 'getTimeline', query: { from: 0, to: 10 * SECOND, maxMessages: 200, maxEvents: 200 } },
     { type: 'undo', view },

@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
-import { Cluster } from '../support/cluster.ts';
+import { ClusterPage } from '../support/cluster.ts';
 import { Keyboard } from '../support/keyboard.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
@@ -129,7 +129,7 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
 });
 
 test('the lesson detects when the student causes a stale read', async ({ page }) => {
-  const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
+  const [lesson, cluster] = [new Lesson(page), new ClusterPage(page)];
   await page.goto('./#lesson/stale-read/your-turn');
   await lesson.expectPhase('Your turn');
   await cluster.chooseServerAction(4, 'Read here');

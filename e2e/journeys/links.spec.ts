@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright/test';
-import { Cluster } from '../support/cluster.ts';
+import { ClusterPage } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -21,7 +21,7 @@ async function readShareDialog(page: Page): Promise<{ readonly link: string; rea
 }
 
 /** Returns the clock, headline, branches, URL and selection that the page shows. */
-async function visibleState({ page, clock, headline }: Cluster): Promise<Record<string, unknown>> {
+async function visibleState({ page, clock, headline }: ClusterPage): Promise<Record<string, unknown>> {
   const branches = page.getByRole('region', { name: /^Branches/ }).getByRole('button', { name: /^Branch \d/ });
   const names = await branches.evaluateAll((buttons) =>
     buttons.map((button) => button.getAttribute('aria-label') ?? ''),
@@ -42,39 +42,39 @@ async function openInNewContext(browser: Browser): Promise<Page> {
 }
 
 test('a link restores the state, time, branches and view in another browser', async ({ page, browser }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3 });
   // Reorder the messages, so that the second RequestVote arrives first.
-  await cluster.skipUntil(/requesting votes|Election/);
+  await cluster.skipUntilHeadline(/requesting votes|Election/);
   await page.keyboard.press('m');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
-  await cluster.skipUntil(/^S\d is the leader of term/);
-  const leader = await cluster.leader();
+  await cluster.skipUntilHeadline(/^S\d is the leader of term/);
+  const leader = await cluster.leaderId();
   // Partition the leader and one follower from the rest, and crash a server on the majority side.
   const [follower, majorityServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
   await page.keyboard.press('l');
   for (const id of [leader, follower]) await page.keyboard.press(String(id));
   await page.keyboard.press('Enter');
   await expect(cluster.button(/^Undo (cut|partition)/)).toBeVisible();
-  await cluster.step(3);
+  await cluster.stepForward(3);
   await page.keyboard.press(String(majorityServer));
   await page.keyboard.press('c');
   await expect(cluster.server(majorityServer)).toHaveAccessibleName(/down/);
-  await cluster.step(2);
+  await cluster.stepForward(2);
   // Create a second branch, in which the partition heals and no server crashes.
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
   await expect(cluster.server(majorityServer)).toHaveAccessibleName(/follower/);
   await page.keyboard.press('h');
   await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
-  await cluster.step(2);
+  await cluster.stepForward(2);
   await page.keyboard.press(String(leader));
   await page.keyboard.press('i');
   const { link, hash } = await readShareDialog(page);
   await expect.poll(() => page.url()).toBe(link);
 
   const recipientPage = await openInNewContext(browser);
-  const recipient = new Cluster(recipientPage);
+  const recipient = new ClusterPage(recipientPage);
   await recipientPage.goto(link);
   await expect(notices(recipientPage)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
   expect(await recipient.serverStates()).toBe(await cluster.serverStates());
@@ -85,11 +85,11 @@ test('a link restores the state, time, branches and view in another browser', as
 });
 
 test('the URL is updated while the run is paused, and a reload restores the run', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 11 });
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await expect.poll(() => page.url()).toMatch(/#1/);
-  await cluster.step();
+  await cluster.stepForward();
   const { link } = await readShareDialog(page);
   await expect.poll(() => page.url()).toBe(link);
   const [clock, states] = [await cluster.clock.innerText(), await cluster.serverStates()];
@@ -100,7 +100,7 @@ test('the URL is updated while the run is paused, and a reload restores the run'
 });
 
 test('Back and Forward move between opened scenarios', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('./#figure-8');
   await expect(notices(page)).toContainText('paused at the start');
   await expect(cluster.clock).toHaveText('0.000 s');
@@ -118,7 +118,7 @@ test('Back and Forward move between opened scenarios', async ({ page }) => {
 });
 
 test('Back restores the previous view, and skips an invalid link', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('./#figure-8?at=0.05&tab=rules&select=S3');
   const rules = page.getByRole('tab', { name: 'Rules' });
   await expect(rules).toHaveAttribute('aria-selected', 'true');
@@ -141,9 +141,9 @@ test('Back restores the previous view, and skips an invalid link', async ({ page
 test('a truncated link shows an error, can be copied, and falls back to the default run', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await speedUpClock(page);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 4 });
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   const { link } = await readShareDialog(page);
   const truncatedLink = link.slice(0, -9);
   await page.goto('about:blank');

@@ -1,4 +1,4 @@
-import { Cluster } from '../support/cluster.ts';
+import { ClusterPage } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -6,7 +6,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
   page,
 }) => {
   await speedUpClock(page);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const { headline } = cluster;
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key);
@@ -36,20 +36,20 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await press('Space');
     await expect(cluster.button('Pause')).toBeVisible();
     await press('0', '+');
-    await expect(cluster.speed).toHaveValue('2');
+    await expect(cluster.speedSelect).toHaveValue('2');
     await expect(headline).toHaveText(/^S\d is the leader of term \d/);
     await press('Space');
     await expect(cluster.button('Play')).toBeVisible();
   });
 
-  const firstLeader = await cluster.leader();
+  const firstLeader = await cluster.leaderId();
   await test.step('the leader crashes and another one is elected', async () => {
     await press(String(firstLeader), 'c');
     await expect(cluster.server(firstLeader)).toHaveAccessibleName(/down/);
     await playUntil(new RegExp(`^S[^${firstLeader}] is the leader of term`));
   });
 
-  const secondLeader = await cluster.leader();
+  const secondLeader = await cluster.leaderId();
   await test.step('the old leader restarts and catches up', async () => {
     await press(String(firstLeader), 'c');
     await expect(cluster.server(firstLeader)).toHaveAccessibleName(/follower/);
@@ -66,7 +66,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await playUntil(new RegExp(`^S[^${firstLeader}${secondLeader}] is the leader of term`));
   });
 
-  const thirdLeader = await cluster.leader();
+  const thirdLeader = await cluster.leaderId();
   await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
     await write(thirdLeader, 'x', 'new');
     await press('Space');
@@ -84,7 +84,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     const followers = ['1', '2', '3', '4', '5'].filter((id) => id !== String(thirdLeader));
     await press(String(thirdLeader), 'c');
     for (const id of followers) await press(id, 't');
-    await cluster.skipUntil(/^Split vote in term \d+/);
+    await cluster.skipUntilHeadline(/^Split vote in term \d+/);
   });
 
   await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();

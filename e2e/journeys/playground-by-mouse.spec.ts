@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../support/cluster.ts';
+import { ClusterPage } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -10,20 +10,20 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
   page,
 }) => {
   await speedUpClock(page);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const { headline } = cluster;
   await cluster.open({ seed: 2 });
-  await cluster.speed.selectOption('2');
+  await cluster.speedSelect.selectOption('2');
 
-  await cluster.playUntil(/^S\d is the leader of term 1/);
-  const firstLeader = await cluster.leader();
+  await cluster.playUntilHeadline(/^S\d is the leader of term 1/);
+  const firstLeader = await cluster.leaderId();
   await test.step('the leader crashes and another one is elected', async () => {
     await cluster.server(firstLeader).dblclick();
     await expect(cluster.server(firstLeader)).toHaveAccessibleName(/down/);
-    await cluster.playUntil(new RegExp(`^S[^${firstLeader}] is the leader of term`));
+    await cluster.playUntilHeadline(new RegExp(`^S[^${firstLeader}] is the leader of term`));
   });
 
-  const secondLeader = await cluster.leader();
+  const secondLeader = await cluster.leaderId();
   await test.step('the old leader restarts and catches up', async () => {
     await cluster.chooseServerAction(firstLeader, 'Restart');
     await cluster.button('Play').click();
@@ -38,10 +38,10 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.button('Select').click();
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
     await write(page, cluster, secondLeader, 'Set');
-    await cluster.playUntil(new RegExp(`^S[^${secondLeader}${neighbor}] is the leader of term`));
+    await cluster.playUntilHeadline(new RegExp(`^S[^${secondLeader}${neighbor}] is the leader of term`));
   });
 
-  const thirdLeader = await cluster.leader();
+  const thirdLeader = await cluster.leaderId();
   await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
     await write(page, cluster, thirdLeader, 'Increment');
     await cluster.tab('Network').click();
@@ -62,7 +62,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.server(thirdLeader).dblclick();
     for (const id of [1, 2, 3, 4, 5].filter((server) => server !== thirdLeader))
       await cluster.chooseServerAction(id, 'Time out');
-    await cluster.skipUntil(/^Split vote in term \d+/);
+    await cluster.skipUntilHeadline(/^Split vote in term \d+/);
   });
 
   await cluster.tab('Safety').click();
@@ -71,7 +71,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 });
 
 /** Draws a loop around two servers that are next to each other. */
-async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promise<void> {
+async function lasso(page: Page, cluster: ClusterPage, a: number, b: number): Promise<void> {
   const [from, to] = [await cluster.centerOf(a), await cluster.centerOf(b)];
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const parallelOffset = { x: (70 * (to.x - from.x)) / length, y: (70 * (to.y - from.y)) / length };
@@ -90,7 +90,7 @@ async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promis
 }
 
 /** Sends a write to one server through the Client write dialog. */
-async function write(page: Page, cluster: Cluster, server: number, operation: 'Set' | 'Increment'): Promise<void> {
+async function write(page: Page, cluster: ClusterPage, server: number, operation: 'Set' | 'Increment'): Promise<void> {
   await cluster.button('Client write').click();
   const dialog = page.getByRole('dialog', { name: 'Client write' });
   await dialog.getByRole('radio', { name: operation }).click();

@@ -1,16 +1,16 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
 /** The tabs of the side panel. */
-export const PANELS = ['Why?', 'Events', 'Rules', 'Inspect', 'Safety', 'Network', 'Teach'] as const;
-type PanelName = (typeof PANELS)[number];
+export const SIDE_PANEL_TABS = ['Why?', 'Events', 'Rules', 'Inspect', 'Safety', 'Network', 'Teach'] as const;
+type PanelName = (typeof SIDE_PANEL_TABS)[number];
 
 /** Drives the main page. It finds elements only by their roles, names and text, as a user would. */
-export class Cluster {
+export class ClusterPage {
   readonly page: Page;
   /** The main heading, which summarizes the state of the cluster. */
   readonly headline: Locator;
   readonly clock: Locator;
-  readonly speed: Locator;
+  readonly speedSelect: Locator;
   readonly playbackControls: Locator;
 
   constructor(page: Page) {
@@ -18,7 +18,7 @@ export class Cluster {
     this.headline = page.getByRole('heading', { level: 1 });
     this.playbackControls = page.getByRole('region', { name: 'Playback controls' });
     this.clock = this.playbackControls.getByText(/^\d+\.\d{3} s$/);
-    this.speed = this.playbackControls.getByRole('combobox', { name: 'Speed' });
+    this.speedSelect = this.playbackControls.getByRole('combobox', { name: 'Speed' });
   }
 
   /** Opens a run with a fixed seed. Like every link, it opens paused before the first event. */
@@ -73,7 +73,7 @@ export class Cluster {
     expect(await isDone(), `after ${key}`).toBe(true);
   }
 
-  async step(times = 1): Promise<void> {
+  async stepForward(times = 1): Promise<void> {
     for (let i = 0; i < times; i++) {
       const before = await this.eventCount();
       await this.button('Step forward one event').click();
@@ -82,21 +82,21 @@ export class Cluster {
   }
 
   /** Skips from one key event to the next until the headline matches. */
-  async skipUntil(pattern: RegExp): Promise<void> {
+  async skipUntilHeadline(pattern: RegExp): Promise<void> {
     await this.pressUntil('Shift+ArrowRight', async () => pattern.test(await this.headline.innerText()));
     // Deselect the event that the run stopped at.
     await this.page.keyboard.press('Escape');
   }
 
   /** Plays until the headline matches, and then pauses. */
-  async playUntil(pattern: RegExp): Promise<void> {
+  async playUntilHeadline(pattern: RegExp): Promise<void> {
     await this.button('Play').click();
     await expect(this.headline).toHaveText(pattern);
     await this.pause();
   }
 
   /** Returns the id of the leader that the headline names. */
-  async leader(): Promise<number> {
+  async leaderId(): Promise<number> {
     const [, id] = /^S(\d+) is the leader/.exec(await this.headline.innerText()) ?? [];
     expect(id, 'the headline names a leader').toBeDefined();
     return Number(id);

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import { extname, join, normalize } from 'node:path';
 
 /** A minimal static web server that serves folders under URL paths. */
-export interface Host {
+export interface StaticServer {
   /** The URL of the first folder, with a trailing slash. */
   readonly url: string;
   /** Returns the number of requests received so far. */
@@ -11,7 +11,7 @@ export interface Host {
   /** Stops the server and closes its connections. */
   close(): Promise<void>;
   /** Restarts the server on the same port. */
-  open(): Promise<void>;
+  restart(): Promise<void>;
 }
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
@@ -26,7 +26,10 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Starts a server. `mounts` maps each URL path, such as `/course/raft/`, to a folder. */
-export async function serve(mounts: Readonly<Record<string, string>>, hostname = '127.0.0.1'): Promise<Host> {
+export async function startStaticServer(
+  mounts: Readonly<Record<string, string>>,
+  hostname = '127.0.0.1',
+): Promise<StaticServer> {
   let count = 0;
   let server: Server;
   let port = 0;
@@ -41,7 +44,7 @@ export async function serve(mounts: Readonly<Record<string, string>>, hostname =
     const body = await readFile(join(mounts[mount]!, filePath)).catch(() => null);
     return body && { type: CONTENT_TYPES[extname(filePath)] ?? 'application/octet-stream', body };
   }
-  async function open(): Promise<void> {
+  async function restart(): Promise<void> {
     server = createServer((request, response) => {
       count++;
       void readResponse(new URL(request.url ?? '/', 'http://host').pathname).then((file) => {
@@ -53,12 +56,12 @@ export async function serve(mounts: Readonly<Record<string, string>>, hostname =
     const address = server.address();
     port = typeof address === 'object' && address ? address.port : port;
   }
-  await open();
+  await restart();
   const name = hostname.includes(':') ? `[${hostname}]` : hostname;
   return {
     url: `http://${name}:${port}${firstPath}`,
     requestCount: () => count,
-    open,
+    restart,
     close: () =>
       new Promise((done) => {
         server.close(() => done());

@@ -13,27 +13,27 @@ interface SmallText {
 export class Presentation {
   readonly page: Page;
   readonly root: Locator;
-  readonly reveal: Locator;
-  readonly back: Locator;
+  readonly revealButton: Locator;
+  readonly backButton: Locator;
   /** The forward button, whose label changes with the state. */
-  readonly next: Locator;
+  readonly nextButton: Locator;
   /** The chart of a poll's results. */
-  readonly chart: Locator;
+  readonly voteChart: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.root = page.locator('[data-presentation]');
-    this.reveal = this.root.getByRole('complementary').getByRole('button', { name: 'Reveal' });
-    this.back = this.button('Back');
-    this.next = this.root.getByRole('navigation').getByRole('button').last();
-    this.chart = this.root.getByRole('list', { name: 'Votes for each answer' });
+    this.revealButton = this.root.getByRole('complementary').getByRole('button', { name: 'Reveal' });
+    this.backButton = this.button('Back');
+    this.nextButton = this.root.getByRole('navigation').getByRole('button').last();
+    this.voteChart = this.root.getByRole('list', { name: 'Votes for each answer' });
   }
 
   button(name: string | RegExp): Locator {
     return this.root.getByRole('button', { name });
   }
 
-  async present(): Promise<void> {
+  async startPresenting(): Promise<void> {
     // Wait for dialogs to close, because a closing dialog still captures keys.
     await expect(this.page.getByRole('dialog')).toHaveCount(0);
     await this.page.keyboard.press('F');
@@ -44,7 +44,7 @@ export class Presentation {
   async presentLesson(step: string): Promise<void> {
     await this.page.goto(`./#lesson/${step}`);
     await expect(this.page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
-    await this.present();
+    await this.startPresenting();
   }
 
   /**
@@ -58,7 +58,7 @@ export class Presentation {
       await expect(this.root).toHaveAttribute('data-lesson', WAITING_PHASES);
       if ((await phase()) === targetPhase) return;
       // The button is briefly disabled when a question appears, so that the class has time to read it.
-      await expect(this.next).toBeEnabled();
+      await expect(this.nextButton).toBeEnabled();
       const before = await moment();
       await press();
       await expect.poll(moment, { intervals: [20, 50] }).not.toBe(before);

@@ -9,7 +9,7 @@ export class ScreenReader {
   }
 
   /** Starts recording announcements. Call this before opening the page, so that none are missed. */
-  async listen(): Promise<void> {
+  async recordAnnouncements(): Promise<void> {
     await this.page.addInitScript(() => {
       const announcements: string[] = [];
       const lastTextByRegion = new WeakMap<Element, string>();
@@ -37,7 +37,7 @@ export class ScreenReader {
   }
 
   /** Returns the accessibility tree as text. */
-  async tree(): Promise<string> {
+  async accessibilityTree(): Promise<string> {
     return this.page.locator('body').ariaSnapshot();
   }
 

@@ -6,10 +6,10 @@ import { advance, createHistory, endMoment, issueCommand, currentMoment } from '
 import { defaultRun, stateHash } from '../sim/index.ts';
 import { simulateCombinedRun } from '../sim/random-runs/combined-runs.ts';
 import { simulateFaultRun } from '../sim/random-runs/fault-runs.ts';
-import { readTraceHeader, playTrace, traceLines } from '../formats/trace/index.ts';
+import { readTraceHeader, replayTrace, traceLines } from '../formats/trace/index.ts';
 import { playInput } from './playback.ts';
 import { readSource } from './input.ts';
-import { callCli, createTempFolder, scenario } from './testing/session.ts';
+import { callCli, createTempFolder, scenarioText } from './testing/session.ts';
 
 const files = createTempFolder();
 afterAll(() => {
@@ -23,7 +23,7 @@ function sampleRun() {
   // A `target` of 0 lets the client choose the server.
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
   advance(history, 1_500_000);
-  issueCommand(history, 'crash', { server: history.world.clients.all[0]!.leader || 1 });
+  issueCommand(history, 'crash', { server: history.world.clients.all[0]!.presumedLeader || 1 });
   advance(history, 3_000_000);
   const hash = stateHash(history.end).toString(16).padStart(8, '0');
   const sharedRun = {
@@ -31,8 +31,7 @@ function sampleRun() {
     branches: null,
     moment: currentMoment(history),
     end: endMoment(history),
-    // `look` is the view state of the link.
-    look: {},
+    viewState: {},
     title: 'A sample run',
   };
   return { history, hash, shared: sharedRun };
@@ -55,9 +54,9 @@ describe('run', () => {
     expect(link).toMatchObject({ code: 0, err: '' });
     expect(link.out).toContain(`State hash: ${hash}`);
     expect(link.out).toContain('A sample run');
-    const trace = files.file('run.ndjson', [...traceLines(history)].join('\n'));
+    const trace = files.writeFile('run.ndjson', [...traceLines(history)].join('\n'));
     expect((await callCli('run', trace)).out).toContain(`State hash: ${hash}`);
-    const runFile = files.file('run.json', JSON.stringify(history.end.run));
+    const runFile = files.writeFile('run.json', JSON.stringify(history.end.run));
     expect((await callCli('run', runFile, '--until', '3s')).out).toContain(`State hash: ${hash}`);
   });
 
@@ -96,13 +95,13 @@ describe('run', () => {
       { do: 'replicate', from: 'S1', to: 'S2' },
       { do: 'snapshot', server: 'S1' },
     ];
-    const { out } = await callCli('run', files.file('snapshot.json', scenario({}, steps)));
+    const { out } = await callCli('run', files.writeFile('snapshot.json', scenarioText({}, steps)));
     expect(out).toMatch(/\nSnapshots: S1 through index \d\n/);
   });
 
   test('prints the configuration only if the membership has changed', async () => {
     const steps = [{ do: 'deliverAll' }, { do: 'add S4 learner' }, { do: 'deliverAll' }];
-    const { out } = await callCli('run', files.file('members.json', scenario({}, steps)));
+    const { out } = await callCli('run', files.writeFile('members.json', scenarioText({}, steps)));
     expect(out).toContain('\nConfiguration: S1–3, learner S4\n');
     expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Configuration:');
   });
@@ -112,7 +111,7 @@ describe('run', () => {
     const { out } = await callCli('run', 'minority-partition', '--trace', path);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
     const header = readTraceHeader(lines[0]!);
-    expect(header.ok && [...traceLines(playTrace(header.head))]).toEqual(lines);
+    expect(header.ok && [...traceLines(replayTrace(header.header))]).toEqual(lines);
     expect(out).toContain(`${lines.length} lines`);
   });
 
@@ -127,8 +126,8 @@ describe('run', () => {
     // Version 1 is the only version so far, so the test changes the version after reading the scenario.
     const source = await readSource('figure-8');
     if (source.kind !== 'scenario') throw new Error('This is a scenario.');
-    const start = { ...source.scenario.start, simulatorVersion: 99 };
-    const { notice, failures } = playInput({ ...source, scenario: { ...source.scenario, start } });
+    const initialRun = { ...source.scenario.initialRun, simulatorVersion: 99 };
+    const { notice, failures } = playInput({ ...source, scenario: { ...source.scenario, initialRun } });
     expect([notice, failures]).toEqual([expect.stringContaining('created with simulator version 99'), []]);
   });
 });
@@ -141,10 +140,10 @@ describe('check', () => {
   });
 
   test('reports a failed step or expectation with its line and column', async () => {
-    const passingFile = files.file('good.json', scenario({ leader: 'S1' }));
-    const failingFile = files.file(
+    const passingFile = files.writeFile('good.json', scenarioText({ leader: 'S1' }));
+    const failingFile = files.writeFile(
       'bad.json',
-      scenario({ leader: 'S2' }, [
+      scenarioText({ leader: 'S2' }, [
         { do: 'crash', server: 'S1', expect: { role: { S2: 'follower', S1: 'leader' } } },
         { do: 'crash', server: 'S1' },
       ]),
@@ -165,7 +164,10 @@ describe('check', () => {
 
   test('fails a scenario with an unexpected safety violation', async () => {
     const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-    const noViolationExpected = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
+    const noViolationExpected = files.writeFile(
+      'silent.json',
+      text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'),
+    );
     const { code, err } = await callCli('check', noViolationExpected);
     expect(code).toBe(1);
     expect(err).toContain('Unexpected violation of the commit rule');
@@ -177,16 +179,16 @@ describe('check', () => {
     const textWithoutCommitRule = text
       .replaceAll('"commitRule", ', '')
       .replaceAll('"commitRule"', '"stateMachineSafety"');
-    expect(await callCli('check', files.file('released.json', textWithoutCommitRule))).toMatchObject({
+    expect(await callCli('check', files.writeFile('released.json', textWithoutCommitRule))).toMatchObject({
       code: 0,
       err: '',
     });
   });
 
   test('reports unreadable input with its location and the valid values, and still checks the other inputs', async () => {
-    const wrongFile = files.file(
+    const wrongFile = files.writeFile(
       'wrong.json',
-      scenario({}, [
+      scenarioText({}, [
         { do: 'crahs', server: 'S1' },
         { do: 'crash', server: 'S9' },
       ]),
@@ -281,14 +283,14 @@ describe('invalid input', () => {
     '[]',
     '',
   ])('exits with code 2 for a file that contains %s', async (text) => {
-    const { code, err } = await callCli('run', files.file('x.json', text));
+    const { code, err } = await callCli('run', files.writeFile('x.json', text));
     expect(code).toBe(2);
     expect(err).toMatch(/x\.json.*\.$/m);
   });
 });
 
 test('rejects a file that is not UTF-8, and reports the line and column', async () => {
-  const ansi = files.file('ansi.json', Buffer.from(scenario({}).replace('A test', 'Wer führt?'), 'latin1'));
+  const ansi = files.writeFile('ansi.json', Buffer.from(scenarioText({}).replace('A test', 'Wer führt?'), 'latin1'));
   const { code, out, err } = await callCli('check', ansi);
   expect([code, out]).toEqual([2, '']);
   expect(err).toMatch(/ansi\.json:3:18: .*UTF-8/);

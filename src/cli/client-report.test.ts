@@ -1,7 +1,7 @@
 /** Tests how `run` and `check` report on client histories. */
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { callCli, createTempFolder, scenario } from './testing/session.ts';
+import { callCli, createTempFolder, scenarioText } from './testing/session.ts';
 
 const files = createTempFolder();
 afterAll(() => {
@@ -34,13 +34,13 @@ test('run reports on linearizability if clients retry, but not if they only writ
 });
 
 test('check reports a stale read, but fails only if the scenario expects linearizability', async () => {
-  const lenientFile = files.file('silent.json', scenario({ leader: 'S1' }, STALE_READ_STEPS));
+  const lenientFile = files.writeFile('silent.json', scenarioText({ leader: 'S1' }, STALE_READ_STEPS));
   expect(await callCli('check', lenientFile)).toMatchObject({
     code: 0,
     out: expect.stringContaining(', not linearizable)'),
   });
   expect((await callCli('run', lenientFile)).code).toBe(0);
-  const strictFile = files.file('strict.json', scenario({ linearizable: true }, STALE_READ_STEPS));
+  const strictFile = files.writeFile('strict.json', scenarioText({ linearizable: true }, STALE_READ_STEPS));
   expect(await callCli('check', strictFile)).toMatchObject({
     code: 1,
     err: expect.stringContaining('expect.linearizable'),

@@ -23,8 +23,8 @@ interface CheckedHistory {
 
 /** Returns null if no client read or retried, because the five safety properties are then sufficient. */
 export function checkClients(world: World): CheckedHistory | null {
-  const { operations, recorded: recordedHistory } = clientHistory(world);
-  if (!operations.some(({ way: readMode, retries }) => readMode !== null || retries > 0)) return null;
+  const { operations, checkerOperations: recordedHistory } = clientHistory(world);
+  if (!operations.some(({ readMode, retries }) => readMode !== null || retries > 0)) return null;
   return { operations, verdict: checkHistory(recordedHistory) };
 }
 
@@ -32,7 +32,7 @@ export function clientLines(world: World): string[] {
   const checkedHistory = checkClients(world);
   if (checkedHistory === null) return [];
   const { operations, verdict } = checkedHistory;
-  const readCount = operations.filter(({ way: readMode }) => readMode !== null).length;
+  const readCount = operations.filter(({ readMode }) => readMode !== null).length;
   const unansweredCount = operations.filter(({ outcome }) => outcome !== 'done').length;
   const sizeText = `${pluralize(operations.length - readCount, 'write', 'writes')}, ${pluralize(readCount, 'read', 'reads')}, ${unansweredCount} without a result`;
   const heading = `Clients: ${VERDICT_LABELS[verdict.kind]} (${sizeText})`;
@@ -53,17 +53,18 @@ function operationText(operation: SimOperation): string {
   const {
     client,
     command,
-    way: readMode,
+    readMode,
     invokedAt,
     returnedAt,
-    asked: respondingServer,
+    contactedServer: respondingServer,
     retries,
     result,
     remark,
   } = operation;
-  // `how` is a phrase for the read mode, such as "from a leader’s local state".
   const call =
-    readMode === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(readMode).how}`;
+    readMode === null
+      ? `sends ${clientCommandText(command)}`
+      : `reads ${command['key']} ${readModeOf(readMode).sentencePhrase}`;
   const retryText = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
   // The remark `noValue` marks a read of a key that has no value.
   const value = remark === 'noValue' ? 'no value' : `“${result}”`;

@@ -83,7 +83,7 @@ function readTraceText(name: string, text: string): CliInput {
   const [line = ''] = text.trimStart().split('\n', 1);
   const parsed = readTraceHeader(line);
   if (!parsed.ok) throw new UsageError(`${name}:1: ${parsed.problem}`);
-  return { kind: 'run', title: '', run: parsed.head.run, end: parsed.head.end };
+  return { kind: 'run', title: '', run: parsed.header.run, end: parsed.header.end };
 }
 
 /** Parses a bare run in JSON, as failing tests print it. Returns null if the text does not look like a run. */
@@ -115,7 +115,7 @@ async function readLinkInput(link: string): Promise<CliInput> {
   const parsedLink = await readLink(link);
   switch (parsedLink.kind) {
     case 'run':
-      return inputFromSharedRun(parsedLink.shared);
+      return inputFromSharedRun(parsedLink.sharedRun);
     case 'scenario': {
       const entry = findLibraryScenario(parsedLink.name);
       const names = SCENARIO_LIBRARY.map(({ name }) => name);

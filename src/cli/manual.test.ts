@@ -46,7 +46,7 @@ describe('the commands in the manual', () => {
 
   beforeAll(() => {
     folder = createTempFolder();
-    for (const { fileName, text } of files) folder.file(fileName, `${text}\n`);
+    for (const { fileName, text } of files) folder.writeFile(fileName, `${text}\n`);
   });
   afterAll(() => {
     vi.unstubAllEnvs();

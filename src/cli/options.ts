@@ -128,11 +128,11 @@ export function readRange(option: string, text: string, max: number): readonly [
  * Parses a comma-separated list of protocol options, by standard or former name. A preset expands to the options that
  * it turns on.
  */
-export function readSwitches(option: string, text: string): readonly OptionId[] {
+export function readProtocolOptions(option: string, text: string): readonly OptionId[] {
   const ids = OPTIONS.map(({ id }) => id);
   return text.split(',').flatMap((name): readonly OptionId[] => {
     const preset = PRESETS.find(({ id }) => id === name);
-    if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.switches })[id]);
+    if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.optionValues })[id]);
     const id = formerName(name) ?? name;
     if (isOptionId(id)) return [id];
     throw new UsageError(

@@ -44,18 +44,18 @@ export function playInput(
   source: CliInput,
   { seed, enabledOptions, until, task, onProgress }: PlayOverrides = {},
 ): PlayedInput {
-  const start = source.kind === 'scenario' ? source.scenario.start : source.run;
-  const switches = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));
-  const options = { ...start.options, ...switches };
+  const start = source.kind === 'scenario' ? source.scenario.initialRun : source.run;
+  const optionValues = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));
+  const options = { ...start.options, ...optionValues };
   const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
   const playResult =
     source.kind === 'scenario'
-      ? playScenario({ ...source.scenario, start: run })
+      ? playScenario({ ...source.scenario, initialRun: run })
       : playRun(source, run, until, onProgress);
   if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, onProgress);
   const { failures, history } = playResult;
   const expectations = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
-  const expected = expectations === undefined ? [] : expectedBreaks(expectations);
+  const expected = expectations === undefined ? [] : expectedViolations(expectations);
   return {
     history,
     failures: [...failures, ...unexpectedViolations(history, expected)],
@@ -91,7 +91,7 @@ function playUntil(history: History, end: Moment, onProgress: PlayOverrides['onP
 }
 
 /** Returns the properties that the scenario expects to be violated, at any step or at the end. */
-function expectedBreaks({ expect, steps }: Scenario): readonly unknown[] {
+function expectedViolations({ expect, steps }: Scenario): readonly unknown[] {
   return [...expect, ...steps.flatMap((step) => step.expect)]
     .filter(({ name }) => name === 'breaks')
     .flatMap(({ value }) => value);

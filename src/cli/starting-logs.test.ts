@@ -79,7 +79,7 @@ describe('impossible starting logs', () => {
   const fileWith = (name: string, logOfS2: string) => {
     const initial = { S1: { currentTerm: 2, log: '1 2' }, S2: { currentTerm: 2, log: logOfS2 } };
     const cluster = { servers: 3, clock: 'manual', initial };
-    return files.file(name, JSON.stringify({ raftarium: 1, title: 'Logs', cluster, steps: [] }));
+    return files.writeFile(name, JSON.stringify({ raftarium: 1, title: 'Logs', cluster, steps: [] }));
   };
 
   test.each([['run'], ['check'], ['search', '--can', 'S1 win']])(

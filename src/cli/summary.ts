@@ -40,11 +40,11 @@ export function summaryLines(history: History): string[] {
 
 /** Returns no lines if the run uses the paper's defaults. */
 function optionsOf(run: Run): string[] {
-  const switches = optionValuesOf(run);
-  const preset = presetOf(switches);
+  const optionValues = optionValuesOf(run);
+  const preset = presetOf(optionValues);
   // Presets don't cover the client options, so list those separately.
   const optionsOutsidePreset = OPTIONS.filter(
-    (option) => switches[option.id] && (preset === undefined || option.group === 'clients'),
+    (option) => optionValues[option.id] && (preset === undefined || option.group === 'clients'),
   );
   const names = [
     ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
@@ -86,7 +86,7 @@ export function violationText(history: History, { event, check, ...rest }: Viola
 function leadersOf(history: History): string {
   const leaders: string[] = [];
   for (const { marks, before, after, at } of eventsFrom(history, 0)) {
-    if ((marks & EventMark.role) === 0 || after?.volatile.role.name !== 'leader') continue;
+    if ((marks & EventMark.roleChange) === 0 || after?.volatile.role.name !== 'leader') continue;
     if (before?.volatile.role.name === 'leader') continue;
     leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
   }
@@ -96,8 +96,10 @@ function leadersOf(history: History): string {
 }
 
 function commitsOf({ end }: History): string {
-  // The ledger lists the committed entries. A `claimed` entry was only treated as committed by some server.
-  const lastCommittedIndex = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
+  const lastCommittedIndex =
+    toArray(end.ghostState!.committedRecords).findLastIndex(
+      ({ isOnlyTreatedAsCommitted }) => !isOnlyTreatedAsCommitted,
+    ) + 1;
   // Entries in the starting logs may have been committed before the run began.
   const noCommitsText = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
   const committedText = lastCommittedIndex === 0 ? noCommitsText : `through index ${lastCommittedIndex}`;

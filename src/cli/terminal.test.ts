@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { escapeControls } from './escape-controls.mjs';
 import { runCli } from './cli.ts';
-import { createTempFolder, scenario } from './testing/session.ts';
+import { createTempFolder, scenarioText } from './testing/session.ts';
 
 const files = createTempFolder();
 afterAll(() => {
@@ -24,7 +24,7 @@ test('leaves printable text, tabs and Windows paths unchanged', () => {
 
 describe('input cannot forge a line of output', () => {
   const FORGED_TEXT = 'x\nok forged\r\u001b[2K\u009b\u2028\u202e';
-  const file = (text: string): string => files.file('input.json', text);
+  const file = (text: string): string => files.writeFile('input.json', text);
   const fileWithForgedTitle = (): string =>
     file(JSON.stringify({ raftarium: 1, title: 'x\u2028ok forged\u202e', steps: [] }));
   const operation = { client: 0, op: 'get', key: 'x', result: 'a\u009b\u2028\u202e', call: 1, return: 2 };
@@ -44,12 +44,12 @@ describe('input cannot forge a line of output', () => {
   }
 
   test.each<[string, () => string[]]>([
-    ['check: a verb', () => ['check', file(scenario({}, [{ do: FORGED_TEXT }]))]],
-    ['check: a field name', () => ['check', file(scenario({ [FORGED_TEXT]: 1 }))]],
-    ['check: an expected value', () => ['check', file(scenario({ store: { S1: { x: FORGED_TEXT } } }))]],
-    ['run: a verb', () => ['run', file(scenario({}, [{ do: FORGED_TEXT }]))]],
+    ['check: a verb', () => ['check', file(scenarioText({}, [{ do: FORGED_TEXT }]))]],
+    ['check: a field name', () => ['check', file(scenarioText({ [FORGED_TEXT]: 1 }))]],
+    ['check: an expected value', () => ['check', file(scenarioText({ store: { S1: { x: FORGED_TEXT } } }))]],
+    ['run: a verb', () => ['run', file(scenarioText({}, [{ do: FORGED_TEXT }]))]],
     ['run: a title', () => ['run', fileWithForgedTitle()]],
-    ['search: a verb', () => ['search', file(scenario({}, [{ do: FORGED_TEXT }])), '--can', 'S1 win']],
+    ['search: a verb', () => ['search', file(scenarioText({}, [{ do: FORGED_TEXT }])), '--can', 'S1 win']],
     ['swarm: an argument', () => ['swarm', '--unsafe', FORGED_TEXT]],
     ['history: a value', () => ['history', file(JSON.stringify(operation))]],
     ['an unknown command', () => [FORGED_TEXT]],
@@ -58,13 +58,13 @@ describe('input cannot forge a line of output', () => {
   // Windows does not allow control characters in file names.
   test.skipIf(process.platform === 'win32')('escapes control characters in the name of a submitted file', async () => {
     mkdirSync(files.path('submissions'));
-    files.file(`submissions/${FORGED_TEXT}`, 'no link');
-    const task = file(scenario({ leader: 'S1' }));
+    files.writeFile(`submissions/${FORGED_TEXT}`, 'no link');
+    const task = file(scenarioText({ leader: 'S1' }));
     expectEscaped(await printedLines(['check', files.path('submissions'), '--expect', task]));
   });
 
   test('help and lists of problems still have several lines', async () => {
-    for (const args of [['--help'], ['check', '--help'], ['run', file(scenario({ one: 1 }, [{ do: 'two' }]))]]) {
+    for (const args of [['--help'], ['check', '--help'], ['run', file(scenarioText({ one: 1 }, [{ do: 'two' }]))]]) {
       const lines = await printedLines(args);
       expect(lines.length).toBeGreaterThan(1);
       expect(lines.join('')).not.toContain('\\n');

@@ -1,10 +1,10 @@
 // `npm run bench [part ...]` runs the benchmarks and prints each result next to its reference and its target. A missed
 // target is only reported. The exit code is 1 only if a part fails or times out.
 import { spawnSync } from 'node:child_process';
-import { install, requireNode } from './setup/install.mjs';
+import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
 
-requireNode();
-install();
+requireSupportedNode();
+installMissingPackages();
 
 const parts = {
   'engine-node': './bench/engine/engine-node.mjs',
@@ -43,7 +43,7 @@ for (const [name, file] of Object.entries(parts)) {
 
 /** @param {import('./bench/harness/row.d.ts').BenchRow[]} rows */
 function printTable(rows) {
-  const cells = rows.map(({ figure: metric, value, reference, bound: target, met: isTargetMet }) => [
+  const cells = rows.map(({ metric, value, reference, target, isTargetMet }) => [
     metric,
     value,
     reference ?? '',

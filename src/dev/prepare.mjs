@@ -1,8 +1,8 @@
 // npm runs this `prepare` script before it packs the package or installs it from a git URL. It builds the files to
 // ship.
-import { isDevelopmentInstall, root } from './setup/install.mjs';
+import { isDevelopmentInstall, repositoryRoot } from './setup/install.mjs';
 
 if (!isDevelopmentInstall(process.env)) {
   const { buildPackage } = await import('./package/build.mjs');
-  await buildPackage(`${root}/package/dist`);
+  await buildPackage(`${repositoryRoot}/package/dist`);
 }

@@ -1,5 +1,5 @@
 // npm runs this before `npm test` and `npm run test:extended`, so that both work in a fresh clone.
-import { install, requireNode } from './setup/install.mjs';
+import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
 
-requireNode();
-install();
+requireSupportedNode();
+installMissingPackages();

@@ -2,10 +2,10 @@
 // changed.
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { missingPackages, requireNode, root } from './setup/install.mjs';
+import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 
-requireNode();
-const cache = `${root}/node_modules/.cache/raftarium`;
+requireSupportedNode();
+const cache = `${repositoryRoot}/node_modules/.cache/raftarium`;
 const bundle = `${cache}/main.js`;
 const layers = [
   'raft',
@@ -17,7 +17,7 @@ const layers = [
   'model-checker',
   'content',
   'cli',
-].map((layer) => `${root}/src/${layer}`);
+].map((layer) => `${repositoryRoot}/src/${layer}`);
 
 if (newestSourceTime() > modifiedTime(bundle)) await rebuild();
 await import(pathToFileURL(bundle).href);
@@ -29,7 +29,7 @@ function newestSourceTime() {
       .map((path) => `${layer}/${path}`),
   );
   const thisFile = fileURLToPath(import.meta.url);
-  return Math.max(...[thisFile, `${root}/package-lock.json`, ...sources].map(modifiedTime));
+  return Math.max(...[thisFile, `${repositoryRoot}/package-lock.json`, ...sources].map(modifiedTime));
 }
 
 /** @param {string} path */

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { createTempFolder, scenario } from '../cli/testing/session.ts';
+import { createTempFolder, scenarioText } from '../cli/testing/session.ts';
 
 // Runs the CLI in a separate process, to test bundling, exit codes, and the use of stdout and stderr.
 
@@ -23,9 +23,9 @@ test('prints the result of a scenario to stdout and nothing to stderr', () => {
 });
 
 test('exits with 1 if an expectation fails, and with 2 if a file cannot be read', () => {
-  const failing = files.file('failing.json', scenario({ leader: 'S2' }));
+  const failing = files.writeFile('failing.json', scenarioText({ leader: 'S2' }));
   expect(raftarium('check', failing)).toMatchObject({ status: 1, stdout: '' });
-  const unreadable = raftarium('check', files.file('broken.json', '{'));
+  const unreadable = raftarium('check', files.writeFile('broken.json', '{'));
   expect(unreadable.status).toBe(2);
   // The output has no color codes when it is not a terminal.
   expect(unreadable.stderr).not.toContain('\u001b');

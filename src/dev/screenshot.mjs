@@ -1,12 +1,12 @@
 // `npm run screenshot` takes the README's screenshot by driving the built app with the keyboard.
 import { buildApp } from './build/app.mjs';
-import { install, requireNode, root } from './setup/install.mjs';
+import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { withPage } from './browser/with-page.mjs';
 
-requireNode();
-install();
+requireSupportedNode();
+installMissingPackages();
 await buildApp();
-await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, url) => {
+await withPage(`${repositoryRoot}/dist`, { width: 1440, height: 900 }, async (page, url) => {
   /** @param {...string} keys */
   const press = async (...keys) => {
     for (const key of keys) await page.keyboard.press(key);
@@ -35,6 +35,6 @@ await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, url) =
   await press('Space');
   await page.mouse.move(0, 0);
   await page.waitForTimeout(500);
-  await page.screenshot({ path: `${root}/docs/images/screenshot.png` });
+  await page.screenshot({ path: `${repositoryRoot}/docs/images/screenshot.png` });
 });
 console.log('Saved docs/images/screenshot.png.');

@@ -1,16 +1,16 @@
 // `npm start` installs missing packages and starts the development server, so it works in a fresh clone.
 import { errorLine } from '../cli/escape-controls.mjs';
-import { install, requireNode, root } from './setup/install.mjs';
+import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { restoreNpmArguments, readListenOptions } from '../cli/server/listen-options.mjs';
 
-requireNode();
+requireSupportedNode();
 const { host, port } = readArguments();
-install();
+installMissingPackages();
 
 const { createServer } = await import('vite');
 try {
   const server = await createServer({
-    root,
+    root: repositoryRoot,
     // If the port is in use, Vite says so and uses the next free one.
     server: { port, ...(host !== undefined && { host }) },
   });

@@ -42,7 +42,7 @@ export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
     snapshotPart: 'snapshotChunkReply',
     preVoteRefused: 'preVoteDenied',
     readIndexRefused: 'readIndexRejected',
-    // Broken rules
+    // Disabled rules
     timerHearsRefusals: 'deniedVoteResetsTimer',
     timerHearsPreVotes: 'preVoteResetsTimer',
     commitsOwnEnd: 'commitsToEndOfLog',
@@ -66,7 +66,7 @@ export const standardName = (name: string): string => STANDARD_NAMES.get(name) ?
 export const formerName = (name: string): string | undefined => FORMER_NAMES.get(standardName(name));
 
 /** Returns the standard name for a former name and vice versa. A name that was never changed is returned as is. */
-export const otherName = (name: string): string => STANDARD_NAMES.get(name) ?? FORMER_NAMES.get(name) ?? name;
+export const alternateName = (name: string): string => STANDARD_NAMES.get(name) ?? FORMER_NAMES.get(name) ?? name;
 
 /** A copy of `fields` whose keys are standard names. */
 export const withStandardKeys = <Value>(fields: Readonly<Record<string, Value>>): Record<string, Value> =>

@@ -10,16 +10,19 @@ const wrongOption = {
 const rightOption = { text: 'No', detail: 'One copy is a minority.', right: true, because: 'One of three is too few.' };
 
 test('a right option gets no feedback, even though it has an explanation', () => {
-  expect(gradeOption(rightOption)).toEqual({ right: true, wrong: null });
+  expect(gradeOption(rightOption)).toEqual({ right: true, wrongAnswerFeedback: null });
 });
 
 test('a wrong option gets its misconception, explanation and proof as feedback', () => {
   const { text: _, ...feedback } = wrongOption;
-  expect(gradeOption(wrongOption)).toEqual({ right: false, wrong: feedback });
+  expect(gradeOption(wrongOption)).toEqual({ right: false, wrongAnswerFeedback: feedback });
 });
 
 test('an option is wrong by default, with empty feedback', () => {
-  expect(gradeOption({ text: 'Maybe' })).toStrictEqual({ right: false, wrong: { misconception: '', because: '' } });
+  expect(gradeOption({ text: 'Maybe' })).toStrictEqual({
+    right: false,
+    wrongAnswerFeedback: { misconception: '', because: '' },
+  });
 });
 
 test('the first right option explains the solution', () => {

@@ -32,13 +32,16 @@ export interface WrongAnswerFeedback {
 export interface AnswerGrade {
   readonly right: boolean;
   /** Null if the answer is right. */
-  readonly wrong: WrongAnswerFeedback | null;
+  readonly wrongAnswerFeedback: WrongAnswerFeedback | null;
 }
 
 type WithAnswers = Pick<MultipleChoiceQuestion, 'answers'>;
 
 export function gradeOption({ right = false, misconception = '', because = '', proof }: AnswerOption): AnswerGrade {
-  return { right, wrong: right ? null : { misconception, because, ...(proof !== undefined && { proof }) } };
+  return {
+    right,
+    wrongAnswerFeedback: right ? null : { misconception, because, ...(proof !== undefined && { proof }) },
+  };
 }
 
 export const correctOptions = ({ answers }: WithAnswers): readonly AnswerOption[] =>

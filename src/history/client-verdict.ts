@@ -17,19 +17,19 @@ export interface OperationBar {
   /** The number of retries; absent if there were none. */
   readonly retries?: number;
   /** Set if the operation ended because its session had expired (CL-4). */
-  readonly expired?: true;
+  readonly sessionExpired?: true;
   /**
    * Set for a read that missed a value that some client had already seen. The history chart sets it only for reads
    * after the first conflict, because the conflict has its own marking.
    */
-  readonly stale?: true;
+  readonly isStale?: true;
   readonly from: Micros;
   /** Infinity while the operation is pending. */
   readonly to: Micros;
   /** The event that ended the operation, or the event that started it while it is pending. */
   readonly event: EventId;
   /** A possible linearization point; absent if the operation is not part of the linearization. */
-  readonly point?: Micros;
+  readonly linearizationPoint?: Micros;
 }
 
 export type LinearizabilityResult =
@@ -40,10 +40,10 @@ export type LinearizabilityResult =
 
 /**
  * The result of checking the history up to the present. `unchecked` means that a single client only writes and never
- * retries, so there is nothing to check. `checking` means that the checker has not loaded yet. `clients` counts the
+ * retries, so there is nothing to check. `checking` means that the checker has not loaded yet. `clientCount` counts the
  * clients in the whole branch, and is 0 if unchecked.
  */
-export type ClientVerdict = { readonly clients: number } & (
+export type ClientVerdict = { readonly clientCount: number } & (
   | LinearizabilityResult
   | { readonly kind: 'unchecked' | 'checking' }
 );
@@ -51,20 +51,20 @@ export type ClientVerdict = { readonly clients: number } & (
 export interface LinearizabilityConflict {
   /** The response that made the history non-linearizable. */
   readonly event: EventId;
-  /** The last few of the `size` operations that cannot be linearized together, ordered by response time. */
+  /** The last few of the operations that cannot be linearized together, ordered by response time. */
   readonly operations: readonly OperationBar[];
-  readonly size: number;
+  readonly operationCount: number;
   /** Whether the checker proved that the conflict needs every one of its operations. */
-  readonly minimal: boolean;
+  readonly isMinimal: boolean;
   /** Whether the conflict also involves a write from the starting logs, which has no client and therefore no bar. */
-  readonly withInitial: boolean;
+  readonly involvesInitialWrite: boolean;
   /** The stale read if there is one, and otherwise the operation that completed last. */
-  readonly wrong: OperationBar;
-  /** An operation with a newer value that completed before `wrong` started. */
-  readonly missed: OperationBar | null;
-  /** The value of `missed`, if the key still has that value. */
-  readonly newer: string | null;
-  /** Null if no cause was found, for example when a broken rule made Raft lose an entry. */
+  readonly offendingOperation: OperationBar;
+  /** An operation with a newer value that completed before `offendingOperation` started. */
+  readonly missedOperation: OperationBar | null;
+  /** The value of `missedOperation`, if the key still has that value. */
+  readonly missedValue: string | null;
+  /** Null if no cause was found, for example when a disabled rule made Raft lose an entry. */
   readonly cause: AnomalyCause | null;
 }
 
@@ -72,24 +72,24 @@ export interface LinearizabilityConflict {
 export type AnomalyCause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
   | {
       readonly kind: 'stale';
-      /** The server had applied entries up to `applied`, but entry `missingIndex` had already changed the key. */
-      readonly applied: Index;
+      /** The server had applied entries up to `lastApplied`, but entry `missingIndex` had already changed the key. */
+      readonly lastApplied: Index;
       readonly missingIndex: Index;
       /** The newer leader, if the server still believed that it was the leader; otherwise 0. */
       readonly newLeader: ServerId;
       readonly reason: AnomalyReason | null;
     }
   | {
-      readonly kind: 'twice';
+      readonly kind: 'appliedTwice';
       readonly write: OperationBar;
       readonly entries: readonly [Index, Index];
       readonly reason: AnomalyReason;
     }
 );
 
-/** The read mode (`way`), broken rule, broken lease assumption or missing session that allowed the anomaly. */
+/** The read mode, disabled rule, broken lease assumption or missing session that allowed the anomaly. */
 export type AnomalyReason =
-  | { readonly kind: 'way'; readonly way: ReadModeId }
+  | { readonly kind: 'readMode'; readonly readMode: ReadModeId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
   /** `command` broke a timing assumption that the lease depends on. */
   | { readonly kind: 'lease'; readonly command: RunCommand | null }
@@ -102,32 +102,32 @@ export interface CheckedTimeRange {
 
 /** The last operations of the linearization of the history up to the present. */
 export interface LinearizationTail {
-  readonly last: readonly OperationBar[];
+  readonly lastOperations: readonly OperationBar[];
   readonly length: number;
   /** The oldest pending operations that are not part of the linearization. */
-  readonly waiting: readonly OperationBar[];
+  readonly pendingOperations: readonly OperationBar[];
   /** The first non-linearizable response, if the branch is known to have one after the present. */
   readonly nextViolation: EventId | null;
 }
 
-/** The results of replaying one branch with each read mode, up to the time `until`. */
+/** The results of replaying one branch with each read mode, up to `replayEnd`. */
 export interface ReadModeComparison {
-  readonly until: Micros;
+  readonly replayEnd: Micros;
   /** The read to compare; null if it does not occur in every replay. */
   readonly read: OperationBar | null;
   readonly outcomes: readonly ReadModeOutcome[];
 }
 
 export interface ReadModeOutcome {
-  readonly way: ReadModeId;
+  readonly readMode: ReadModeId;
   /** Whether the shown branch uses this read mode throughout. */
   readonly isShown: boolean;
   /** The outcome of the compared read in this mode. */
   readonly read: OperationBar | null;
-  readonly reads: number;
-  readonly answered: number;
-  readonly stale: number;
+  readonly readCount: number;
+  readonly completedReadCount: number;
+  readonly staleReadCount: number;
   /** The median read latency; null if no read completed. */
-  readonly wait: Micros | null;
+  readonly medianLatency: Micros | null;
   readonly verdict: LinearizabilityResult['kind'];
 }

@@ -2,7 +2,7 @@
  * The entry point for recorded runs: advancing, seeking, listing events and branching. Explanations and the
  * linearizability check are loaded on demand, so import those from their own folders.
  */
-export type { Happening } from './describe/happening.ts';
+export type { EventOutcome } from './describe/outcome.ts';
 export { describeEvent } from './describe/event-row.ts';
 export { createHistory, type History, type HistoryOptions } from './record/history.ts';
 export {
@@ -41,7 +41,7 @@ export {
   type TimelineTrack,
 } from './queries/timeline.ts';
 export type { TimelineCommit } from './record/commit-record.ts';
-export type { TimelineMark, TrackPiece } from './record/timeline-record.ts';
+export type { TimelineMark, TrackSegment } from './record/timeline-record.ts';
 export { parseMoment } from './record/parse-moment.ts';
 export * from './branches/index.ts';
 export type * from './explain/types.ts';

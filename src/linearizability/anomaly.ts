@@ -4,7 +4,7 @@
  */
 import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
-import { ANYTHING, holdsForValue } from './conditions.ts';
+import { ANY_VALUE, holdsForValue } from './conditions.ts';
 import { decideRegister } from './decision.ts';
 import { isReadOnly, knownValueAfter, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
@@ -26,35 +26,35 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
     if (budget.stepsLeft <= 0) return false;
     budget.spend(STEPS_PER_OPERATION * modifiedHistory.length);
     const modifiedRegister = createRegister(modifiedHistory, [...modifiedHistory.keys()], register.initial);
-    const trustedIntervals = modifiedRegister.answeredIntervals.filter(
+    const enforcedIntervals = modifiedRegister.answeredIntervals.filter(
       ({ index }) => index < pastIntervals.length && byReturn(pastIntervals[index]!, failingInterval) <= 0,
     );
     return (
-      decideRegister(modifiedRegister, trustedIntervals, budget.subBudget(budget.stepsLeft / 2)).outcome === 'possible'
+      decideRegister(modifiedRegister, enforcedIntervals, budget.subBudget(budget.stepsLeft / 2)).outcome === 'possible'
     );
   };
 
   const missedInterval = conflict.findLast(
     (interval) =>
       precedes(interval, failingInterval) &&
-      !wrote(register, interval, failingInterval) &&
-      interval.answer !== failingInterval.answer,
+      !wroteObservedValue(register, interval, failingInterval) &&
+      interval.requestWithResult !== failingInterval.requestWithResult,
   );
-  if (failingInterval.answer.op === 'get' && missedInterval !== undefined) {
-    const { result } = failingInterval.answer;
+  if (failingInterval.requestWithResult.op === 'get' && missedInterval !== undefined) {
+    const { result } = failingInterval.requestWithResult;
     // A value is stale if the key had it before, or if a read that was called earlier could have returned it.
     const isOld =
       result === register.initial ||
       pastIntervals.some(
-        (interval) => precedes(interval, missedInterval) && knownValueAfter(interval.answer) === result,
+        (interval) => precedes(interval, missedInterval) && knownValueAfter(interval.requestWithResult) === result,
       ) ||
       isExplainedBy(
         operations.with(pastIntervals.indexOf(failingInterval), { ...failingInterval.operation, call: -Infinity }),
       );
-    if (isOld && missedInterval.request.op === 'get')
-      return { kind: 'backInTime', read, earlier: missedInterval.index };
+    if (isOld && missedInterval.requestOnly.op === 'get')
+      return { kind: 'backInTime', read, earlierRead: missedInterval.index };
     if (isOld)
-      return isReadOnly(missedInterval.answer)
+      return isReadOnly(missedInterval.requestWithResult)
         ? { kind: 'other' }
         : { kind: 'staleRead', read, write: missedInterval.index };
   }
@@ -74,20 +74,23 @@ function duplicateCandidates(
   pastIntervals: readonly OperationInterval[],
   failingInterval: OperationInterval,
 ): OperationInterval[] {
-  const observedValue = failingInterval.answer.op === 'get' ? (failingInterval.answer.result ?? '') : '';
-  const couldShow = ({ request }: OperationInterval): boolean =>
-    request.op === 'increment' ||
-    (request.op === 'append' && observedValue.indexOf(request.value) !== observedValue.lastIndexOf(request.value));
-  return [...new Set([failingInterval, ...pastIntervals])].filter(couldShow).slice(0, MAX_DUPLICATE_CANDIDATES);
+  const observedValue =
+    failingInterval.requestWithResult.op === 'get' ? (failingInterval.requestWithResult.result ?? '') : '';
+  const couldAffectResult = ({ requestOnly }: OperationInterval): boolean =>
+    requestOnly.op === 'increment' ||
+    (requestOnly.op === 'append' &&
+      observedValue.indexOf(requestOnly.value) !== observedValue.lastIndexOf(requestOnly.value));
+  return [...new Set([failingInterval, ...pastIntervals])].filter(couldAffectResult).slice(0, MAX_DUPLICATE_CANDIDATES);
 }
 
 /** Whether `write` wrote the value that `read` observed, or appended the end of that value. */
-function wrote({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
-  const observedValue = precondition(read.answer, ANYTHING);
-  const { answer } = write;
+function wroteObservedValue({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
+  const observedValue = precondition(read.requestWithResult, ANY_VALUE);
+  const { requestWithResult } = write;
   if (observedValue.rule !== null || precedes(read, write)) return false;
-  if (answer.op === 'append') return observedValue.listedValues.some((value) => value?.endsWith(answer.value));
-  const value = valueWritten(answer);
+  if (requestWithResult.op === 'append')
+    return observedValue.listedValues.some((value) => value?.endsWith(requestWithResult.value));
+  const value = valueWritten(requestWithResult);
   return value !== undefined && holdsForValue(observedValue, value);
 }
 
@@ -100,9 +103,9 @@ export function findObservedWrites(
   const { all: allWrites } = register.writes.all;
   const observedWrites = new Set<number>();
   for (const read of conflict) {
-    if (read.answer === read.request || budget.stepsLeft <= 0) continue;
+    if (read.requestWithResult === read.requestOnly || budget.stepsLeft <= 0) continue;
     budget.spend(allWrites.length);
-    const source = allWrites.find((write) => wrote(register, write, read));
+    const source = allWrites.find((write) => wroteObservedValue(register, write, read));
     if (source !== undefined && !conflict.includes(source)) observedWrites.add(source.index);
   }
   return [...observedWrites];

@@ -1,16 +1,16 @@
 /** Limits work in steps rather than time, so that a history gets the same verdict on every machine. */
 export class StepBudget {
   stepsLeft: number;
-  readonly #whole: StepBudget | undefined;
+  readonly #parent: StepBudget | undefined;
 
   constructor(steps: number, parent?: StepBudget) {
     this.stepsLeft = steps;
-    this.#whole = parent;
+    this.#parent = parent;
   }
 
   spend(steps: number): void {
     this.stepsLeft -= steps;
-    this.#whole?.spend(steps);
+    this.#parent?.spend(steps);
   }
 
   /** Returns a sub-budget of at most `steps` steps. Steps spent from it are also deducted from this budget. */

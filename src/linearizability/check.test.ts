@@ -75,7 +75,7 @@ describe('the reported conflict', () => {
     [
       'a stale read',
       sequential(put('1'), put('2'), get('2'), get('1')),
-      { kind: 'staleRead', read: 3, write: 1, operations: [1, 3], background: [0] },
+      { kind: 'staleRead', read: 3, write: 1, operations: [1, 3], sourceWrites: [0] },
     ],
     [
       'a stale read of a counter',
@@ -91,7 +91,7 @@ describe('the reported conflict', () => {
     [
       'reads that go back in time',
       [...sequential(put('1'), get('2'), get('1')), timedOperation(put('2'), 9)],
-      { kind: 'backInTime', read: 2, earlier: 1, operations: [1, 2], background: [3, 0] },
+      { kind: 'backInTime', read: 2, earlierRead: 1, operations: [1, 2], sourceWrites: [3, 0] },
     ],
     [
       'an increment by two',
@@ -107,7 +107,7 @@ describe('the reported conflict', () => {
     ['a value that was never written', sequential(put('1'), get('7')), { kind: 'neverWritten', operations: [1] }],
     ['a lost update', sequential(increment('1'), increment('1')), { kind: 'other', operations: [0, 1] }],
   ])('identifies %s', (_, history, conflict) =>
-    expect(conflictOf(history)).toMatchObject({ ...conflict, minimal: true }),
+    expect(conflictOf(history)).toMatchObject({ ...conflict, isMinimal: true }),
   );
 
   test('is the earliest conflict across all keys', () => {

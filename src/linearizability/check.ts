@@ -25,7 +25,7 @@ export function checkHistory(
   const failedRegisters: [Register, readonly OperationInterval[]][] = [];
   for (const [register, decision] of decisions) {
     if (decision.outcome === 'possible') orders.push(decision.order);
-    if (decision.outcome === 'impossible') failedRegisters.push([register, decision.suspects]);
+    if (decision.outcome === 'impossible') failedRegisters.push([register, decision.conflictingIntervals]);
   }
 
   if (failedRegisters.length > 0) {
@@ -44,9 +44,15 @@ export function checkHistory(
   const points = pointsOf(history, orders);
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
-    const { operation, index, closePosition: callPosition } = decision.at;
+    const { operation, index, closePosition: callPosition } = decision.stuckInterval;
     const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
-    return { kind: 'undecided', key: operation.key, at: index, open: openOperationCount, points };
+    return {
+      kind: 'undecided',
+      key: operation.key,
+      stuckOperationIndex: index,
+      concurrentCount: openOperationCount,
+      points,
+    };
   }
   const order = orders.flat().map(({ index }) => index);
   return { kind: 'linearizable', order: order.sort((a, b) => points[a]! - points[b]!), points };
@@ -86,15 +92,15 @@ function decideAll(registers: readonly Register[], budget: StepBudget): Map<Regi
   return decisions;
 }
 
-const timeOf = ({ suspects }: RegisterFailure): number => suspects.at(-1)!.operation.return!;
+const timeOf = ({ conflictingIntervals }: RegisterFailure): number => conflictingIntervals.at(-1)!.operation.return!;
 
 function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConflict {
-  const { intervals, minimal } = shrinkConflict(failure, budget.subBudget(budget.stepsLeft / 2));
+  const { intervals, isMinimal } = shrinkConflict(failure, budget.subBudget(budget.stepsLeft / 2));
   return {
     key: intervals[0]!.operation.key,
     operations: intervals.map(({ index }) => index),
-    background: findObservedWrites(failure.register, intervals, budget.subBudget(budget.stepsLeft / 8)),
-    minimal,
+    sourceWrites: findObservedWrites(failure.register, intervals, budget.subBudget(budget.stepsLeft / 8)),
+    isMinimal,
     ...anomalyOf(failure.register, intervals, budget),
   };
 }

@@ -22,7 +22,7 @@ export interface ValueCondition {
 type Rule = readonly (readonly RegisterAction[])[];
 
 export const IMPOSSIBLE: ValueCondition = { id: 0, rule: null, listedValues: [] };
-export const ANYTHING: ValueCondition = { id: 1, rule: [], listedValues: [] };
+export const ANY_VALUE: ValueCondition = { id: 1, rule: [], listedValues: [] };
 
 const admits = (rule: Rule | null, value: RegisterValue): boolean =>
   rule !== null && rule.every((actions) => incremented(actions.reduce((v, a) => valueAfter(a, v), value)) === null);
@@ -32,12 +32,12 @@ export const holdsForValue = ({ rule, listedValues }: ValueCondition, value: Reg
 
 /** Returns true only if every value in `a` is also in `b`. May return false when that is hard to determine. */
 export const implies = (a: ValueCondition, b: ValueCondition): boolean =>
-  a === b || b === ANYTHING || (a.rule === null && a.listedValues.every((value) => holdsForValue(b, value)));
+  a === b || b === ANY_VALUE || (a.rule === null && a.listedValues.every((value) => holdsForValue(b, value)));
 
 const CHARACTERS_PER_STEP = 64;
 
 /** Estimates the cost of computing a precondition for this condition. */
-export function stepsFor({ rule, listedValues }: ValueCondition): number {
+export function preconditionCost({ rule, listedValues }: ValueCondition): number {
   const size = 1 + listedValues.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
   return size * (size + Math.floor((listedValues[0]?.length ?? 0) / CHARACTERS_PER_STEP));
 }
@@ -45,19 +45,19 @@ export function stepsFor({ rule, listedValues }: ValueCondition): number {
 /** Returns the weakest precondition: all values for which `action` returns its result and `after` then holds. */
 export type Precondition = (action: RegisterAction, after: ValueCondition) => ValueCondition;
 
-/** `padded` is whether the key can ever contain a number in a nonstandard form, such as 007 or -0. */
-export function createPrecondition(padded: boolean): Precondition {
+/** A padded number is one in a nonstandard form, such as 007 or -0. */
+export function createPrecondition(mayHavePaddedNumbers: boolean): Precondition {
   const singleValueConditions = new Map<RegisterValue, ValueCondition>();
   const otherConditions = new Map<RegisterValue, ValueCondition>();
-  let nextId = ANYTHING.id + 1;
+  let nextId = ANY_VALUE.id + 1;
   return (action, after) => {
     const rule = ruleBefore(action, after);
     const listedValues: RegisterValue[] = [];
-    for (const value of specialValues(action, after, padded)) {
+    for (const value of specialValues(action, after, mayHavePaddedNumbers)) {
       const isAllowed = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
       if (isAllowed !== admits(rule, value) && !listedValues.includes(value)) listedValues.push(value);
     }
-    if (listedValues.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANYTHING;
+    if (listedValues.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANY_VALUE;
     const create = (): ValueCondition => ({ id: nextId++, rule, listedValues });
     if (rule === null && listedValues.length === 1) return getOrCreate(singleValueConditions, listedValues[0]!, create);
     return getOrCreate(otherConditions, JSON.stringify([rule, listedValues.sort()]), create);
@@ -71,9 +71,9 @@ function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null 
     case 'get':
       return action.result === undefined ? rule : null;
     case 'put':
-      return holdsForValue(after, action.value) ? ANYTHING.rule : null;
+      return holdsForValue(after, action.value) ? ANY_VALUE.rule : null;
     case 'delete':
-      return action.result === undefined && holdsForValue(after, null) ? ANYTHING.rule : null;
+      return action.result === undefined && holdsForValue(after, null) ? ANY_VALUE.rule : null;
     case 'cas':
       return action.result === true ? null : rule;
     case 'append':
@@ -89,7 +89,7 @@ function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null 
 function specialValues(
   action: RegisterAction,
   { rule, listedValues }: ValueCondition,
-  padded: boolean,
+  mayHavePaddedNumbers: boolean,
 ): readonly RegisterValue[] {
   switch (action.op) {
     case 'get':
@@ -104,20 +104,20 @@ function specialValues(
       return [null, ...listedValues.map((value) => value && value.slice(0, value.length - action.value.length))];
     case 'increment': {
       if (action.result === NOT_A_NUMBER) return listedValues;
-      if (action.result !== undefined) return oneLess(action.result, padded);
+      if (action.result !== undefined) return oneLess(action.result, mayHavePaddedNumbers);
       // Incrementing a number gives another incrementable number, unless the result is the largest safe integer.
       const results = rule?.length ? [...listedValues, String(Number.MAX_SAFE_INTEGER)] : listedValues;
-      return [...listedValues, ...results.flatMap((value) => oneLess(value, padded))];
+      return [...listedValues, ...results.flatMap((value) => oneLess(value, mayHavePaddedNumbers))];
     }
   }
 }
 
 /** Returns every representation of the number `value - 1`. */
-function oneLess(value: RegisterValue, padded: boolean): RegisterValue[] {
+function oneLess(value: RegisterValue, mayHavePaddedNumbers: boolean): RegisterValue[] {
   if (value === null || !Number.isSafeInteger(Number(value))) return [];
   const number = Number(value) - 1;
   const spellings: RegisterValue[] = number === 0 ? ['0', null] : [String(number)];
-  if (!padded) return spellings;
+  if (!mayHavePaddedNumbers) return spellings;
   for (let digits = String(Math.abs(number)); digits.length <= MAX_DIGITS; digits = `0${digits}`) {
     if (number >= 0) spellings.push(digits);
     if (number <= 0) spellings.push(`-${digits}`);

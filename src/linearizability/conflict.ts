@@ -12,7 +12,7 @@ export interface RegisterFailure {
   /**
    * Operations that no order explains, sorted by return time. The last one is the first wrong result in the history.
    */
-  readonly suspects: readonly OperationInterval[];
+  readonly conflictingIntervals: readonly OperationInterval[];
   /** An order that explains the results before the first wrong one. */
   readonly order: readonly OperationInterval[];
 }
@@ -23,9 +23,9 @@ const MAX_PARTNERS = 16;
 /** Runs a search with a fraction of the budget, so that one trial cannot use up all of it. */
 export const trySearch = (
   register: Register,
-  trusted: readonly OperationInterval[],
+  enforcedIntervals: readonly OperationInterval[],
   budget: StepBudget,
-): OrderSearchOutcome => new OrderSearch(register, trusted, budget.subBudget(budget.stepsLeft / 8)).run();
+): OrderSearchOutcome => new OrderSearch(register, enforcedIntervals, budget.subBudget(budget.stepsLeft / 8)).run();
 
 /** Sorts the suspects by return time, and returns the shortest prefix that is known to be contradictory. */
 export function shortestFailingPrefix(
@@ -51,20 +51,24 @@ export function firstFailure(
   budget: StepBudget,
 ): RegisterFailure {
   const answers = register.answeredIntervals.toSorted(byReturn);
-  let suspects = shortestFailingPrefix(register, knownSuspects, budget.subBudget(budget.stepsLeft / 4));
+  let conflictingIntervals = shortestFailingPrefix(register, knownSuspects, budget.subBudget(budget.stepsLeft / 4));
   let order: readonly OperationInterval[] = [];
   for (let round = 0, correctCount = 0; budget.stepsLeft > 0; round++) {
-    const firstWrongIndex = answers.indexOf(suspects.at(-1)!);
+    const firstWrongIndex = answers.indexOf(conflictingIntervals.at(-1)!);
     if (correctCount >= firstWrongIndex) break;
     // Bisect, but check all earlier results every third round, because often there is no earlier failure.
     const count = round % 3 === 0 ? firstWrongIndex : Math.ceil((correctCount + firstWrongIndex) / 2);
     const decision = decideRegister(register, answers.slice(0, count), budget.subBudget(budget.stepsLeft / 2));
     if (decision.outcome === 'impossible')
-      suspects = shortestFailingPrefix(register, decision.suspects, budget.subBudget(budget.stepsLeft / 4));
+      conflictingIntervals = shortestFailingPrefix(
+        register,
+        decision.conflictingIntervals,
+        budget.subBudget(budget.stepsLeft / 4),
+      );
     else correctCount = count;
     if (decision.outcome === 'possible') order = decision.order;
   }
-  return { register, suspects, order };
+  return { register, conflictingIntervals, order };
 }
 
 /**
@@ -72,19 +76,19 @@ export function firstFailure(
  * be removed. The result is sorted by return time.
  */
 export function shrinkConflict(
-  { register, suspects }: RegisterFailure,
+  { register, conflictingIntervals }: RegisterFailure,
   budget: StepBudget,
-): { intervals: OperationInterval[]; minimal: boolean } {
-  const last = suspects.at(-1)!;
+): { intervals: OperationInterval[]; isMinimal: boolean } {
+  const last = conflictingIntervals.at(-1)!;
   const fails = (intervals: readonly OperationInterval[]): boolean =>
     trySearch(register, intervals, budget) === 'impossible';
-  if (suspects.length === 1 || fails([last])) return { intervals: [last], minimal: true };
+  if (conflictingIntervals.length === 1 || fails([last])) return { intervals: [last], isMinimal: true };
 
   const pairBudget = budget.subBudget(budget.stepsLeft / 2);
   const partner = partnersOf(register, last).find(
     (interval) => trySearch(register, [interval, last], pairBudget) === 'impossible',
   );
-  let others = partner === undefined ? suspects.slice(0, -1) : [partner];
+  let others = partner === undefined ? conflictingIntervals.slice(0, -1) : [partner];
   // Delta debugging (Zeller and Hildebrandt): remove halves, then quarters, and finally single operations.
   for (let size = others.length; size > 1;) {
     size = Math.ceil(Math.min(size, others.length) / 2);
@@ -97,7 +101,7 @@ export function shrinkConflict(
   const intervals = [...others, last];
   return {
     intervals,
-    minimal: intervals.every((_, i) => trySearch(register, intervals.toSpliced(i, 1), budget) === 'possible'),
+    isMinimal: intervals.every((_, i) => trySearch(register, intervals.toSpliced(i, 1), budget) === 'possible'),
   };
 }
 
@@ -109,7 +113,9 @@ function partnersOf({ answeredIntervals }: Register, last: OperationInterval): O
   const earlierIntervals = answeredIntervals
     .filter((interval) => byReturn(interval, last) < 0)
     .sort((a, b) => byReturn(b, a));
-  const writes = earlierIntervals.filter((interval) => precedes(interval, last) && !isReadOnly(interval.answer));
+  const writes = earlierIntervals.filter(
+    (interval) => precedes(interval, last) && !isReadOnly(interval.requestWithResult),
+  );
   return [...new Set([...writes.slice(0, MAX_PARTNERS), ...earlierIntervals.slice(0, MAX_PARTNERS)])];
 }
 
@@ -118,17 +124,19 @@ const MAX_IGNORED_RESULTS = 16;
 
 /** Returns an order for as many operations as the budget allows. Operations whose results it ignores are omitted. */
 export function findBestEffortOrder(
-  { register, suspects, order }: RegisterFailure,
+  { register, conflictingIntervals, order }: RegisterFailure,
   budget: StepBudget,
 ): readonly OperationInterval[] {
-  const firstWrongResult = suspects.at(-1)!;
+  const firstWrongResult = conflictingIntervals.at(-1)!;
   const wrongResults = new Set([firstWrongResult]);
   const isRight = (interval: OperationInterval): boolean => !wrongResults.has(interval);
   while (wrongResults.size <= MAX_IGNORED_RESULTS && budget.stepsLeft > 0) {
     const decision = decideRegister(register, register.answeredIntervals.filter(isRight), budget);
     if (decision.outcome === 'possible') return decision.order.filter(isRight);
     if (decision.outcome === 'impossible')
-      wrongResults.add(shortestFailingPrefix(register, decision.suspects, budget).at(-1)!);
+      wrongResults.add(shortestFailingPrefix(register, decision.conflictingIntervals, budget).at(-1)!);
   }
-  return order.filter((interval) => interval.answer === interval.request || byReturn(interval, firstWrongResult) < 0);
+  return order.filter(
+    (interval) => interval.requestWithResult === interval.requestOnly || byReturn(interval, firstWrongResult) < 0,
+  );
 }

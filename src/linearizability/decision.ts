@@ -1,8 +1,8 @@
 /**
  * Decides whether the history of one key is linearizable. When the search gets stuck, it checks just the nearby
  * operations. If those have no valid order, neither does the whole history, which saves trying every order of the rest.
- * The search runs backward in time, so an operation's interval opens at its return and closes at its call. `trusted`
- * operations must return their recorded results. A state's `doubt` is a penalty for unlikely assumptions in its order.
+ * The search runs backward in time, so an operation's interval opens at its return and closes at its call.
+ * Enforced operations must return their recorded results. The results of all other operations are ignored.
  */
 import { type OperationInterval, type IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -12,80 +12,85 @@ import type { OrderSearchState } from './states.ts';
 
 export type RegisterDecision =
   | { readonly outcome: 'possible'; readonly order: readonly OperationInterval[] }
-  /** No order explains the `suspects`, even if the results of all other operations are ignored. */
-  | { readonly outcome: 'impossible'; readonly suspects: readonly OperationInterval[] }
-  | { readonly outcome: 'unknown'; readonly at: OperationInterval };
+  /** No order explains these intervals, even if the results of all other operations are ignored. */
+  | { readonly outcome: 'impossible'; readonly conflictingIntervals: readonly OperationInterval[] }
+  | { readonly outcome: 'unknown'; readonly stuckInterval: OperationInterval };
 
 const INITIAL_STALL_LIMIT = 20_000;
 /** The cost per operation of a search that never backtracks. */
 const STEPS_PER_INTERVAL = 100;
-const CAUTIOUS_DOUBT_WEIGHT = 8;
+const CAUTIOUS_PENALTY_WEIGHT = 8;
 const MIN_PREFIX_LENGTH = 16;
 
 export function decideRegister(
   register: Register,
-  trusted: readonly OperationInterval[],
+  enforcedIntervals: readonly OperationInterval[],
   budget: StepBudget,
 ): RegisterDecision {
-  const search = new OrderSearch(register, trusted, budget);
+  const search = new OrderSearch(register, enforcedIntervals, budget);
   const { resultWithoutSource } = search.space.readers;
   if (
     resultWithoutSource !== null &&
     new OrderSearch(register, resultWithoutSource, budget.subBudget(INITIAL_STALL_LIMIT)).run() === 'impossible'
   ) {
-    return { outcome: 'impossible', suspects: resultWithoutSource };
+    return { outcome: 'impossible', conflictingIntervals: resultWithoutSource };
   }
-  const intervals = search.space.trusted;
+  const intervals = search.space.enforcedIntervals;
   let cautiousSearch: OrderSearch | undefined;
   for (let stallLimit = INITIAL_STALL_LIMIT; budget.stepsLeft > 0; stallLimit *= 2) {
     const outcome = search.run(stallLimit);
     if (outcome === 'possible') return { outcome, order: search.order() };
-    const suspects =
+    const conflictingIntervals =
       outcome === 'impossible'
-        ? (refuteNear(register, intervals, search.furthestState, budget.subBudget(budget.stepsLeft / 4)) ?? trusted)
-        : (refuteNear(register, intervals, search.furthestState, budget.subBudget(stallLimit)) ??
-          refuteEarlier(register, intervals, search.furthestState, budget.subBudget(stallLimit)));
-    if (suspects !== null) return { outcome: 'impossible', suspects };
-    if (search.furthestState.doubt === 0 || stallLimit < STEPS_PER_INTERVAL * trusted.length) continue;
+        ? (findConflictNear(register, intervals, search.furthestState, budget.subBudget(budget.stepsLeft / 4)) ??
+          enforcedIntervals)
+        : (findConflictNear(register, intervals, search.furthestState, budget.subBudget(stallLimit)) ??
+          findConflictInPrefix(register, intervals, search.furthestState, budget.subBudget(stallLimit)));
+    if (conflictingIntervals !== null) return { outcome: 'impossible', conflictingIntervals };
+    if (search.furthestState.assumptionPenalty === 0 || stallLimit < STEPS_PER_INTERVAL * enforcedIntervals.length)
+      continue;
     // The search may have spent an unanswered write that it needs here, too long ago for backtracking to recover it. So
     // also run a search that is more reluctant to use such writes.
-    cautiousSearch ??= new OrderSearch(register, trusted, budget, CAUTIOUS_DOUBT_WEIGHT);
+    cautiousSearch ??= new OrderSearch(register, enforcedIntervals, budget, CAUTIOUS_PENALTY_WEIGHT);
     if (cautiousSearch.run(stallLimit / 2) === 'possible')
       return { outcome: 'possible', order: cautiousSearch.order() };
   }
-  return { outcome: 'unknown', at: register.intervals[search.furthestState.position] ?? register.intervals.at(-1)! };
+  return {
+    outcome: 'unknown',
+    stuckInterval: register.intervals[search.furthestState.position] ?? register.intervals.at(-1)!,
+  };
 }
 
 /**
  * Looks for a failure in prefixes of the history, so that a hard section cannot hide an obvious failure before it.
  * Prefixes are easier to decide because they have fewer operations with unknown outcomes.
  */
-function refuteEarlier(
+function findConflictInPrefix(
   register: Register,
-  trusted: IntervalIndex,
+  enforced: IntervalIndex,
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  const unreachedCount = trusted.all.length - trusted.countClosedBefore(stuckState.position);
+  const unreachedCount = enforced.all.length - enforced.countClosedBefore(stuckState.position);
   for (let count = MIN_PREFIX_LENGTH; count < unreachedCount && budget.stepsLeft > 0; count *= 2) {
-    const prefix = trusted.all.slice(-count);
+    const prefix = enforced.all.slice(-count);
     const search = new OrderSearch(register, prefix, budget.subBudget(budget.stepsLeft / 2));
     const outcome = search.run();
     if (outcome === 'possible') continue;
-    const suspects = refuteNear(register, trusted, search.furthestState, budget.subBudget(budget.stepsLeft / 2));
+    const suspects = findConflictNear(register, enforced, search.furthestState, budget.subBudget(budget.stepsLeft / 2));
     if (suspects !== null || outcome === 'impossible') return suspects ?? prefix;
   }
   return null;
 }
 
-function refuteNear(
+function findConflictNear(
   register: Register,
-  trusted: IntervalIndex,
+  enforced: IntervalIndex,
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  for (let reach = 1; reach < trusted.all.length && budget.stepsLeft > 0; reach *= 2) {
-    const suspects = intervalsNear(trusted, stuckState, reach);
+  for (let reach = 1; reach < enforced.all.length && budget.stepsLeft > 0; reach *= 2) {
+    const suspects = intervalsNear(enforced, stuckState, reach);
     const horizon = suspects.reduce((last, { closePosition }) => Math.max(last, closePosition), 0);
     const search = new OrderSearch(register, suspects, budget.subBudget(budget.stepsLeft / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;
@@ -97,9 +102,9 @@ function refuteNear(
  * Returns the intervals near a stuck state: about `reach` each of those placed last, those that close nearby, and those
  * that open next.
  */
-function intervalsNear(trusted: IntervalIndex, stuckState: OrderSearchState, reach: number): OperationInterval[] {
-  const { all } = trusted;
-  const next = trusted.countClosedBefore(stuckState.position);
+function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, reach: number): OperationInterval[] {
+  const { all } = enforced;
+  const next = enforced.countClosedBefore(stuckState.position);
   const nearbyIntervals = new Set<OperationInterval>();
   for (
     let state: OrderSearchState | null = stuckState;
@@ -107,7 +112,7 @@ function intervalsNear(trusted: IntervalIndex, stuckState: OrderSearchState, rea
     state = state.parent
   ) {
     const { placedInterval } = state;
-    if (placedInterval !== null && all[trusted.countClosedBefore(placedInterval.closePosition)] === placedInterval)
+    if (placedInterval !== null && all[enforced.countClosedBefore(placedInterval.closePosition)] === placedInterval)
       nearbyIntervals.add(placedInterval);
   }
   for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) nearbyIntervals.add(interval);

@@ -14,13 +14,14 @@ export interface OperationInterval {
   /** The last position at which the operation can take effect: its own call. */
   readonly closePosition: number;
   /** The action without its result. Equal requests are the same object. */
-  readonly request: RegisterAction;
-  /** The action with its result, or `request` itself if the result is unknown. Equal answers are the same object. */
-  readonly answer: RegisterAction;
+  readonly requestOnly: RegisterAction;
+  /** The action with its result, or `requestOnly` itself if the result is unknown. Equal values are the same object. */
+  readonly requestWithResult: RegisterAction;
 }
 
 export const isAnswered = (interval: OperationInterval): boolean => interval.operation.return !== undefined;
-export const byClosing = (a: OperationInterval, b: OperationInterval): number => a.closePosition - b.closePosition;
+export const byClosePosition = (a: OperationInterval, b: OperationInterval): number =>
+  a.closePosition - b.closePosition;
 /** Compares by return time. Both operations must have returned. */
 export const byReturn = (a: OperationInterval, b: OperationInterval): number =>
   a.operation.return! - b.operation.return! || b.closePosition - a.closePosition;
@@ -31,15 +32,16 @@ export const precedes = (a: OperationInterval, b: OperationInterval): boolean =>
 export class IntervalIndex {
   readonly all: readonly OperationInterval[];
   /** For each interval, the index of the next interval that opens sooner. */
-  readonly #sooner: number[];
+  readonly #nextOpeningSooner: number[];
 
   constructor(all: readonly OperationInterval[]) {
     this.all = all;
-    this.#sooner = all.map(() => 0);
+    this.#nextOpeningSooner = all.map(() => 0);
     for (let i = all.length - 1; i >= 0; i--) {
       let next = i + 1;
-      while (next < all.length && all[next]!.openPosition >= all[i]!.openPosition) next = this.#sooner[next]!;
-      this.#sooner[i] = next;
+      while (next < all.length && all[next]!.openPosition >= all[i]!.openPosition)
+        next = this.#nextOpeningSooner[next]!;
+      this.#nextOpeningSooner[i] = next;
     }
   }
 
@@ -60,7 +62,7 @@ export class IntervalIndex {
       const interval = this.all[i]!;
       const isOpen = interval.openPosition <= to;
       if (isOpen && test(interval)) matches.push(interval);
-      i = isOpen ? i + 1 : this.#sooner[i]!;
+      i = isOpen ? i + 1 : this.#nextOpeningSooner[i]!;
     }
     return matches;
   }

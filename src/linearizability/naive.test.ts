@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { cases } from '../dev/testing/cases.ts';
+import { scaledCaseCount } from '../dev/testing/cases.ts';
 import { checkHistory } from './check.ts';
 import { requestOf } from './model.ts';
 import { findVerdictError } from './testing/naive.ts';
@@ -58,8 +58,8 @@ const STORE_ACTIONS: readonly RegisterAction[] = [
   { op: 'increment' },
   { op: 'increment', result: '2' },
 ];
-const EXTRA_OPERATIONS = cases(1) > 1 ? 1 : 0;
-const TIMEOUT = cases(60_000);
+const EXTRA_OPERATIONS = scaledCaseCount(1) > 1 ? 1 : 0;
+const TIMEOUT = scaledCaseCount(60_000);
 
 test.each([
   [3 + EXTRA_OPERATIONS, 'of every kind', STORE_ACTIONS],
@@ -105,7 +105,7 @@ function perturb(operation: HistoryOperation, randomInt: RandomInt): HistoryOper
 test.each(Object.entries({ ...OPERATION_MIXES, awkward: edgeCases }))(
   'agrees with brute force on random histories of 5 to 11 operations: %s',
   (_, mix) => {
-    const count = cases(500);
+    const count = scaledCaseCount(500);
     let linearizableCount = 0;
     for (let seed = 0; seed < count; seed++) {
       const randomInt = seededRandomInt(seed);

@@ -5,7 +5,7 @@
 import { type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup, firstWhere } from './collections.ts';
-import { ANYTHING, type ValueCondition, holdsForValue, stepsFor } from './conditions.ts';
+import { ANY_VALUE, type ValueCondition, holdsForValue, preconditionCost } from './conditions.ts';
 import { knownValueAfter } from './model.ts';
 import type { Register } from './register.ts';
 import type { RegisterValue } from './types.ts';
@@ -35,53 +35,55 @@ export class ReaderIndex {
   readonly #register: Register;
   readonly #budget: StepBudget;
   /** Increments, keyed by their results. */
-  readonly #counted = new Map<RegisterValue, IntervalIndex>();
+  readonly #incrementsByResult = new Map<RegisterValue, IntervalIndex>();
   /** The earliest increment whose result is unknown. */
-  readonly #firstUncounted: OperationInterval | undefined;
+  readonly #firstUnknownIncrement: OperationInterval | undefined;
   /**
    * The intervals after which the value is known, each with the index of the next one that leaves a different value.
    */
-  readonly #known: {
+  readonly #knownValues: {
     readonly interval: OperationInterval;
     readonly value: RegisterValue;
     nextDifferentIndex: number;
   }[] = [];
-  readonly #followed = new Set<OperationInterval>();
+  readonly #tracedAppends = new Set<OperationInterval>();
 
-  /** `trusted` must be sorted by `closePosition`. */
-  constructor(register: Register, trusted: ReadonlySet<OperationInterval>, budget: StepBudget) {
+  /** `enforcedIntervals` must be sorted by `closePosition`. */
+  constructor(register: Register, enforcedIntervals: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
     this.#budget = budget;
     const incrementsByResult = new Map<RegisterValue, OperationInterval[]>();
-    for (const interval of trusted) {
-      const value = knownValueAfter(interval.answer);
+    for (const interval of enforcedIntervals) {
+      const value = knownValueAfter(interval.requestWithResult);
       if (value === undefined) continue;
-      this.#known.push({ interval, value, nextDifferentIndex: this.#known.length + 1 });
-      if (interval.request.op === 'increment') addToGroup(incrementsByResult, value, interval);
+      this.#knownValues.push({ interval, value, nextDifferentIndex: this.#knownValues.length + 1 });
+      if (interval.requestOnly.op === 'increment') addToGroup(incrementsByResult, value, interval);
     }
-    for (const known of this.#known.toReversed()) {
-      const next = this.#known[known.nextDifferentIndex];
+    for (const known of this.#knownValues.toReversed()) {
+      const next = this.#knownValues[known.nextDifferentIndex];
       if (next?.value === known.value) known.nextDifferentIndex = next.nextDifferentIndex;
     }
-    for (const [value, intervals] of incrementsByResult) this.#counted.set(value, new IntervalIndex(intervals));
+    for (const [value, intervals] of incrementsByResult)
+      this.#incrementsByResult.set(value, new IntervalIndex(intervals));
     const increments = register.writes.increments.all;
-    this.#firstUncounted = increments.findLast(
-      (interval) => !trusted.has(interval) || interval.answer === interval.request,
+    this.#firstUnknownIncrement = increments.findLast(
+      (interval) => !enforcedIntervals.has(interval) || interval.requestWithResult === interval.requestOnly,
     );
-    for (const interval of trusted) if (interval.answer !== interval.request) this.#trace(interval);
+    for (const interval of enforcedIntervals)
+      if (interval.requestWithResult !== interval.requestOnly) this.#trace(interval);
   }
 
   /** Traces the value that `observer` saw back to the writes that can have produced it. */
   #trace(observer: OperationInterval): void {
     let interval = observer;
     const { writes, precondition } = this.#register;
-    let observedValues = precondition(interval.answer, ANYTHING);
+    let observedValues = precondition(interval.requestWithResult, ANY_VALUE);
     for (let listsAllSources = true, gapCount = 0; observedValues.rule === null && this.#budget.stepsLeft > 0;) {
-      this.#budget.spend(stepsFor(observedValues));
+      this.#budget.spend(preconditionCost(observedValues));
       const lastOverwrite = this.#lastOtherValue(interval, observedValues);
       const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closePosition ?? Infinity);
       if (sources === null) return;
-      const unknownIncrement = this.#firstUncounted;
+      const unknownIncrement = this.#firstUnknownIncrement;
       const mayComeFromIncrement =
         unknownIncrement !== undefined &&
         !precedes(interval, unknownIncrement) &&
@@ -97,17 +99,17 @@ export class ReaderIndex {
             lastOverwrite === null || lastOverwrite === observer ? [observer] : [observer, lastOverwrite];
         if (
           !mayComeFromIncrement ||
-          ++gapCount > writes.unansweredIncrements ||
+          ++gapCount > writes.unansweredIncrementCount ||
           (gapCount > MAX_RETRACED_INCREMENTS && this.incrementOnlyValues.has(observedValues))
         )
           return;
         this.incrementOnlyValues.add(observedValues);
-        observedValues = precondition(unknownIncrement.request, observedValues);
+        observedValues = precondition(unknownIncrement.requestOnly, observedValues);
       } else {
-        if (sources.length > 1 || source.request.op !== 'append' || this.#followed.has(source)) return;
+        if (sources.length > 1 || source.requestOnly.op !== 'append' || this.#tracedAppends.has(source)) return;
         // The result of an append depends on the previous value, so trace that value too.
-        this.#followed.add((interval = source));
-        observedValues = precondition(source.request, observedValues);
+        this.#tracedAppends.add((interval = source));
+        observedValues = precondition(source.requestOnly, observedValues);
       }
     }
   }
@@ -127,7 +129,7 @@ export class ReaderIndex {
     for (const group of writes.sourcesOf(observedValues)) {
       this.#budget.spend(MAX_SOURCES);
       for (const equalWrites of group === writes.increments
-        ? observedValues.listedValues.map((v) => this.#counted.get(v))
+        ? observedValues.listedValues.map((v) => this.#incrementsByResult.get(v))
         : [group]) {
         sources.push(
           ...(equalWrites?.openBetween(
@@ -148,7 +150,7 @@ export class ReaderIndex {
    * `observedValues`.
    */
   #lastOtherValue(interval: OperationInterval, observedValues: ValueCondition): OperationInterval | null {
-    const known = this.#known;
+    const known = this.#knownValues;
     for (
       let i = firstWhere(known.length, (k) => known[k]!.interval.closePosition > interval.closePosition);
       i < known.length;

@@ -29,24 +29,29 @@ export function createRegister(
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
-    const request = getOrCreate(requests, requestKey(parsedRequest), () => parsedRequest);
+    const requestOnly = getOrCreate(requests, requestKey(parsedRequest), () => parsedRequest);
     const result = operation.return === undefined ? undefined : resultOf(operation);
-    let answer = request;
+    let requestWithResult = requestOnly;
     if (result !== undefined) {
-      const answersByResult = getOrCreate(answers, request, () => new Map<RegisterValue | boolean, RegisterAction>());
-      answer = getOrCreate(answersByResult, result, () => operation);
+      const answersByResult = getOrCreate(
+        answers,
+        requestOnly,
+        () => new Map<RegisterValue | boolean, RegisterAction>(),
+      );
+      requestWithResult = getOrCreate(answersByResult, result, () => operation);
     }
     return {
       operation,
       index,
       openPosition: firstWhere(closePosition, (i) => calls[i]! <= end),
       closePosition,
-      request,
-      answer,
+      requestOnly,
+      requestWithResult,
     };
   });
   const mayHavePaddedNumbers =
-    isPadded(initial) || intervals.some(({ request }) => request.op === 'append' || isPadded(valueWritten(request)));
+    isPadded(initial) ||
+    intervals.some(({ requestOnly }) => requestOnly.op === 'append' || isPadded(valueWritten(requestOnly)));
   return {
     initial,
     intervals,

@@ -7,9 +7,9 @@
 import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
-import { ANYTHING } from './conditions.ts';
+import { ANY_VALUE } from './conditions.ts';
 import type { Register } from './register.ts';
-import { isTaken, type OrderSearchState, OrderSearchSpace } from './states.ts';
+import { isAlreadyPlaced, type OrderSearchState, OrderSearchSpace } from './states.ts';
 
 export type OrderSearchOutcome = 'possible' | 'impossible' | 'unknown';
 
@@ -19,10 +19,10 @@ const MAX_BUCKET_SIZE = 64;
 interface Task {
   readonly state: OrderSearchState;
   /**
-   * Which moves to try from `state`. 'plain' moves place or skip the next interval to close, and are usually enough.
-   * 'other' moves are the fallback: they place an interval that closes later.
+   * Which moves to try from `state`. 'primary' moves place or skip the next interval to close, and are usually enough.
+   * 'fallback' moves place an interval that closes later.
    */
-  readonly moves: 'plain' | 'other';
+  readonly moves: 'primary' | 'fallback';
 }
 
 export class OrderSearch {
@@ -30,25 +30,30 @@ export class OrderSearch {
   furthestState: OrderSearchState;
   readonly space: OrderSearchSpace;
   readonly #budget: StepBudget;
-  readonly #caution: number;
+  readonly #penaltyWeight: number;
   /** A stack of tasks for each rank. */
   readonly #tasks = new Map<number, Task[]>();
-  #waiting = 0;
+  #taskCount = 0;
   #bestRank = 0;
   readonly #visited = new Map<number, OrderSearchState[]>();
 
   /**
-   * @param trusted The operations that must take effect and return their recorded results. All other operations may
+   * @param enforcedIntervals The operations that must take effect and return their recorded results. All other operations may
    * take effect with any result, or not at all.
-   * @param caution The weight of a state's `doubt` when ranking states. `doubt` is a penalty for unlikely assumptions,
-   * such as that an unanswered write took effect.
+   * @param penaltyWeight How strongly the search avoids unlikely assumptions, such as that an unanswered write took
+   * effect.
    */
-  constructor(register: Register, trusted: readonly OperationInterval[], budget: StepBudget, caution = 1) {
-    this.#caution = caution;
-    this.space = new OrderSearchSpace(register, trusted, budget);
+  constructor(
+    register: Register,
+    enforcedIntervals: readonly OperationInterval[],
+    budget: StepBudget,
+    penaltyWeight = 1,
+  ) {
+    this.#penaltyWeight = penaltyWeight;
+    this.space = new OrderSearchSpace(register, enforcedIntervals, budget);
     this.#budget = budget;
     this.furthestState = this.space.start;
-    this.#push({ state: this.furthestState, moves: 'plain' });
+    this.#push({ state: this.furthestState, moves: 'primary' });
   }
 
   /**
@@ -57,7 +62,7 @@ export class OrderSearch {
    */
   run(stallLimit = Infinity, horizon = Infinity): OrderSearchOutcome {
     let stepsLeftAtProgress = this.#budget.stepsLeft;
-    while (this.#waiting > 0) {
+    while (this.#taskCount > 0) {
       const { stepsLeft } = this.#budget;
       if (stepsLeft <= 0 || stepsLeftAtProgress - stepsLeft > stallLimit || this.furthestState.position > horizon)
         return 'unknown';
@@ -68,7 +73,7 @@ export class OrderSearch {
         stepsLeftAtProgress = stepsLeft;
       }
       if (isGoal) return 'possible';
-      for (const state of this.#expand(task).reverse()) if (state !== null) this.#push({ state, moves: 'plain' });
+      for (const state of this.#expand(task).reverse()) if (state !== null) this.#push({ state, moves: 'primary' });
     }
     return 'impossible';
   }
@@ -79,11 +84,11 @@ export class OrderSearch {
     for (let state: OrderSearchState | null = this.furthestState; state !== null; state = state.parent)
       path.push(state);
     const placedIntervals = new Set(path.map(({ placedInterval }) => placedInterval));
-    const unobservedWrites = this.space.trusted.all.filter((interval) => !placedIntervals.has(interval));
+    const unobservedWrites = this.space.enforcedIntervals.all.filter((interval) => !placedIntervals.has(interval));
     const order: OperationInterval[] = [];
     // Insert each unobserved write at the first point after its call where the value does not matter.
     for (const { position, condition, placedInterval } of path) {
-      while (condition === ANYTHING && (unobservedWrites.at(-1)?.closePosition ?? -1) >= position)
+      while (condition === ANY_VALUE && (unobservedWrites.at(-1)?.closePosition ?? -1) >= position)
         order.push(unobservedWrites.pop()!);
       if (placedInterval !== null) order.push(placedInterval);
     }
@@ -91,23 +96,22 @@ export class OrderSearch {
   }
 
   #expand({ state, moves }: Task): (OrderSearchState | null)[] {
-    if (moves === 'other') return this.space.otherMoves(state);
-    // A free move places a read whose result is already implied. It rules out no order, so no alternative is needed.
-    const freeMove = this.space.freeMove(state);
-    if (freeMove !== null) return [freeMove];
+    if (moves === 'fallback') return this.space.fallbackMoves(state);
+    // Placing a read whose result is already implied rules out no order, so no alternative is needed.
+    const impliedReadMove = this.space.placeImpliedRead(state);
+    if (impliedReadMove !== null) return [impliedReadMove];
     if (!this.#visit(state)) return [];
-    this.#push({ state, moves: 'other' });
-    return this.space.plainMoves(state);
+    this.#push({ state, moves: 'fallback' });
+    return this.space.primaryMoves(state);
   }
 
   /** Marks the state as visited. Returns false if a state that is at least as good was already visited. */
   #visit(state: OrderSearchState): boolean {
-    // `takenIntervals` are the intervals that are still open but already placed in the order.
     let hash = mixHash(mixHash(1, state.position), state.condition.id);
-    for (const interval of state.takenIntervals)
-      if (this.space.hasTrustedResult(interval)) hash = mixHash(hash, interval.closePosition);
+    for (const interval of state.placedOpenIntervals)
+      if (this.space.hasEnforcedResult(interval)) hash = mixHash(hash, interval.closePosition);
     let exactHash = mixHash(hash, state.lastUnconstrainedPosition);
-    for (const interval of state.takenIntervals) exactHash = mixHash(exactHash, interval.closePosition);
+    for (const interval of state.placedOpenIntervals) exactHash = mixHash(exactHash, interval.closePosition);
     for (const key of [hash, exactHash]) {
       const similarStates = this.#visited.get(key) ?? [];
       this.#budget.spend(similarStates.length);
@@ -120,30 +124,30 @@ export class OrderSearch {
   }
 
   /**
-   * Whether `a` is at least as good as `b`, so that `b` need not be explored. An interval is "taken" if it is still open
-   * but already placed in the order. `a` must not have used up an interval that is still available to `b`, and `a`
-   * must have placed every interval that `b` has taken, except those that are optional for `a`.
+   * Whether `a` is at least as good as `b`, so that `b` need not be explored. `a` must not have used up an interval that
+   * is still available to `b`, and `a` must have placed every open interval that `b` has placed, except
+   * those that are optional for `a`.
    */
   #dominates(a: OrderSearchState, b: OrderSearchState): boolean {
     return (
       a.position === b.position &&
       a.condition === b.condition &&
       a.lastUnconstrainedPosition >= b.lastUnconstrainedPosition &&
-      a.takenIntervals.every((interval) => isTaken(b, interval)) &&
-      b.takenIntervals.every((interval) => isTaken(a, interval) || !this.space.isRequired(a, interval))
+      a.placedOpenIntervals.every((interval) => isAlreadyPlaced(b, interval)) &&
+      b.placedOpenIntervals.every((interval) => isAlreadyPlaced(a, interval) || !this.space.isRequired(a, interval))
     );
   }
 
   #push(task: Task): void {
-    // Higher ranks are explored first: progress raises the rank, and unlikely assumptions (`doubt`) lower it.
-    const rank = task.state.position - this.#caution * task.state.doubt;
+    // Higher ranks are explored first: progress raises the rank, and unlikely assumptions lower it.
+    const rank = task.state.position - this.#penaltyWeight * task.state.assumptionPenalty;
     addToGroup(this.#tasks, rank, task);
     this.#bestRank = Math.max(this.#bestRank, rank);
-    this.#waiting++;
+    this.#taskCount++;
   }
 
   #pop(): Task {
-    this.#waiting--;
+    this.#taskCount--;
     for (; ; this.#bestRank--) {
       const task = this.#tasks.get(this.#bestRank)?.pop();
       if (task !== undefined) return task;

@@ -37,8 +37,8 @@ export interface LinearizabilityOptions {
 export type Anomaly =
   /** `write` returned before `read` was called, but `read` observed an older value. */
   | { readonly kind: 'staleRead'; readonly read: number; readonly write: number }
-  /** The get `earlier` returned before `read` was called, but `read` observed an older value. */
-  | { readonly kind: 'backInTime'; readonly read: number; readonly earlier: number }
+  /** `earlierRead` returned before `read` was called, but `read` observed an older value. */
+  | { readonly kind: 'backInTime'; readonly read: number; readonly earlierRead: number }
   /** The result of `read` is explained if `write` took effect twice. Both can refer to the same increment. */
   | { readonly kind: 'executedTwice'; readonly read: number; readonly write: number }
   /** No combination of the writes called so far produces the result of `read`. */
@@ -53,9 +53,9 @@ export type HistoryConflict = Anomaly & {
    */
   readonly operations: readonly number[];
   /** Writes that are not part of the conflict, but show where the observed values came from. */
-  readonly background: readonly number[];
+  readonly sourceWrites: readonly number[];
   /** Whether each of `operations` was proved necessary. False if the budget ran out first. */
-  readonly minimal: boolean;
+  readonly isMinimal: boolean;
 };
 
 /** For each operation, a time at which it can have taken effect. Null if the order omits it or none was found. */
@@ -64,6 +64,11 @@ export type LinearizationPoints = readonly (number | null)[];
 export type LinearizabilityVerdict = { readonly points: LinearizationPoints } & (
   | { readonly kind: 'linearizable'; readonly order: readonly number[] }
   | { readonly kind: 'notLinearizable'; readonly conflict: HistoryConflict }
-  /** The budget ran out on `key` at operation `at`. `open` is the number of operations in progress at its call. */
-  | { readonly kind: 'undecided'; readonly key: string; readonly at: number; readonly open: number }
+  /** The budget ran out on `key`. `concurrentCount` operations were in progress when the stuck one was called. */
+  | {
+      readonly kind: 'undecided';
+      readonly key: string;
+      readonly stuckOperationIndex: number;
+      readonly concurrentCount: number;
+    }
 );

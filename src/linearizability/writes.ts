@@ -8,22 +8,22 @@ import type { RegisterAction, RegisterValue } from './types.ts';
 export class WriteIndex {
   readonly all: IntervalIndex;
   readonly increments: IntervalIndex = new IntervalIndex([]);
-  readonly unansweredIncrements: number;
-  readonly #others: IntervalIndex;
+  readonly unansweredIncrementCount: number;
+  readonly #nonIncrements: IntervalIndex;
   readonly #initial: RegisterValue;
   readonly #byValue = new Map<RegisterValue, IntervalIndex[]>();
   readonly #bySuffix = new Map<string, IntervalIndex>();
   readonly #suffixLengths = new Set<number>();
   /** The numbers from which a series of increments can start, in ascending order. */
-  readonly #bases: readonly number[];
+  readonly #incrementBases: readonly number[];
   readonly #sources = new Map<ValueCondition, readonly IntervalIndex[]>();
 
   constructor(intervals: readonly OperationInterval[], initial: RegisterValue) {
-    this.all = new IntervalIndex(intervals.filter(({ request }) => request.op !== 'get'));
-    this.#others = new IntervalIndex(this.all.all.filter(({ request }) => request.op !== 'increment'));
+    this.all = new IntervalIndex(intervals.filter(({ requestOnly }) => requestOnly.op !== 'get'));
+    this.#nonIncrements = new IntervalIndex(this.all.all.filter(({ requestOnly }) => requestOnly.op !== 'increment'));
     this.#initial = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
-    for (const interval of this.all.all) addToGroup(byRequest, interval.request, interval);
+    for (const interval of this.all.all) addToGroup(byRequest, interval.requestOnly, interval);
     for (const [request, equalWrites] of byRequest) {
       const group = new IntervalIndex(equalWrites);
       if (request.op === 'increment') this.increments = group;
@@ -32,8 +32,8 @@ export class WriteIndex {
         this.#suffixLengths.add(request.value.length);
       } else addToGroup(this.#byValue, valueWritten(request), group);
     }
-    this.unansweredIncrements = this.increments.all.filter((interval) => !isAnswered(interval)).length;
-    this.#bases = [initial, ...this.#byValue.keys()]
+    this.unansweredIncrementCount = this.increments.all.filter((interval) => !isAnswered(interval)).length;
+    this.#incrementBases = [initial, ...this.#byValue.keys()]
       .map(Number)
       .filter(Number.isInteger)
       .sort((a, b) => a - b);
@@ -57,25 +57,25 @@ export class WriteIndex {
   }
 
   /**
-   * Returns false only if the writes from `position` onward, excluding `takenIntervals`, cannot satisfy the condition.
+   * Returns false only if the writes from `position` onward, excluding those already placed, cannot satisfy the condition.
    */
   canReach(condition: ValueCondition, position: number, takenIntervals: readonly OperationInterval[]): boolean {
     if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.all.length - group.countClosedBefore(position);
-      for (const { request } of takenIntervals) if (request === group.all[0]!.request) remainingWrites--;
+      for (const { requestOnly } of takenIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;
       if (group !== this.increments || this.#bySuffix.size > 0) return remainingWrites > 0;
       return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });
   }
 
   /** Whether increments are the only writes that are open between two positions. */
-  onlyIncrement(from: number, to: number): boolean {
-    return this.#others.openBetween(from, to, () => true, 1).length === 0;
+  hasOnlyIncrementsBetween(from: number, to: number): boolean {
+    return this.#nonIncrements.openBetween(from, to, () => true, 1).length === 0;
   }
 
   #incrementsTo(number: number): number {
-    const firstHigherIndex = firstWhere(this.#bases.length, (i) => this.#bases[i]! >= number);
-    return number - (this.#bases[firstHigherIndex - 1] ?? -Infinity);
+    const firstHigherIndex = firstWhere(this.#incrementBases.length, (i) => this.#incrementBases[i]! >= number);
+    return number - (this.#incrementBases[firstHigherIndex - 1] ?? -Infinity);
   }
 }

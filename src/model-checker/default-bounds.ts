@@ -9,7 +9,7 @@ import type { ModelCheckBounds, ModelCheckQuery } from './types.ts';
 const STEPS_BY_CLUSTER_SIZE = [16, 16, 16, 14, 10, 9];
 
 export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelCheckBounds {
-  const { nodes, dials: settings } = world;
+  const { nodes, settings } = world;
   const highestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const highestIndex = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
   // Messages in flight also multiply the number of runs and break the symmetry between servers, so allow one step less.
@@ -30,8 +30,8 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
     writes: Math.min(steps, Math.max(defaults.writes, goalIndex - highestIndex)),
   });
   switch (query.kind) {
-    case 'wins':
-    case 'votes':
+    case 'winsElection':
+    case 'votesFor':
       return boundsReaching(query.term);
     case 'entryCommitted':
     case 'entryApplied':

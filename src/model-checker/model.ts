@@ -24,25 +24,25 @@ export function modelFromWorld(
     const startingServer = isDown ? { ...server, persistent: diskState } : withWaitingClients(server, world);
     return {
       server: withoutRounds(startingServer),
-      down: isDown,
+      isDown,
       outbox: [],
-      disk: diskState === startingServer.persistent ? undefined : diskState,
+      diskState: diskState === startingServer.persistent ? undefined : diskState,
     };
   });
   for (let i = 0; i < newServerCount; i++)
-    nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
+    nodes.push({ server: bootNewServer(nodes.length + 1), isDown: false, outbox: [] });
   return {
     ...requirements,
     options: world.options,
     // Reads don't change replicated state, so only a query about reads includes them.
     bounds: { ...bounds, reads: requirements.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
-    newServers: newServerCount,
-    // Under the manual clock, `held` contains all messages in flight.
-    earlierMessages: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
-    // `guaranteesVoid` is set once a rule was off or a disk lost data, so a term may have two leaders.
-    recordsEntryCreators: world.guaranteesVoid,
-    stateAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
+    newServerCount,
+    // Under the manual clock, `heldMessages` contains all messages in flight.
+    preexistingMessages: world.heldMessages.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
+    // After a rule was disabled or a disk lost data, a term may have two leaders.
+    recordsEntryCreators: world.hasLostSafetyGuarantees,
+    snapshotDataAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
   };
 }
 
@@ -60,7 +60,6 @@ export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
 function withWaitingClients(server: Server, world: World): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return server;
-  // `registers` is true while the operation is still registering its session.
-  const pending = role.pending.filter(({ request }) => findOpenOperation(world, request)?.registers === false);
+  const pending = role.pending.filter(({ request }) => findOpenOperation(world, request)?.needsSession === false);
   return { ...server, volatile: { ...server.volatile, role: { ...role, pending } } };
 }

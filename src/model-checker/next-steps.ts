@@ -1,6 +1,6 @@
 /** Lists what could happen next: all runs of one or two steps, grouped by their effect on each server. */
 import { followWholeScript, successors } from './engine/scripted-steps.ts';
-import { NO_GHOST } from './engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from './engine/commit-ghost.ts';
 import { StateSpace, type StateRow } from './engine/state-space.ts';
 import type { ModelNode, ModelStep } from './engine/types.ts';
 import { bootServer } from '../raft/index.ts';
@@ -14,25 +14,25 @@ import { replaySteps } from './replay/replay.ts';
 import { describeStep } from './replay/step-text.ts';
 import type { ModelChoice, WitnessRun, NextOutcome } from './types.ts';
 
-const CATEGORY_ORDER: readonly NextOutcome['about'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
+const CATEGORY_ORDER: readonly NextOutcome['category'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
 
 const spaceOf = (preparedWorld: World): StateSpace<unknown> =>
   new StateSpace(
     modelFromWorld(
       preparedWorld,
       { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
-      { observer: NO_GHOST, goal: {} },
+      { observer: NO_GHOST_STATE, goal: {} },
     ),
   );
 
 /**
  * A server that is down has already lost its volatile state (PS-4), so compare with its state just after a restart.
  */
-function differencesAt({ server, down: isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
+function differencesAt({ server, isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
   if (!isDown) return serverDifferences(server, after.server);
-  if (after.down) return [];
+  if (after.isDown) return [];
   return [
-    { about: 'role', description: 'restarts' },
+    { category: 'role', description: 'restarts' },
     ...serverDifferences(bootServer(server.id, server.persistent), after.server),
   ];
 }
@@ -48,21 +48,21 @@ export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly
   function recordOutcomes(...run: readonly ModelStep[]): void {
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
-      for (const { about: category, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
+      for (const { category, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
         const change = `S${server.id} ${description}`;
-        const { runs: runCount = 0, steps = run.map((step) => describeStep(step, world.options)) } =
+        const { runCount = 0, steps = run.map((step) => describeStep(step, world.options)) } =
           outcomes.get(change) ?? {};
-        outcomes.set(change, { change, about: category, server: server.id, runs: runCount + 1, steps });
+        outcomes.set(change, { change, category, server: server.id, runCount: runCount + 1, steps });
       }
     }
   }
 
-  const firstSteps = stepsFrom(space.first);
+  const firstSteps = stepsFrom(space.initialState);
   for (const { step } of firstSteps) recordOutcomes(step);
   for (const firstStep of firstSteps)
     for (const { step } of stepsFrom(firstStep.state)) recordOutcomes(firstStep.step, step);
   const compareOutcomes = (a: NextOutcome, b: NextOutcome) =>
-    CATEGORY_ORDER.indexOf(a.about) - CATEGORY_ORDER.indexOf(b.about) ||
+    CATEGORY_ORDER.indexOf(a.category) - CATEGORY_ORDER.indexOf(b.category) ||
     a.steps.length - b.steps.length ||
     a.server - b.server;
   return { ok: true, outcomes: [...outcomes.values()].sort(compareOutcomes) };

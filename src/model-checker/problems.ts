@@ -3,7 +3,7 @@ import { paperOptionsOf } from '../sim/settings/options.ts';
 import { type ClaimId, getClaim } from './claims/index.ts';
 import type { Claim } from './claims/claim.ts';
 import { type ScriptedStep, followWholeScript } from './engine/scripted-steps.ts';
-import { NO_GHOST } from './engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from './engine/commit-ghost.ts';
 import { StateSpace } from './engine/state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './engine/initial-cluster.ts';
 import { defaultRun, type Run } from '../sim/index.ts';
@@ -19,13 +19,13 @@ const SCRIPT_BOUNDS: ModelCheckBounds = {
   writes: Infinity,
   crashes: Infinity,
   snapshots: Infinity,
-  flights: 2,
+  messagesInFlight: 2,
 };
 
 /** Builds a run under the manual clock. Messages that the steps in `script` sent but did not deliver stay in flight. */
-export function runFrom(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
+export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
   const { maxEntries, snapshotParts, ...raftOptions } = initialOptions(start);
-  const { servers, unsafe: brokenRules, logs } = start;
+  const { servers, disabledRules, logs } = start;
   const defaults = defaultRun(1, servers);
   const initialServers = createInitialCluster(start).servers.map(
     ({ id, persistent: { currentTerm, votedFor, log } }) => {
@@ -36,17 +36,21 @@ export function runFrom(start: InitialCluster, script: readonly ScriptedStep[] =
     ...defaults.options,
     ...paperOptionsOf(raftOptions),
     maxEntries,
-    ...(brokenRules && { unsafe: brokenRules }),
+    ...(disabledRules && { unsafe: disabledRules }),
     ...(snapshotParts && { snapshotParts }),
   };
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
   if (script.length === 0) return initialRun;
   const preparedWorld = prepareWorld(worldAfter(initialRun));
   const space = new StateSpace(
-    modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, { observer: NO_GHOST, goal: {}, seesMessages: true }),
+    modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {
+      observer: NO_GHOST_STATE,
+      goal: {},
+      observesDeliveries: true,
+    }),
   );
   const { run, state } = followWholeScript(space, script);
-  const { nodes, flights: messagesInFlight } = space.cluster(state);
+  const { nodes, messagesInFlight } = space.toCluster(state);
   return replaySteps(preparedWorld, run, {
     keptMessages: [...messagesInFlight, ...nodes.flatMap(({ outbox }) => outbox)],
     dropsOthers: true,
@@ -55,26 +59,32 @@ export function runFrom(start: InitialCluster, script: readonly ScriptedStep[] =
 
 /** Checks safety in runs of any length, with three servers, three terms, two writes and two messages in flight. */
 export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
-  run: runFrom({ servers: 3 }),
-  query: { kind: 'breaks', property: 'any' },
-  bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
+  run: buildRun({ servers: 3 }),
+  query: { kind: 'violatesProperty', property: 'any' },
+  bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, messagesInFlight: 2 },
 };
 
 export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'statement' | 'kind'> {
-  const { statement, kind, start, setupSteps: script, bounds } = getClaim(id);
-  const { term, steps = Infinity, flights: messagesInFlight = 0, entries } = bounds;
+  const { statement, kind, initialCluster, setupSteps: script, bounds } = getClaim(id);
+  const { term, steps = Infinity, messagesInFlight = 0, maxLogLength } = bounds;
   const searchBounds = {
     ...ELECTIONS_ONLY,
     term,
     steps,
-    flights: messagesInFlight,
-    writes: entries === 0 ? 0 : Infinity,
+    messagesInFlight,
+    writes: maxLogLength === 0 ? 0 : Infinity,
     crashes: Infinity,
   };
-  return { statement, kind, run: runFrom(start, script), query: { kind: 'claim', claim: id }, bounds: searchBounds };
+  return {
+    statement,
+    kind,
+    run: buildRun(initialCluster, script),
+    query: { kind: 'claim', claim: id },
+    bounds: searchBounds,
+  };
 }
 
-/** Returns the same problem without any broken rules. */
+/** Returns the same problem without any disabled rules. */
 export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
   const { unsafe: _unsafe, ...options } = problem.run.options;
   return { ...problem, run: { ...problem.run, options } };

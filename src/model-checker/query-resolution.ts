@@ -21,19 +21,17 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'entryCommitted':
     case 'entryApplied':
       return resolveEntry(world, query);
-    case 'wins':
+    case 'winsElection':
       return resolveElection(world, query);
-    case 'votes':
+    case 'votesFor':
       return { query, notes: voteNotes(world, query) };
     case 'staleRead':
-      // `way` is the read mode. It defaults to the mode that the run's clients use.
-      return { query: { way: world.clients.reads, ...query }, notes: [] };
-    case 'committedLost':
-    case 'committedOverwritten': {
+      return { query: { readMode: world.clients.readMode, ...query }, notes: [] };
+    case 'committedEntryLost':
+    case 'committedEntryOverwritten': {
       const note =
         'A rule was turned off or a disk lost data, so a server’s commitIndex may be wrong. The model checker still treats an entry as committed once any server’s commitIndex has reached that entry.';
-      // `guaranteesVoid` is set once a rule was off or a disk lost data.
-      return { query, notes: world.guaranteesVoid ? [note] : [] };
+      return { query, notes: world.hasLostSafetyGuarantees ? [note] : [] };
     }
     default:
       return { query, notes: [] };
@@ -70,7 +68,7 @@ function otherEntryNotes(world: World, index: Index, term: Term): string[] {
 }
 
 function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): ResolvedQuery {
-  const { server, lacking: missingIndex, down: downServers = [] } = query;
+  const { server, missingEntryIndex: missingIndex, downServers = [] } = query;
   const node = world.nodes[server - 1];
   const notes: string[] = [];
   if (node?.status === 'up' && isLeading(node.server)) {
@@ -84,10 +82,10 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
     if (isMajority(configuration, isRunning) && !isMajority(configuration, mayVote))
       notes.push(restrictionNote(`keeps S${server} from getting a majority`));
   }
-  if (missingIndex === undefined || query.lackingTerm !== undefined) return { query, notes };
+  if (missingIndex === undefined || query.missingEntryTerm !== undefined) return { query, notes };
   const missingTerm = defaultTermAt(world, missingIndex);
   return {
-    query: { ...query, lackingTerm: missingTerm },
+    query: { ...query, missingEntryTerm: missingTerm },
     notes: [...otherEntryNotes(world, missingIndex, missingTerm), ...notes],
   };
 }
@@ -98,9 +96,14 @@ const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly str
 /**
  * Whether the voter would reject the candidate because of its log. Always false if Raft's guarantees no longer hold.
  */
-function isBehind({ nodes, guaranteesVoid }: World, candidate: ServerId, voter: ServerId): boolean {
+function isBehind({ nodes, hasLostSafetyGuarantees }: World, candidate: ServerId, voter: ServerId): boolean {
   const [candidateLog, voterLog] = [candidate, voter].map((id) => nodes[id - 1]?.durable.log);
-  return !guaranteesVoid && candidateLog !== undefined && voterLog !== undefined && !isUpToDate(candidateLog, voterLog);
+  return (
+    !hasLostSafetyGuarantees &&
+    candidateLog !== undefined &&
+    voterLog !== undefined &&
+    !isUpToDate(candidateLog, voterLog)
+  );
 }
 
 const restrictionNote = (effect: string): string =>

@@ -18,11 +18,13 @@ test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule i
     .split('\n')
     .find((line) => line.includes(`): \`${standardName(rule)}\``));
   expect(tableRow?.replace(/ +/g, ' ')).toContain(
-    necessity.kind === 'search' ? `| ${necessity.property} | ${necessity.steps} |` : necessity.why,
+    necessity.kind === 'search' ? `| ${necessity.property} | ${necessity.steps} |` : necessity.reason,
   );
   if (necessity.kind !== 'search') {
     const example =
-      necessity.scenario === null ? readFile(`../${necessity.file}`) : findLibraryScenario(necessity.scenario)!.text;
+      necessity.exampleScenario === null
+        ? readFile(`../${necessity.exampleFile}`)
+        : findLibraryScenario(necessity.exampleScenario)!.text;
     expect(example).toMatch(new RegExp(`${rule}|${standardName(rule)}`));
     return;
   }
@@ -30,7 +32,8 @@ test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule i
   const witness = findRun(worldAfter(run), query, bounds);
   expect(witness.steps).toHaveLength(necessity.steps);
   const world = replayFromStart(witness);
-  if (query.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+  if (query.kind === 'staleRead')
+    expect(checkHistory(clientHistory(world).checkerOperations).kind).toBe('notLinearizable');
   else {
     const firstViolation = toArray(world.violations).find(({ check }) => checkOf(check).label === necessity.property);
     expect(firstViolation?.event).toBeGreaterThanOrEqual(witness.steps.at(-2)!.end.events);
@@ -48,7 +51,7 @@ test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirect
 );
 
 test('fixedTimeouts: servers that start at the same time have a split vote in every term', () => {
-  const world = createWorld(defaultRun(1, 3), { unsafe: ['fixedTimeouts'] });
+  const world = createWorld(defaultRun(1, 3), { extraDisabledRules: ['fixedTimeouts'] });
   advanceTo(world, 3_000_000);
   expect([newestLeader(world), world.nodes[0]!.durable.currentTerm]).toEqual([null, 20]);
 });

@@ -8,7 +8,7 @@ import type { InitialCluster } from './engine/initial-cluster.ts';
 import type { MutantId } from '../raft/index.ts';
 import { type CheckId, checkOf } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
-import { runFrom } from './problems.ts';
+import { buildRun } from './problems.ts';
 import type { ModelCheckBounds, RuleNecessity, ModelCheckQuery } from './types.ts';
 
 type ViolatedProperty = CheckId | 'linearizability';
@@ -37,48 +37,46 @@ function violates(
 ): NecessityFactory {
   return (rule) => {
     const isRead = property === 'linearizability';
-    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property };
-    const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, script);
+    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'violatesProperty', property };
+    const run = buildRun({ servers: 3, ...start, disabledRules: [rule] }, script);
     const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...bounds, steps } };
     return {
       kind: 'search',
       problem,
       property: isRead ? 'Linearizability' : checkOf(property).label,
       steps,
-      from: description,
+      startDescription: description,
     };
   };
 }
 
 /**
- * `progress` means that the rule is needed only for liveness, and `beyond` that the violation lies outside the model.
+ * `livenessOnly` means that the rule is needed only for liveness, and `outsideModel` that no search can
+ * reach the violation.
  * `example` is the name of a library scenario, or the path in `src` of a file that demonstrates the problem.
  */
-function notSearchable(kind: 'progress' | 'beyond', reason: string, example: string): NecessityFactory {
+function notSearchable(kind: 'livenessOnly' | 'outsideModel', reason: string, example: string): NecessityFactory {
   return () =>
     example.endsWith('.ts')
-      ? { kind, why: reason, scenario: null, file: example }
-      : { kind, why: reason, scenario: example };
+      ? { kind, reason, exampleScenario: null, exampleFile: example }
+      : { kind, reason, exampleScenario: example };
 }
 
-const IN_ONE_CHUNK: RuleStart = {
+const SINGLE_CHUNK_SNAPSHOTS: RuleStart = {
   description: `${NEW_CLUSTER} that sends each snapshot in one chunk`,
   snapshotParts: 1,
 };
 const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';
-const TRAPS = 'raft/paper/traps.test.ts';
+const COMMON_BUG_TESTS = 'raft/paper/traps.test.ts';
 const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
-/**
- * Keyed by the id of the broken rule. In the bounds, `flights` counts messages in flight and `changes` counts
- * membership changes.
- */
+/** Keyed by the id of the disabled rule. In the bounds, `changes` counts membership changes. */
 const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   losesTail: violates('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
-  countsLateVotes: violates('electionSafety', 6, { term: 2, flights: 1 }),
+  countsLateVotes: violates('electionSafety', 6, { term: 2, messagesInFlight: 1 }),
   countsLateReplies: violates(
     'commitRule',
     7,
@@ -91,7 +89,7 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
         ...campaign(1, 2, 3),
         ...clientWrite(1),
         ...clientWrite(1),
-        { do: 'request', flight: { from: 1, to: 3 }, answer: 'late' },
+        { do: 'request', rpc: { from: 1, to: 3 }, replyFate: 'delayed' },
         ...campaign(2, 4, 5),
         ...clientWrite(2),
       ],
@@ -106,11 +104,11 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   skipsCheckOnHeartbeat: violates('commitRule', 8, { term: 2, writes: 2 }),
   appendsUnchecked: violates('logMatching', 8, { term: 2, writes: 2 }),
   keepsConflicts: violates('commitRule', 7, { term: 2, writes: 2 }),
-  truncatesAlways: violates('leaderCompleteness', 8, { term: 2, writes: 1, flights: 1 }),
+  truncatesAlways: violates('leaderCompleteness', 8, { term: 2, writes: 1, messagesInFlight: 1 }),
   commitsOwnEnd: violates(
     'stateMachineSafety',
     12,
-    { term: 4, writes: 1, flights: 1 },
+    { term: 4, writes: 1, messagesInFlight: 1 },
     {
       description: 'three servers with the logs [1 1], [1] and [1], and one entry per AppendEntries',
       logs: ['1 1', '1', '1'],
@@ -118,12 +116,17 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
     },
   ),
   commitsByCount: violates('leaderCompleteness', 14, { term: 4, writes: 2 }),
-  installsOlder: violates('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_CHUNK),
+  installsOlder: violates(
+    'applyOrder',
+    12,
+    { term: 1, writes: 2, snapshots: 2, messagesInFlight: 1 },
+    SINGLE_CHUNK_SNAPSHOTS,
+  ),
   dropsLogForSnapshot: violates(
     'leaderCompleteness',
     11,
-    { term: 2, writes: 2, snapshots: 1, flights: 1 },
-    IN_ONE_CHUNK,
+    { term: 2, writes: 2, snapshots: 1, messagesInFlight: 1 },
+    SINGLE_CHUNK_SNAPSHOTS,
   ),
   switchesDirectly: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
   countsUnion: violates('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
@@ -149,71 +152,75 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   ),
 
   countsUnwrittenCopy: notSearchable(
-    'beyond',
+    'outsideModel',
     'A committed entry can be lost if the leader’s disk is slow. The model checker cannot show this, because its disk writes take no time.',
     'raft/testing/safety-counterexamples.ts',
   ),
   executesRepeats: notSearchable(
-    'beyond',
+    'outsideModel',
     'A retried write is executed twice. The model checker cannot show this, because its clients never retry.',
     'sessions-ignored',
   ),
-  leasesWithoutLoyalty: notSearchable('beyond', STALE_LEASE_READ, 'lease-without-loyalty'),
-  votesAfterRestart: notSearchable('beyond', STALE_LEASE_READ, 'lease-restarted-voter'),
+  leasesWithoutLoyalty: notSearchable('outsideModel', STALE_LEASE_READ, 'lease-without-loyalty'),
+  votesAfterRestart: notSearchable('outsideModel', STALE_LEASE_READ, 'lease-restarted-voter'),
 
   ignoresTermOfReplies: notSearchable(
-    'progress',
+    'livenessOnly',
     'A stale leader ignores the higher term in replies, so it keeps acting as leader even though its RPCs are rejected.',
     'raft/paper/mutants.test.ts',
   ),
-  wantsLongerLog: notSearchable('progress', 'If all logs are identical, no candidate can win an election.', TRAPS),
+  wantsLongerLog: notSearchable(
+    'livenessOnly',
+    'If all logs are identical, no candidate can win an election.',
+    COMMON_BUG_TESTS,
+  ),
   timerHearsRefusals: notSearchable(
-    'progress',
+    'livenessOnly',
     'A candidate that cannot win keeps resetting the other servers’ election timers, so they never start an election.',
-    TRAPS,
+    COMMON_BUG_TESTS,
   ),
   fixedTimeouts: notSearchable(
-    'progress',
+    'livenessOnly',
     'Split votes can repeat indefinitely.',
     'model-checker/rule-necessity.test.ts',
   ),
   lowersCommitIndex: notSearchable(
-    'progress',
+    'livenessOnly',
     'A follower’s commitIndex can drop below an entry that the follower has already applied.',
     'commit-index-falls',
   ),
   refusesBelowSnapshot: notSearchable(
-    'progress',
+    'livenessOnly',
     'A follower rejects entries that its snapshot covers, so the leader backtracks without making progress.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   preVoteNamesOwnTerm: notSearchable(
-    'progress',
+    'livenessOnly',
     'Granted pre-votes are not counted, so no election starts.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   timerHearsPreVotes: notSearchable(
-    'progress',
+    'livenessOnly',
     'A server that cannot win keeps resetting the other servers’ election timers, so they never start a PreVote round.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   leadsUnheard: notSearchable(
-    'progress',
+    'livenessOnly',
     'A leader that receives no replies keeps sending heartbeats, which prevents the other servers from electing a new leader.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   ignoresSuccessor: notSearchable(
-    'progress',
+    'livenessOnly',
     'A leadership transfer causes as much downtime as a leader crash.',
     'transfer-ignored',
   ),
   resignsEarly: notSearchable(
-    'progress',
+    'livenessOnly',
     'A leader that is being removed can be reelected repeatedly, and it steps down each time.',
     'remove-leader-too-early',
   ),
   addsBehind: notSearchable(
-    'progress',
+    'livenessOnly',
     'A new voter can block all commits until its log has caught up.',
     'added-behind',
   ),

@@ -1,21 +1,28 @@
 /** A query translated for the engine: the goal, and what the model must track to recognize it. */
-import { NO_GHOST } from './engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from './engine/commit-ghost.ts';
 import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
-type ModelFields = 'observer' | 'namedServers' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
+type ModelFields =
+  | 'observer'
+  | 'namedServers'
+  | 'observesCrashes'
+  | 'observesDeliveries'
+  | 'observesClientResponses'
+  | 'readMode'
+  | 'excludesStep';
 
 export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, ModelFields> {
   readonly goal: SearchGoal<Ghost>;
   /** Bounds that the query itself imposes. */
-  readonly extraBounds?: Pick<ModelBounds, 'entries' | 'participants'>;
+  readonly extraBounds?: Pick<ModelBounds, 'maxLogLength' | 'participants'>;
   /** Sentences that describe `extraBounds`, to be shown with a "no". */
   readonly assumptions?: readonly string[];
 }
 
 /** The target for a query that is already true in the starting state. */
-export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST, goal: { matchesState: () => true } };
+export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST_STATE, goal: { matchesState: () => true } };
 
 /** The query can't be checked in this world. The message is shown to the user. */
 export class UnsupportedQueryError extends Error {}

@@ -40,7 +40,7 @@ import {
   worldAfter,
 } from './index.ts';
 import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
-import { runFrom } from './problems.ts';
+import { buildRun } from './problems.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 /** Returns a world one second into a run under the automatic clock, when a leader has committed its first entry. */
@@ -49,7 +49,7 @@ function runningWorld(preset: PresetId = 'paper', servers = 3): World {
   advanceTo(world, 1_000_000);
   return world;
 }
-const withLogs = (...logs: string[]) => worldAfter(runFrom({ servers: logs.length, logs }));
+const withLogs = (...logs: string[]) => worldAfter(buildRun({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
 const resultKindOf = (...args: Parameters<typeof checkQuery>) => checkQuery(...args).result?.kind;
@@ -71,37 +71,44 @@ describe('entries and elections', () => {
   });
 
   test('an election query counts only a win by the named server', () => {
-    expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
-    // `lacking: 2` asks for a win without entry 2. `decisive` is the step that best explains the result.
-    expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
+    expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'winsElection', server: 3 })))?.id).toBe(
+      3,
+    );
+    expect(findRun(figure8, { kind: 'winsElection', server: 3, missingEntryIndex: 2 }).decisiveEvent).toMatchObject({
+      stepIndex: 1,
+      rule: 'RV-3',
+    });
     const worldWithS3Behind = withLogs('1 1', '1 1', '1');
-    expect(resultKindOf(worldWithS3Behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
-    expect(logsIn(replayFromStart(findRun(worldWithS3Behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
+    expect(resultKindOf(worldWithS3Behind, { kind: 'winsElection', server: 3, missingEntryIndex: 2 })).toBe('none');
+    expect(logsIn(replayFromStart(findRun(worldWithS3Behind, { kind: 'winsElection', server: 3 })))[2]).toEqual([1, 1]);
   });
 
-  test('a committed entry is lost only with a rule off', () => {
-    const world = worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
-    expect(resultKindOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
+  test('a committed entry is lost only with a disabled rule', () => {
+    const world = worldAfter(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+    expect(resultKindOf(world, { kind: 'committedEntryLost' }, { term: 2 })).toBe('none');
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(
-      logsIn(replayFromStart(findRun(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
+      logsIn(replayFromStart(findRun(world, { kind: 'committedEntryLost' }, { term: 2 }))).filter(
+        ([term]) => term === 2,
+      ),
     ).toHaveLength(2);
   });
 
   test('a RequestVote that was dropped before the search is not sent again', () => {
     const world = withLogs('', '', '');
     executeCommand(world, 'timeout', { server: 1 });
-    expect(findRun(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
-    // Under the manual clock, `held` contains all messages in flight.
-    for (const { id } of world.held) executeCommand(world, 'drop', { message: id });
-    expect(resultKindOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
+    expect(findRun(world, { kind: 'winsElection', server: 1 }, { term: 1 }).steps).toHaveLength(1);
+    for (const { id } of world.heldMessages) executeCommand(world, 'drop', { message: id });
+    expect(resultKindOf(world, { kind: 'winsElection', server: 1 }, { term: 1 })).toBe('none');
   });
 
   test('a crashed and isolated server can restart and win, even if the bounds allow no crashes', () => {
     const world = runningWorld();
     executeCommand(world, 'crash', { server: 2 });
     executeCommand(world, 'partition', { sides: [[2], [1, 3]] });
-    expect(newestLeader(replayFromStart(findRun(world, { kind: 'wins', server: 2 }, { crashes: 0 })))?.id).toBe(2);
+    expect(newestLeader(replayFromStart(findRun(world, { kind: 'winsElection', server: 2 }, { crashes: 0 })))?.id).toBe(
+      2,
+    );
   });
 });
 
@@ -118,7 +125,7 @@ describe('conditions', () => {
     leaderResigns: () => runningWorld('etcd'),
     logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
-    violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
+    violation: () => worldAfter(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
   };
 
   test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])(
@@ -139,13 +146,13 @@ describe('conditions', () => {
   test('"without" excludes the runs in which another condition becomes true', () => {
     const worldWithS3Behind = withLogs('1', '1', '');
     const witness = findRun(worldWithS3Behind, {
-      kind: 'wins',
+      kind: 'winsElection',
       server: 3,
-      without: condition('leaderElected', { server: 1 }),
+      excludedCondition: condition('leaderElected', { server: 1 }),
     });
     expect(witness.steps[1]!.description).toContain('so S2 becomes the leader');
     const excludedCondition = condition('messageArrives', { kind: 'append', server: 3 });
-    expect(resultKindOf(worldWithS3Behind, { kind: 'wins', server: 3, without: excludedCondition }, { steps: 8 })).toBe(
+    expect(resultKindOf(worldWithS3Behind, { kind: 'winsElection', server: 3, excludedCondition }, { steps: 8 })).toBe(
       'none',
     );
   });
@@ -160,7 +167,7 @@ test.each([
   [{ leader: null }, false],
   [{ log: { S2: '1' } }, true],
 ])('finds a run for the expectation %j (negated: %s)', (expected, isNegated) => {
-  const world = replayFromStart(findRun(runningWorld(), { kind: 'expect', expect: expected, not: isNegated }));
+  const world = replayFromStart(findRun(runningWorld(), { kind: 'expect', expect: expected, isNegated }));
   // A check returns '' if its expectation is met.
   const problems = Object.entries(expected).map(([name, value]) =>
     findExpectation(name)!.check({ world } as History, value as never),
@@ -170,17 +177,17 @@ test.each([
 
 describe('reads', () => {
   test.each(['any', 'leader'] as const)('a local read (%s) can be stale', (readMode) => {
-    const world = replayFromStart(findRun(runningWorld(), { kind: 'staleRead', way: readMode }));
-    expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+    const world = replayFromStart(findRun(runningWorld(), { kind: 'staleRead', readMode }));
+    expect(checkHistory(clientHistory(world).checkerOperations).kind).toBe('notLinearizable');
   });
 
   test.each(['readIndex', 'follower'] as const)('a %s read is never stale, in runs of any length', (readMode) => {
     const { result } = checkQuery(
       runningWorld(),
-      { kind: 'staleRead', way: readMode },
+      { kind: 'staleRead', readMode },
       { steps: Infinity, term: 2, crashes: 0 },
     );
-    expect(result).toEqual({ kind: 'none', exhausted: true });
+    expect(result).toEqual({ kind: 'none', isExhaustive: true });
   });
 });
 
@@ -197,7 +204,7 @@ test.each([
   const { run, query, bounds } = problemForLogs(logs);
   const startResult = startModelCheck(worldAfter(run), query, bounds, isShortest ? {} : { maxStates: 1 });
   const result = startResult.ok ? startResult.search.advance(Infinity).result : null;
-  expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.shortest]).toEqual([
+  expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.isShortest]).toEqual([
     logs,
     isShortest,
   ]);
@@ -207,15 +214,15 @@ test.each(Object.keys(CLAIMS) as ClaimId[])(
   'the claim %s has the expected result when checked from a simulator world',
   (id) => {
     const { run, query, bounds, kind } = problemForClaim(id);
-    const searchBounds = kind === 'can' ? bounds : { ...bounds, steps: 4 };
-    expect(resultKindOf(worldAfter(run), query, searchBounds)).toBe(kind === 'can' ? 'found' : 'none');
+    const searchBounds = kind === 'reachable' ? bounds : { ...bounds, steps: 4 };
+    expect(resultKindOf(worldAfter(run), query, searchBounds)).toBe(kind === 'reachable' ? 'found' : 'none');
   },
 );
 
 test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
-  const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
+  const world = worldAfter(buildRun({ servers: 3, logs: ['1', '2', ''], disabledRules: ['commitsByCount'] }));
   const violationsInShortestRun = (property: CheckId | 'any') => {
-    const query: ModelCheckQuery = { kind: 'breaks', property };
+    const query: ModelCheckQuery = { kind: 'violatesProperty', property };
     const witness = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
     return [...new Set(toArray(replayFromStart(witness).violations).map(({ check }) => check))];
   };
@@ -229,18 +236,18 @@ test('State Machine Safety takes a longer run than the commit rule: two differen
 });
 
 test('taking the first step of the found run each time reaches the goal in the minimum number of steps', () => {
-  const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
-  const query: ModelCheckQuery = { kind: 'breaks', property: 'any' };
-  const bounds = { ...defaultBoundsFor(world, query), flights: 1 };
+  const world = worldAfter(buildRun({ servers: 3, disabledRules: ['countsLateVotes'] }));
+  const query: ModelCheckQuery = { kind: 'violatesProperty', property: 'any' };
+  const bounds = { ...defaultBoundsFor(world, query), messagesInFlight: 1 };
   const chosenSteps: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
     const [walkResult, startResult] = [
       walkSteps(world, query, bounds, chosenSteps),
-      startModelCheck(world, query, bounds, { after: chosenSteps }),
+      startModelCheck(world, query, bounds, { takenSteps: chosenSteps }),
     ];
     if (!walkResult.ok || !startResult.ok) throw new Error('A hint cannot be followed.');
     if (walkResult.walk.reachesGoal) break;
-    const { next: nextSteps } = walkResult.walk;
+    const { possibleSteps: nextSteps } = walkResult.walk;
     expect(new Set(nextSteps.map(({ description }) => description)).size).toBe(nextSteps.length);
     const { result } = startResult.search.advance(Infinity);
     const hint = result?.kind === 'found' ? result.witness.steps[chosenSteps.length]! : null;
@@ -252,8 +259,8 @@ test('taking the first step of the found run each time reaches the goal in the m
 test('next outcomes are grouped by their effect, and can be replayed', () => {
   const world = withLogs('1', '1', '');
   const outcomeList = listNextOutcomes(world);
-  const leaderOutcomes = outcomeList.ok ? outcomeList.outcomes.filter(({ about }) => about === 'leader') : [];
-  expect(leaderOutcomes.map(({ change, runs }) => `${change}: ${runs}`)).toEqual([
+  const leaderOutcomes = outcomeList.ok ? outcomeList.outcomes.filter(({ category }) => category === 'leader') : [];
+  expect(leaderOutcomes.map(({ change, runCount }) => `${change}: ${runCount}`)).toEqual([
     'S1 becomes the leader of term 2: 2',
     'S2 becomes the leader of term 2: 2',
   ]);
@@ -262,7 +269,7 @@ test('next outcomes are grouped by their effect, and can be replayed', () => {
 });
 
 test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
-  const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
+  const world = worldAfter(buildRun({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
   const outcomeList = listNextOutcomes(world);
   const changesAtS1 = outcomeList.ok
@@ -276,8 +283,8 @@ test('a search lists its assumptions about the starting state', () => {
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
   const startResult = startModelCheck(
     world,
-    { kind: 'committedLost' },
-    defaultBoundsFor(world, { kind: 'committedLost' }),
+    { kind: 'committedEntryLost' },
+    defaultBoundsFor(world, { kind: 'committedEntryLost' }),
   );
   expect(startResult.ok && startResult.search.assumptions).toEqual([
     expect.stringContaining('Pending disk writes finish'),
@@ -287,15 +294,15 @@ test('a search lists its assumptions about the starting state', () => {
 test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
   ['No server has an entry at index 9', { kind: 'entryLost', index: 9 }],
   ['that you mean: term 1 or 2', { kind: 'entryLost', index: 1 }, {}, withLogs('1', '2', '')],
-  ['There is no S4', { kind: 'wins', server: 4 }],
+  ['There is no S4', { kind: 'winsElection', server: 4 }],
   ['There is no S7', { kind: 'expect', expect: { leader: 'S7' } }],
   ['cannot check “fires”', { kind: 'expect', expect: { fires: ['RV-3'] } }],
   ['every value', { kind: 'expect', expect: { store: { S1: { x: '5' } } } }, { writes: 1 }],
-  ['does not model time', { kind: 'staleRead', way: 'lease' }],
+  ['does not model time', { kind: 'staleRead', readMode: 'lease' }],
   ['requires a client read', { kind: 'staleRead' }, { reads: 0 }],
   ['does not model partitions', { kind: 'condition', condition: condition('networkParts') }],
-  ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
-  ['up to 9 servers', { kind: 'committedLost' }, {}, runningWorld('paper', 10)],
+  ['Steps must be a whole number', { kind: 'committedEntryLost' }, { steps: 1.5 }],
+  ['up to 9 servers', { kind: 'committedEntryLost' }, {}, runningWorld('paper', 10)],
 ])('rejects the query: %s', (problem, query, bounds = {}, world = runningWorld()) => {
   expect(() => checkQuery(world, query, bounds)).toThrow(problem);
 });

@@ -25,7 +25,7 @@ import type {
 
 export interface ModelCheckOptions {
   /** Steps that have already been taken. A found run starts with them, and they don't count toward `bounds.steps`. */
-  readonly after?: readonly ModelChoice[];
+  readonly takenSteps?: readonly ModelChoice[];
   /** The search ends as `unfinished` after this many states, or earlier if it reaches its memory limit. */
   readonly maxStates?: number;
 }
@@ -39,24 +39,24 @@ export function startModelCheck(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
-  { after: takenSteps = [], maxStates = Infinity }: ModelCheckOptions = {},
+  { takenSteps = [], maxStates = Infinity }: ModelCheckOptions = {},
 ): ParseResult<{ search: ModelCheck }> {
   const setup = setUpSearch(world, query, bounds, takenSteps);
   if (!setup.ok) return setup;
-  const { prepared: preparedWorld, space, goal, run, state } = setup;
+  const { preparedWorld, space, goal, run, state } = setup;
   const search = new BreadthFirstSearch(space, goal, bounds.steps, state);
   const plannedRun = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
   const foundResult = (remainingSteps: readonly ModelStep[], isShortest: boolean): ModelCheckResult => {
-    return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...remainingSteps]), shortest: isShortest };
+    return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...remainingSteps]), isShortest };
   };
 
   function resultAfter(states: number): ModelCheckResult | null {
     for (let remainingStates = states; remainingStates > 0; remainingStates -= STATES_PER_LIMIT_CHECK) {
       const outcome = search.advance(Math.min(remainingStates, STATES_PER_LIMIT_CHECK));
       if (outcome !== null) return outcome.kind === 'found' ? foundResult(outcome.run, true) : outcome;
-      if (plannedRun !== null && search.states >= Math.min(MAX_STATES_FOR_SHORTER_RUN, maxStates))
+      if (plannedRun !== null && search.stateCount >= Math.min(MAX_STATES_FOR_SHORTER_RUN, maxStates))
         return foundResult(plannedRun, false);
-      if (search.states >= maxStates || search.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
+      if (search.stateCount >= maxStates || search.estimatedBytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
     }
     return null;
   }
@@ -64,10 +64,10 @@ export function startModelCheck(
   let result: ModelCheckResult | null = null;
   const advance: ModelCheck['advance'] = (stateCount) => {
     result ??= resultAfter(stateCount);
-    const { states, depth, depthFraction } = search;
-    return { states, depth, depthFraction, result };
+    const { stateCount: states, depth, depthFraction } = search;
+    return { stateCount: states, depth, depthFraction, result };
   };
-  return { ok: true, search: { ...setup.resolved, assumptions: preparedWorld.assumptions, advance } };
+  return { ok: true, search: { ...setup.resolvedQuery, assumptions: preparedWorld.assumptions, advance } };
 }
 
 const STATES_PER_LIMIT_CHECK = 100;
@@ -81,21 +81,21 @@ export function walkSteps(
 ): ParseResult<{ walk: ManualWalk }> {
   const setup = setUpSearch(world, query, bounds, choices);
   if (!setup.ok) return setup;
-  const { prepared: preparedWorld, space, goal, run, state } = setup;
+  const { preparedWorld, space, goal, run, state } = setup;
   const nextSteps = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
-  // The witness is the run as replayed in the simulator. `flights` are the messages still in flight.
-  const witness = replaySteps(preparedWorld, run, { keptMessages: space.cluster(state).flights });
+  // The witness is the run as replayed in the simulator.
+  const witness = replaySteps(preparedWorld, run, { keptMessages: space.toCluster(state).messagesInFlight });
   return {
     ok: true,
-    walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), next: nextSteps },
+    walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), possibleSteps: nextSteps },
   };
 }
 
 interface SearchSetup extends ScriptResult<unknown> {
-  readonly resolved: ResolvedQuery;
-  readonly prepared: PreparedWorld;
+  readonly resolvedQuery: ResolvedQuery;
+  readonly preparedWorld: PreparedWorld;
   readonly space: StateSpace<unknown>;
   readonly goal: SearchGoal<unknown>;
 }
@@ -109,7 +109,7 @@ function setUpSearch(
   const problem = boundsProblem(bounds) ?? sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   try {
-    const { down: downServers = [] } = query;
+    const { downServers = [] } = query;
     for (const server of downServers) requireServer(world, server);
     const preparedWorld = prepareWorld(world, downServers);
     const resolvedQuery = resolveQuery(preparedWorld.world, query);
@@ -121,8 +121,8 @@ function setUpSearch(
     const assumptions = [...preparedWorld.assumptions, ...(target.assumptions ?? [])];
     return {
       ok: true,
-      resolved: resolvedQuery,
-      prepared: { ...preparedWorld, assumptions },
+      resolvedQuery,
+      preparedWorld: { ...preparedWorld, assumptions },
       space,
       goal: target.goal,
       run,

@@ -55,7 +55,7 @@ const LEASES_UNSUPPORTED_TEXT =
 
 /** Returns why the query is not supported, or null if it is. */
 export function whyUnsupported(query: ModelCheckQuery): string | null {
-  const { without: excludedCondition } = query;
+  const { excludedCondition } = query;
   if (excludedCondition?.name === 'violation')
     return 'To exclude runs that violate a safety property, write your question as a scenario expectation in JSON, and list the property in its “holds” field.';
   return (excludedCondition && whyConditionUnsupported(excludedCondition)) ?? whyGoalUnsupported(query);
@@ -76,9 +76,8 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       return `The model checker cannot check ${subject}. It can check only the expectations that describe the state of the cluster: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
-      // `way` is the read mode.
-      if (query.way === 'lease') return `${LEASES_UNSUPPORTED_TEXT} Choose another read mode.`;
-      return query.way === 'log'
+      if (query.readMode === 'lease') return `${LEASES_UNSUPPORTED_TEXT} Choose another read mode.`;
+      return query.readMode === 'log'
         ? 'A read through the log is an ordinary log entry, so there is no separate check for stale reads in this mode. Instead, ask whether a safety property can be violated.'
         : null;
     default:

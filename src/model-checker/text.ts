@@ -12,8 +12,8 @@ import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal }
 
 /** Phrased so that the answer is "yes" if a run is found. `parseQuery` accepts the text. */
 export function queryText(query: ModelCheckQuery): string {
-  const beforeClause = query.without ? ` before ${conditionText(query.without)}` : '';
-  const { down: downServers = [] } = query;
+  const beforeClause = query.excludedCondition ? ` before ${conditionText(query.excludedCondition)}` : '';
+  const { downServers = [] } = query;
   const whileClause =
     downServers.length === 0
       ? ''
@@ -22,7 +22,7 @@ export function queryText(query: ModelCheckQuery): string {
     return `Is there a run in which ${conditionText(query.condition)}${whileClause}${beforeClause}?`;
   if (query.kind !== 'claim') return `Can ${goalText(query)}${whileClause}${beforeClause}?`;
   const { statement, kind } = getClaim(query.claim);
-  return `Is there a run that ${kind === 'can' ? 'demonstrates' : 'refutes'} this claim${beforeClause}? “${statement}”`;
+  return `Is there a run that ${kind === 'reachable' ? 'demonstrates' : 'refutes'} this claim${beforeClause}? “${statement}”`;
 }
 
 const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.sentence(args);
@@ -44,24 +44,23 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
         : `S${goal.server}, as leader, advance commitIndex to cover ${entryText(goal.index, goal.term)}`;
     case 'entryApplied':
       return `${serverOrAny(goal.server ?? 0, 'a server')} apply ${entryText(goal.index, goal.term)}`;
-    case 'committedLost':
+    case 'committedEntryLost':
       return 'a committed entry be lost';
-    case 'committedOverwritten':
+    case 'committedEntryOverwritten':
       return 'a committed entry be overwritten';
-    case 'wins': {
-      const { server, next: mustWinNext, term, lacking: missingIndex, lackingTerm: missingTerm } = goal;
+    case 'winsElection': {
+      const { server, mustWinNext, term, missingEntryIndex: missingIndex, missingEntryTerm: missingTerm } = goal;
       const winPhrase = mustWinNext ? 'be the next server to win an election' : 'still win an election';
       return `S${server} ${winPhrase}${inTerm(term)}${missingIndex === undefined ? '' : ` without ${entryText(missingIndex, missingTerm)}`}`;
     }
-    case 'votes':
+    case 'votesFor':
       return `S${goal.server} vote for S${goal.candidate}${inTerm(goal.term)}`;
-    case 'breaks':
+    case 'violatesProperty':
       return `${goal.property === 'any' ? 'a safety property' : checkName(goal.property)} be violated`;
     case 'staleRead':
-      // `way` is the read mode, and `how` is the phrase that describes it.
-      return `a client read a stale value${goal.way === undefined ? '' : ` ${readModeOf(goal.way).how}`}`;
+      return `a client read a stale value${goal.readMode === undefined ? '' : ` ${readModeOf(goal.readMode).sentencePhrase}`}`;
     case 'expect':
-      return `the expectation ${JSON.stringify(goal.expect)} ${goal.not ? 'fail' : 'be met'}`;
+      return `the expectation ${JSON.stringify(goal.expect)} ${goal.isNegated ? 'fail' : 'be met'}`;
     case 'logs':
       return 'Raft produce these logs';
   }
@@ -90,20 +89,22 @@ export const statesText = (states: number): string =>
   `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
 
 /** A null `result` means that the search was stopped early. */
-export function resultText({ result, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
+export function resultText({ result, stateCount, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
   if (result?.kind === 'found') {
     const { length } = result.witness.steps;
     if (length === 0) return 'Yes. This is already true in the starting state.';
     const steps = pluralize(length, 'step', 'steps');
-    return result.shortest
+    return result.isShortest
       ? `Yes. The shortest run takes ${steps}.`
       : `Yes. This run takes ${steps}, but there may be a shorter one.`;
   }
   if (result?.kind === 'none') {
-    const longerRunsClause = result.exhausted ? 'and longer runs reach no new states' : 'but did not check longer runs';
-    return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${longerRunsClause}.`;
+    const longerRunsClause = result.isExhaustive
+      ? 'and longer runs reach no new states'
+      : 'but did not check longer runs';
+    return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(stateCount)}, ${longerRunsClause}.`;
   }
   const stopPhrase = result === null ? 'was stopped after' : 'reached its limit at';
   const depthSentence = depth === 0 ? '' : ` There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
-  return `Inconclusive: the search ${stopPhrase} ${statesText(states)}.${depthSentence}`;
+  return `Inconclusive: the search ${stopPhrase} ${statesText(stateCount)}.${depthSentence}`;
 }

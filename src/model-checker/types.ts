@@ -11,9 +11,9 @@ export type { ModelChoice };
 
 export type ModelCheckQuery = QueryGoal & {
   /** Excludes the runs in which this condition becomes true. */
-  readonly without?: NamedCondition;
+  readonly excludedCondition?: NamedCondition;
   /** These servers crash before the first step and stay down. */
-  readonly down?: readonly ServerId[];
+  readonly downServers?: readonly ServerId[];
 };
 
 /** A query about one specific entry. A different entry at the same index doesn't count. */
@@ -28,20 +28,20 @@ export interface EntryQuery {
 
 /** Whether the server can win an election after the start of the search. */
 export interface ElectionQuery {
-  readonly kind: 'wins';
+  readonly kind: 'winsElection';
   readonly server: ServerId;
   /** The term that the server must win. */
   readonly term?: Term;
   /** If set, no other server may win an election first. */
-  readonly next?: true;
+  readonly mustWinNext?: true;
   /** The server must win without having the entry that is currently at this index. */
-  readonly lacking?: Index;
-  /** The term of the `lacking` entry, which identifies it if the logs differ at that index. */
-  readonly lackingTerm?: Term;
+  readonly missingEntryIndex?: Index;
+  /** The term of the missing entry, which identifies it if the logs differ at that index. */
+  readonly missingEntryTerm?: Term;
 }
 
 export interface VoteQuery {
-  readonly kind: 'votes';
+  readonly kind: 'votesFor';
   readonly server: ServerId;
   readonly candidate: ServerId;
   readonly term?: Term;
@@ -50,25 +50,25 @@ export interface VoteQuery {
 export type QueryGoal =
   | EntryQuery
   /** Whether any entry that is committed, now or later, can be lost or overwritten. */
-  | { readonly kind: 'committedLost' | 'committedOverwritten' }
+  | { readonly kind: 'committedEntryLost' | 'committedEntryOverwritten' }
   | ElectionQuery
   | VoteQuery
-  | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
+  | { readonly kind: 'violatesProperty'; readonly property: CheckId | 'any' }
   /**
-   * Whether a read can miss a write that completed before the read began. `way` is the read mode, and defaults to the
+   * Whether a read can miss a write that completed before the read began. `readMode` defaults to the
    * run's.
    */
-  | { readonly kind: 'staleRead'; readonly way?: ReadModeId }
+  | { readonly kind: 'staleRead'; readonly readMode?: ReadModeId }
   /** Whether a "Run until" condition can become true. */
   | { readonly kind: 'condition'; readonly condition: NamedCondition }
   /**
-   * Whether all expectations in a scenario's `expect` object can hold at the same time. With `not`, whether any can
+   * Whether all expectations in a scenario's `expect` object can hold at the same time. If negated, whether any can
    * fail.
    */
-  | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly not?: boolean }
+  | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly isNegated?: boolean }
   /** Whether the servers can have logs with these terms, starting with S1. */
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
-  /** Whether a run proves a `can` claim or refutes a `never` claim. See `claims/`. */
+  /** Whether a run proves a `reachable` claim or refutes a `unreachable` claim. See `claims/`. */
   | { readonly kind: 'claim'; readonly claim: ClaimId };
 
 /** The limits of a search. Actions are counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
@@ -82,7 +82,7 @@ export interface ModelCheckBounds {
    * The number of messages that may stay in flight between steps. With 0, each message is delivered or lost
    * immediately.
    */
-  readonly flights: number;
+  readonly messagesInFlight: number;
   readonly snapshots: number;
   /** The number of membership changes. Each adds or removes one or two voters. */
   readonly changes: number;
@@ -110,7 +110,7 @@ export interface ModelCheck {
 
 export interface ModelCheckProgress {
   /** The number of distinct states seen so far. */
-  readonly states: number;
+  readonly stateCount: number;
   /** All runs with up to this many steps have been checked. */
   readonly depth: number;
   /** The progress toward the next depth, from 0 to 1. */
@@ -120,30 +120,30 @@ export interface ModelCheckProgress {
 }
 
 export type ModelCheckResult =
-  /** The run has no steps if the goal is already true. `shortest` can be false only for a `logs` query. */
-  | { readonly kind: 'found'; readonly witness: WitnessRun; readonly shortest: boolean }
-  /** `exhausted` is true if a higher step bound would not reach any new state. */
-  | { readonly kind: 'none'; readonly exhausted: boolean }
+  /** The run has no steps if the goal is already true. `isShortest` can be false only for a `logs` query. */
+  | { readonly kind: 'found'; readonly witness: WitnessRun; readonly isShortest: boolean }
+  /** `isExhaustive` is true if a higher step bound would not reach any new state. */
+  | { readonly kind: 'none'; readonly isExhaustive: boolean }
   /** The search reached its limit on states or memory. */
   | { readonly kind: 'unfinished' };
 
 /** The steps of a search, replayed in the simulator under the manual clock. */
 export interface WitnessRun {
-  /** The whole run from time 0: the original commands, then `prepare`, then the commands of the steps. */
+  /** The whole run from time 0: the original commands, then `setupCommands`, then the commands of the steps. */
   readonly run: Run;
   /**
    * The commands that switch to the manual clock, heal links, resume servers, complete disk writes and drop unused
    * messages.
    */
-  readonly prepare: readonly RunCommand[];
-  /** The moment after `prepare`. */
+  readonly setupCommands: readonly RunCommand[];
+  /** The moment after `setupCommands`. */
   readonly start: Moment;
   readonly steps: readonly WitnessStep[];
   /**
-   * The event that best explains the result: where a broken rule first matters, otherwise the last election, otherwise the last step. `step` is
-   * 0-based.
+   * The event that best explains the result: where a disabled rule first matters, otherwise the last election,
+   * otherwise the last step.
    */
-  readonly decisive: { readonly step: number; readonly event: EventId; readonly rule: RuleId | null } | null;
+  readonly decisiveEvent: { readonly stepIndex: number; readonly event: EventId; readonly rule: RuleId | null } | null;
 }
 
 export interface DescribedStep {
@@ -163,38 +163,38 @@ export interface ManualWalk {
   /** Whether the last step reaches the query's goal. */
   readonly reachesGoal: boolean;
   /** Every possible next step that changes the state or reaches the goal. */
-  readonly next: readonly DescribedStep[];
+  readonly possibleSteps: readonly DescribedStep[];
 }
 
 /** A change that can happen to a server within two steps. */
 export interface NextOutcome {
   /** Such as "S2 becomes the leader of term 3". */
   readonly change: string;
-  readonly about: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
+  readonly category: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
   readonly server: ServerId;
   /** The number of runs of one or two steps that cause this change. */
-  readonly runs: number;
+  readonly runCount: number;
   /** One of the shortest such runs. */
   readonly steps: readonly DescribedStep[];
 }
 
 /** The evidence that a rule is needed. */
 export type RuleNecessity =
-  /** Without the rule, a run of `steps` steps violates `property`. `from` describes the starting state. */
+  /** Without the rule, a run of `steps` steps violates `property`. */
   | {
       readonly kind: 'search';
       readonly problem: ModelCheckProblem;
       readonly property: string;
       readonly steps: number;
-      readonly from: string;
+      readonly startDescription: string;
     }
   /**
-   * `progress`: the rule is needed only for liveness. `beyond`: the rule is needed for safety, but only in runs that
-   * the model doesn't cover. The library scenario `scenario` demonstrates this, or if that is null, a test in `file`.
+   * `livenessOnly`: the rule is needed only for liveness. `outsideModel`: the rule is needed for safety, but only in
+   * runs that the model doesn't cover. The example is a library scenario, or if that is null, a test file.
    */
   | {
-      readonly kind: 'progress' | 'beyond';
-      readonly why: string;
-      readonly scenario: string | null;
-      readonly file?: string;
+      readonly kind: 'livenessOnly' | 'outsideModel';
+      readonly reason: string;
+      readonly exampleScenario: string | null;
+      readonly exampleFile?: string;
     };

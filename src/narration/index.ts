@@ -4,10 +4,10 @@ export { pluralize, formatList, plural, serverNames } from '../sim/util/english.
 export { configurationText } from '../sim/analysis/configuration.ts';
 export { serversText } from '../sim/util/english.ts';
 export { disjointQuorumsText, type DisjointQuorumsText, type DecisionText } from './safety/disjoint-quorums.ts';
-export { formatClock, formatCount, formatPerMille, formatSpan, formatUpTo } from './core/numbers.ts';
+export { formatClock, formatCount, formatPerMille, formatDuration, formatEntryRange } from './core/numbers.ts';
 export { type QuorumRow, quorumRows, quorumSentence } from './membership/quorums.ts';
 export { plainText, type TextPart, type RichText } from './core/parts.ts';
-export { type RuleRow, rulesByBox, type RulesOfBox, ruleText, type RuleText } from './rules/catalog.ts';
+export { type RuleRow, ruleGroups, type RuleGroup, ruleText, type RuleText } from './rules/catalog.ts';
 export { ruleSentence } from './events/rule-sentence.ts';
 export { messageAccessibleName, serverAccessibleName } from './state/accessible-names.ts';
 export { sentenceOf, sentencesOf, spokenSentence } from './events/event-sentence.ts';

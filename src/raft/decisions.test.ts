@@ -82,14 +82,14 @@ test('MC-1: a direct switch from three to five servers allows disjoint majoritie
 });
 
 /** Returns every set of voters that is one single-server change away from `ids`. */
-const changesOf = (ids: ServerId[]): ServerId[][] =>
+const singleServerChangesOf = (ids: ServerId[]): ServerId[][] =>
   IDS.map((id) => (ids.includes(id) ? ids.filter((member) => member !== id) : [...ids, id])).filter(
     ({ length }) => length > 0,
   );
 
 /** Whether two leaders that make different changes to the same configuration can end up with disjoint majorities. */
-const siblingsAreDisjoint = (before: ServerId[], outgoing: readonly ServerId[]): boolean => {
-  const changes = changesOf(before).map((voters): Configuration => ({ voters, outgoing, learners: [] }));
+const competingChangesCanBeDisjoint = (before: ServerId[], outgoing: readonly ServerId[]): boolean => {
+  const changes = singleServerChangesOf(before).map((voters): Configuration => ({ voters, outgoing, learners: [] }));
   return changes.some((first) => changes.some((other) => hasDisjointMajorities(first, other)));
 };
 
@@ -97,8 +97,8 @@ test.each([1, 2, 3, 4, 5])(
   'MC-5: competing changes to %i voters allow disjoint majorities only if that number is even',
   (size) => {
     const before = IDS.slice(0, size);
-    expect(siblingsAreDisjoint(before, [])).toBe(size % 2 === 0);
+    expect(competingChangesCanBeDisjoint(before, [])).toBe(size % 2 === 0);
     // With joint consensus (JC-1), both changes need a majority of C_old, and those majorities overlap.
-    expect(siblingsAreDisjoint(before, before)).toBe(false);
+    expect(competingChangesCanBeDisjoint(before, before)).toBe(false);
   },
 );

@@ -4,7 +4,7 @@
  */
 import { allVotersIn } from './core/configuration.ts';
 import { configurationFromSpec, type ConfigurationSpec } from './server-spec.ts';
-import { agreedIndexOfAllGroups, countQuorum, hasQuorum, type ServerSlots } from './core/quorum.ts';
+import { majorityIndexOfAllGroups, countQuorum, hasQuorum, type ValuesByServer } from './core/quorum.ts';
 import { rules } from './core/rules.ts';
 import { type Index, NOBODY, type ServerId } from './core/types.ts';
 
@@ -13,7 +13,7 @@ import { type Index, NOBODY, type ServerId } from './core/types.ts';
  * leader's term. A server that is missing from `matchIndex` counts as having no entries.
  */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
-  agreedIndexOfAllGroups(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
+  majorityIndexOfAllGroups(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
 
 /**
  * `pending` means that the missing votes can still decide the election. A real candidate waits for its timer even after
@@ -25,7 +25,7 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 export function voteResult(members: ConfigurationSpec, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
   const configuration = configurationFromSpec(members);
   const [deniedVote, missingVote, grantedVote] = [0, 1, 2];
-  const slots: ServerSlots = Object.fromEntries(
+  const slots: ValuesByServer = Object.fromEntries(
     allVotersIn(configuration).map((server) => [
       server,
       votes[server] === undefined ? missingVote : votes[server] ? grantedVote : deniedVote,

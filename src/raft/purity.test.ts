@@ -16,14 +16,14 @@ import {
   candidate,
   ELECTION_TIMEOUT,
   follower,
-  from,
+  messageFrom,
   HEARTBEAT_TIMEOUT,
   leader,
   appendEntriesInput,
   installSnapshotInput,
-  SILENCE_TIMEOUT,
+  MIN_ELECTION_TIMEOUT_PASSED,
 } from './testing/servers.ts';
-import { cases } from '../dev/testing/cases.ts';
+import { scaledCaseCount } from '../dev/testing/cases.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 
@@ -39,7 +39,7 @@ test('a step is deterministic and never mutates earlier states', () => {
         expect(serialize({ before, after })).toBe(originals[i]);
       });
     }),
-    { numRuns: cases(30) },
+    { numRuns: scaledCaseCount(30) },
   );
 });
 
@@ -57,18 +57,26 @@ describe('an input that changes nothing returns the same server object', () => {
     [
       'a heartbeat at a follower that has everything',
       follower(caughtUpState),
-      appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }),
+      appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 }),
     ],
-    ['the same entries again', follower(caughtUpState), appendEntriesInput(2, 1, '1 1', { first: 1, commit: 2 })],
+    [
+      'the same entries again',
+      follower(caughtUpState),
+      appendEntriesInput(2, 1, '1 1', { firstIndex: 1, leaderCommit: 2 }),
+    ],
     [
       'the reply to a heartbeat',
       leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }),
-      from(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
+      messageFrom(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
     ],
     ['a heartbeat timeout', leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }), HEARTBEAT_TIMEOUT],
     ['a heartbeat timeout at a follower', follower(caughtUpState), HEARTBEAT_TIMEOUT],
     ['an election timeout at a leader', leader(options), ELECTION_TIMEOUT],
-    ['an AppendEntries reply at a candidate', candidate(options), from(2, appendEntriesResponse(1, true, 2, 2, 0, 0))],
+    [
+      'an AppendEntries reply at a candidate',
+      candidate(options),
+      messageFrom(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
+    ],
     [
       'a client request at a follower',
       follower(caughtUpState),
@@ -76,7 +84,11 @@ describe('an input that changes nothing returns the same server object', () => {
     ],
     ['a snapshot of entries that are already applied', follower(caughtUpState), installSnapshotInput(2, 1, [2, 1])],
     ['a pre-vote', follower(caughtUpState), preVoteInput(3, 2, '1 1')],
-    ['a silence timeout at a follower without recent leader contact', follower(caughtUpState), SILENCE_TIMEOUT],
+    [
+      'the minimum election timeout at a follower without recent leader contact',
+      follower(caughtUpState),
+      MIN_ELECTION_TIMEOUT_PASSED,
+    ],
   ])('%s', (_, server, input) => {
     expect(step(server, input, options).server).toBe(server);
   });
@@ -84,13 +96,13 @@ describe('an input that changes nothing returns the same server object', () => {
 
 test('steps with the same report share one report object', () => {
   const server = follower({ log: '1 1', commitIndex: 2, leaderId: 2 });
-  const heartbeat = appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 });
+  const heartbeat = appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 });
   expect(step(server, heartbeat, options).fired).toBe(step(server, heartbeat, options).fired);
 });
 
 test('unchanged parts of the state are shared with the previous state', () => {
   const server = follower({ log: '1 1', leaderId: 2 });
-  const { server: after } = step(server, appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }), options);
+  const { server: after } = step(server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 }), options);
   expect(after.persistent).toBe(server.persistent);
   expect(after.volatile.role).toBe(server.volatile.role);
 });

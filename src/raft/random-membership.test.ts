@@ -5,7 +5,7 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cases } from '../dev/testing/cases.ts';
+import { scaledCaseCount } from '../dev/testing/cases.ts';
 import { rulesWith, type MutantId } from './mutants/index.ts';
 import { Cluster } from './testing/cluster.ts';
 import { tryElect } from './testing/safety-counterexamples.ts';
@@ -18,23 +18,23 @@ const servers = fc.constantFrom(2, 3, 4, 5);
 interface Variant {
   readonly noop: boolean;
   readonly membersAtApply?: boolean;
-  readonly off?: readonly MutantId[];
+  readonly disabledRules?: readonly MutantId[];
 }
 
 /** Skips the catch-up phase for new voters, because it affects only availability, not safety. */
 function isSafe(
   choices: readonly RandomStep[],
   voters: number,
-  { noop, membersAtApply = false, off: disabledRules = [] }: Variant,
+  { noop, membersAtApply = false, disabledRules = [] }: Variant,
 ): boolean {
   const rules = { ...rulesWith(disabledRules), mustCatchUp: () => false };
   const options = { noop, membersAtApply, rules };
   const cluster = new Cluster({ servers: voters, newServers: SERVERS - voters, options });
   for (const choice of choices) {
     performStep(cluster, choice);
-    cluster.take(() => true);
+    cluster.removeMessages(() => true);
   }
-  return cluster.oracle.broken.size === 0;
+  return cluster.safetyOracle.violations.size === 0;
 }
 
 function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
@@ -53,7 +53,7 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
   } else if (action === 10) cluster.compact(server);
   else if (leader === undefined) return;
   else if (action < 7) cluster.replicate(leader, 1 + (remainingOperand % SERVERS));
-  else if (action < 8) cluster.client(leader);
+  else if (action < 8) cluster.sendWrite(leader);
   else cluster.changeMembers(leader, subset);
 }
 
@@ -65,7 +65,7 @@ test.each([
     fc.property(steps, servers, fc.boolean(), (choices, voters, noop) =>
       isSafe(choices, voters, { noop, membersAtApply }),
     ),
-    { numRuns: cases(2000) },
+    { numRuns: scaledCaseCount(2000) },
   );
 });
 
@@ -75,9 +75,9 @@ test.each([
   'newMembersDecide',
   'changesAgainAtOnce',
   'countsRemovedLeader',
-] as const)('random runs detect the broken rule %s', (disabledRule) => {
+] as const)('random runs detect the disabled rule %s', (disabledRule) => {
   const property = fc.property(steps, servers, fc.boolean(), (choices, voters, noop) =>
-    isSafe(choices, voters, { noop, off: [disabledRule] }),
+    isSafe(choices, voters, { noop, disabledRules: [disabledRule] }),
   );
   expect(fc.check(property, { numRuns: 5000, endOnFailure: true, seed: 1 }).failed).toBe(true);
 });

@@ -8,23 +8,23 @@ import { defaultOptions } from './options.ts';
 import type { Cluster } from './testing/cluster.ts';
 import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/random-run.ts';
 import type { Server } from './core/types.ts';
-import { cases } from '../dev/testing/cases.ts';
+import { scaledCaseCount } from '../dev/testing/cases.ts';
 
 test('the five safety properties hold in any order of events', () => {
   fc.assert(
     fc.property(randomSteps, fc.constantFrom(1, 2, 3, 5), anyOptions, (steps, servers, options) => {
-      expect([...randomRun(steps, servers, options).oracle.broken]).toEqual([]);
+      expect([...randomRun(steps, servers, options).safetyOracle.violations]).toEqual([]);
     }),
-    { numRuns: cases(120) },
+    { numRuns: scaledCaseCount(120) },
   );
 });
 
 test('the five safety properties hold during membership changes, whether they take effect on append or on apply', () => {
   fc.assert(
     fc.property(randomMembershipSteps, fc.constantFrom(1, 2, 3, 4), anyOptions, (steps, servers, options) => {
-      expect([...randomRun(steps, servers, options, 2).oracle.broken]).toEqual([]);
+      expect([...randomRun(steps, servers, options, 2).safetyOracle.violations]).toEqual([]);
     }),
-    { numRuns: cases(200) },
+    { numRuns: scaledCaseCount(200) },
   );
 });
 
@@ -32,16 +32,16 @@ test('each server’s state is internally consistent after every event', () => {
   fc.assert(
     fc.property(randomMembershipSteps, anyOptions, fc.constantFrom(0, 2), (steps, options, newServers) => {
       for (const { before, after, input } of randomRun(steps, 3, options, newServers).history) {
-        expect([...brokenInvariants(after), ...(input.type === 'restart' ? [] : regressions(before, after))]).toEqual(
+        expect([...violatedInvariants(after), ...(input.type === 'restart' ? [] : regressions(before, after))]).toEqual(
           [],
         );
       }
     }),
-    { numRuns: cases(100) },
+    { numRuns: scaledCaseCount(100) },
   );
 });
 
-function brokenInvariants({ persistent: { currentTerm, log }, volatile }: Server): string[] {
+function violatedInvariants({ persistent: { currentTerm, log }, volatile }: Server): string[] {
   const problems: string[] = [];
   const { issued, written, term, log: logWrite } = volatile.writes;
   if (volatile.lastApplied !== volatile.commitIndex) problems.push('not applied');
@@ -76,10 +76,13 @@ function regressions(before: Server, after: Server): string[] {
 }
 
 test.each(['votesTwice', 'votesForAnyLog', 'appendsUnchecked', 'losesTail'] as const)(
-  'random runs detect the broken rule %s',
+  'random runs detect the disabled rule %s',
   (name) => {
     const options = { rules: rulesWith([name]) };
-    const property = fc.property(randomSteps, (steps) => randomRun(steps, 3, options).oracle.broken.size === 0);
+    const property = fc.property(
+      randomSteps,
+      (steps) => randomRun(steps, 3, options).safetyOracle.violations.size === 0,
+    );
     expect(fc.check(property, { numRuns: 500, endOnFailure: true, seed: 1 }).failed).toBe(true);
   },
 );
@@ -96,17 +99,17 @@ test('a cluster elects a leader and commits once the faults stop', () => {
         heartbeatAndSettle(cluster);
         // The first attempt may be in a term in which other servers have already voted.
         for (let tries = 0; tries < 2 && leaders(cluster).length === 0; tries++) {
-          for (const voter of cluster.ids) cluster.silence(voter);
-          if (cluster.waits(id)) cluster.timeout(id);
+          for (const voter of cluster.ids) cluster.passMinElectionTimeout(voter);
+          if (cluster.isElectionTimerRunning(id)) cluster.fireElectionTimer(id);
           heartbeatAndSettle(cluster);
         }
       }
       expect(leaders(cluster)).toHaveLength(1);
-      const request = cluster.client(leaders(cluster)[0]!);
+      const request = cluster.sendWrite(leaders(cluster)[0]!);
       // The first heartbeat replicates the entries, and the second one carries the new commitIndex.
       heartbeatAndSettle(cluster);
       heartbeatAndSettle(cluster);
-      expect(cluster.answers.get(request)).toMatchObject({ status: 'applied' });
+      expect(cluster.clientResponses.get(request)).toMatchObject({ status: 'applied' });
       // The commit may have unblocked membership changes, which may in turn remove the leader.
       for (let heartbeats = 0; heartbeats < 4; heartbeats++) heartbeatAndSettle(cluster);
       for (const id of leaders(cluster)) {
@@ -114,7 +117,7 @@ test('a cluster elects a leader and commits once the faults stop', () => {
         expect(new Set(members.map((member) => cluster.server(member).volatile.lastApplied)).size).toBe(1);
       }
     }),
-    { numRuns: cases(100) },
+    { numRuns: scaledCaseCount(100) },
   );
 });
 
@@ -124,9 +127,9 @@ const leaders = (cluster: Cluster) => cluster.ids.filter((id) => cluster.isLeade
  * Sends heartbeats from every leader, then completes all writes and delivers all messages until the cluster is idle.
  */
 function heartbeatAndSettle(cluster: Cluster): void {
-  for (const id of leaders(cluster)) cluster.heartbeat(id);
-  while (cluster.inFlight.length > 0 || cluster.writing) {
-    for (const id of cluster.ids) cluster.flush(id);
-    cluster.arrive(cluster.take(() => true));
+  for (const id of leaders(cluster)) cluster.sendHeartbeats(id);
+  while (cluster.messagesInFlight.length > 0 || cluster.hasPendingWrites) {
+    for (const id of cluster.ids) cluster.flushDisk(id);
+    cluster.deliverMessages(cluster.removeMessages(() => true));
   }
 }

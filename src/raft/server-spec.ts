@@ -3,14 +3,14 @@ import { membersOf, union } from './core/configuration.ts';
 import { append, emptyLog, lastIndex, type Log } from './core/log.ts';
 import { bootServer } from './persistence/recovery.ts';
 import {
-  candidateOf,
-  followerOf,
-  leaderRoleOf,
-  persistentOf,
-  preCandidateOf,
-  serverOf,
-  slotsFor,
-  volatileOf,
+  createCandidateRole,
+  createFollowerRole,
+  createLeaderRole,
+  createPersistentState,
+  createPreCandidateRole,
+  createServerState,
+  perServerArray,
+  createVolatileState,
 } from './core/state.ts';
 import {
   type Configuration,
@@ -65,31 +65,31 @@ export function serverFromSpec(spec: ServerSpec, options: Options): Server {
   const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = spec;
   const serverLog = 'base' in log ? log : logFromSpec(log, spec.members);
   const { commitIndex = serverLog.base.index } = spec;
-  const bootedServer = bootServer(id, persistentOf(currentTerm, votedFor, serverLog));
+  const bootedServer = bootServer(id, createPersistentState(currentTerm, votedFor, serverLog));
   const members = union(membersOf(bootedServer, options), [id]);
-  const volatile = volatileOf(
+  const volatile = createVolatileState(
     commitIndex,
     spec.lastApplied ?? commitIndex,
     leaderId,
     roleFromSpec(spec, lastIndex(serverLog), members),
     bootedServer.volatile.writes,
   );
-  return serverOf(id, bootedServer.persistent, volatile);
+  return createServerState(id, bootedServer.persistent, volatile);
 }
 
 function roleFromSpec(spec: ServerSpec, lastLogIndex: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
-  const ballots = slotsFor(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
-  if (role === 'candidate') return candidateOf(ballots);
-  if (role === 'preCandidate') return preCandidateOf(ballots);
-  if (role !== 'leader') return followerOf(hearsLeader, null);
-  const matchSlots = slotsFor(members, 0).map(
+  const ballots = perServerArray(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
+  if (role === 'candidate') return createCandidateRole(ballots);
+  if (role === 'preCandidate') return createPreCandidateRole(ballots);
+  if (role !== 'leader') return createFollowerRole(hearsLeader, null);
+  const matchSlots = perServerArray(members, 0).map(
     (zero, server) => matchIndex[server] ?? (server === id ? lastLogIndex : zero),
   );
   const nextSlots = matchSlots.map(
     (matchedIndex, server) => nextIndex[server] ?? (matchedIndex === 0 ? lastLogIndex : matchedIndex) + 1,
   );
-  return leaderRoleOf(nextSlots, matchSlots, slotsFor(members, lastLogIndex), []);
+  return createLeaderRole(nextSlots, matchSlots, perServerArray(members, lastLogIndex), []);
 }
 
 /** Builds a log whose commands depend only on index and term, so that separately built logs satisfy Log Matching. */

@@ -3,11 +3,11 @@ import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
 import type { Server } from './core/types.ts';
 import { appendEntriesResponse } from './core/messages.ts';
-import { ELECTION_TIMEOUT, from, HEARTBEAT_TIMEOUT, leader } from './testing/servers.ts';
+import { ELECTION_TIMEOUT, messageFrom, HEARTBEAT_TIMEOUT, leader } from './testing/servers.ts';
 
 const options = defaultOptions(3);
 
-const ack = from(2, appendEntriesResponse(1, true, 1, 0, 0, 0));
+const ack = messageFrom(2, appendEntriesResponse(1, true, 1, 0, 0, 0));
 const command = { type: 'clientRequest', request: 1, command: { name: 'x' } } as const;
 
 test.each([command, ack, HEARTBEAT_TIMEOUT, ELECTION_TIMEOUT, { type: 'transfer', to: 2 } as const])(

@@ -7,34 +7,34 @@ import { rejectedReport } from './core/reports.ts';
 import { handleSilenceTimeout } from './roles/leader-stickiness.ts';
 import { preCampaign } from './elections/prevote.ts';
 import { sendHeartbeats } from './replication/leader.ts';
-import { extrasIn } from './core/state.ts';
+import { leaderExtrasOf } from './core/state.ts';
 import { abortTransfer } from './elections/leadership-transfer.ts';
-import { report, type Turn } from './core/turn.ts';
+import { addReport, type StepContext } from './core/step-context.ts';
 import { type Leader, NOBODY, type Options, type TimerKind } from './core/types.ts';
 
 const CANNOT_CAMPAIGN = rejectedReport('LN-1', {});
 
-export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): void {
-  const { role } = turn.server.volatile;
+export function handleTimeout(context: StepContext, timer: TimerKind, options: Options): void {
+  const { role } = context.server.volatile;
   switch (timer) {
     case 'heartbeat':
-      if (role.name === 'leader') sendHeartbeats(turn, options);
+      if (role.name === 'leader') sendHeartbeats(context, options);
       break;
     case 'silence':
-      if (role.name === 'leader') handleCatchUpTimeout(turn, role, options);
-      else handleSilenceTimeout(turn, options);
+      if (role.name === 'leader') handleCatchUpTimeout(context, role, options);
+      else handleSilenceTimeout(context, options);
       break;
     case 'election':
-      if (role.name === 'leader') leaderTimeout(turn, role, options);
+      if (role.name === 'leader') handleLeaderElectionTimeout(context, role, options);
       if (!options.rules.campaigns(role.name)) return;
-      if (!canCampaign(turn.server, options)) report(turn, CANNOT_CAMPAIGN);
-      else if (options.preVote === true) preCampaign(turn, options);
-      else campaign(turn, options, false);
+      if (!canCampaign(context.server, options)) addReport(context, CANNOT_CAMPAIGN);
+      else if (options.preVote === true) preCampaign(context, options);
+      else campaign(context, options, false);
   }
 }
 
 /** A leader uses its election timer only to abort a leadership transfer and for CheckQuorum. */
-function leaderTimeout(turn: Turn, leader: Leader, options: Options): void {
-  const updatedLeader = extrasIn(leader).transferee === NOBODY ? leader : abortTransfer(turn, leader);
-  if (options.checkQuorum === true) checkQuorum(turn, updatedLeader, options);
+function handleLeaderElectionTimeout(context: StepContext, leader: Leader, options: Options): void {
+  const updatedLeader = leaderExtrasOf(leader).transferee === NOBODY ? leader : abortTransfer(context, leader);
+  if (options.checkQuorum === true) checkQuorum(context, updatedLeader, options);
 }

@@ -14,14 +14,14 @@ import {
   takeEvent,
 } from './index.ts';
 import { runWith } from './testing/fixtures.ts';
-import { busyHistory } from '../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../history/testing/random-histories.ts';
 import { MS } from './util/time.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
 describe('a run is deterministic', () => {
   test.each(SEEDS)('a stored run replays to the same state hash as the live run (seed %i)', (seed) => {
-    const history = busyHistory(seed);
+    const history = randomCommandHistory(seed);
     const { world } = history;
     // The last command may be followed by events at the same time, so advance past them.
     advance(history, world.now + MS);
@@ -35,7 +35,7 @@ describe('a run is deterministic', () => {
   });
 
   test.each(SEEDS)('replaying from any checkpoint gives the same final state (seed %i)', (seed) => {
-    const history = busyHistory(seed + 20);
+    const history = randomCommandHistory(seed + 20);
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);
     for (const checkpoint of history.checkpoints) {
@@ -49,11 +49,11 @@ describe('a run is deterministic', () => {
   });
 
   test('the state does not depend on the step size or on whether the checks are on', () => {
-    const run = busyHistory(9).world.run;
+    const run = randomCommandHistory(9).world.run;
     const [oneStepWorld, smallStepsWorld, uncheckedWorld] = [
       createWorld(run),
       createWorld(run),
-      createWorld(run, { checks: false }),
+      createWorld(run, { runsSafetyChecks: false }),
     ];
     advanceTo(oneStepWorld, 20_000 * MS);
     for (let time = 0; time <= 20_000 * MS; time += 777) advanceTo(smallStepsWorld, time);

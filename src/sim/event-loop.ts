@@ -9,15 +9,15 @@ import { beginEvent } from './state/event-draft.ts';
 import type { Envelope } from './state/envelope.ts';
 import { finishEvent } from './engine/event-completion.ts';
 import { deliverMessage, bootNode, finishWrite, fireTimer, loseMessage, reportWrite } from './engine/event-handlers.ts';
-import { DueKind, dequeue, firstSlot } from './state/event-queue.ts';
+import { ScheduledKind, dequeue, firstSlot } from './state/event-queue.ts';
 import { isTimerDue, requeueTimer, markTimerDequeued } from './engine/timers.ts';
 import type { EventId, EventKind, Micros, SimEvent } from './state/types.ts';
 import { nodeOf, type World } from './state/world.ts';
 
 const TIMER_BY_DUE_KIND = {
-  [DueKind.election]: 'election',
-  [DueKind.heartbeat]: 'heartbeat',
-  [DueKind.silence]: 'silence',
+  [ScheduledKind.electionTimer]: 'election',
+  [ScheduledKind.heartbeatTimer]: 'heartbeat',
+  [ScheduledKind.minElectionTimer]: 'silence',
 } as const;
 
 /** Returns the time of the next event or command, or Infinity if there is none. */
@@ -28,10 +28,10 @@ export function nextEventTime(world: World): Micros {
 
 /** Processes the next event or command in (time, sequence) order and returns it. Returns null if there is none. */
 export function takeEvent(world: World): SimEvent | null {
-  return takeEventDueBy(world, Infinity) ? world.draft : null;
+  return takeEventDueBy(world, Infinity) ? world.currentEvent : null;
 }
 
-/** Processes the next event if it is due by `time`, and leaves it in `world.draft`. Returns false if there is none. */
+/** Processes the next event if it is due by `time`, and leaves it in `world.currentEvent`. Returns false if there is none. */
 export function takeEventDueBy(world: World, time: Micros): boolean {
   dropStaleEntries(world);
   const { queue } = world;
@@ -44,7 +44,7 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
   }
   if (dueTime > time || queue.size === 0) return false;
   const slot = firstSlot(queue);
-  const kind = queue.kind[slot]! as DueKind;
+  const kind = queue.kind[slot]! as ScheduledKind;
   // Depending on `kind`, this is the id of a server, client, request or event.
   const data = queue.data[slot]!;
   const envelope = queue.envelope[slot]!;
@@ -56,41 +56,41 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
 }
 
 /** Handles a dequeued event and returns its kind. `envelope` is set only for events that involve a message. */
-function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
+function dispatchEvent(world: World, kind: ScheduledKind, data: number, envelope: Envelope): EventKind {
   switch (kind) {
-    case DueKind.message:
+    case ScheduledKind.message:
       if (envelope.fate === 'lose') loseMessage(world, envelope, 'loss');
       else deliverMessage(world, envelope);
-      return world.draft.lost === null ? 'deliver' : 'lost';
-    case DueKind.cut:
+      return world.currentEvent.lossReason === null ? 'deliver' : 'lost';
+    case ScheduledKind.lossOnCutLink:
       loseMessage(world, envelope, 'cut');
-      world.draft.cause = data;
+      world.currentEvent.cause = data;
       return 'lost';
-    case DueKind.election:
-    case DueKind.heartbeat:
-    case DueKind.silence: {
+    case ScheduledKind.electionTimer:
+    case ScheduledKind.heartbeatTimer:
+    case ScheduledKind.minElectionTimer: {
       const timer = TIMER_BY_DUE_KIND[kind];
       markTimerDequeued(nodeOf(world, data), timer);
       fireTimer(world, nodeOf(world, data), timer);
       return 'timeout';
     }
-    case DueKind.write:
+    case ScheduledKind.diskWrite:
       finishWrite(world, nodeOf(world, data));
       return 'written';
     // A resumed server learns of a disk write that finished while it was paused.
-    case DueKind.report:
+    case ScheduledKind.writeNotification:
       reportWrite(world, nodeOf(world, data));
       return 'written';
-    case DueKind.boot:
+    case ScheduledKind.boot:
       bootNode(world, nodeOf(world, data));
       return 'boot';
-    case DueKind.clientTimeout:
+    case ScheduledKind.clientTimeout:
       timeOutRequest(world, findOpenOperation(world, data)!);
       return 'client';
-    case DueKind.clientRetry:
+    case ScheduledKind.clientRetry:
       retryOperation(world, findOpenOperation(world, data)!);
       return 'client';
-    case DueKind.work:
+    case ScheduledKind.workloadOperation:
       startWorkloadOperation(world, clientOf(world.clients, data));
       return 'client';
   }
@@ -111,7 +111,7 @@ export function advanceTo(world: World, time: Micros, budget = Infinity): number
 export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean {
   if (queue.size === 0) return false;
   const slot = firstSlot(queue);
-  return queue.kind[slot] === DueKind.cut && queue.data[slot] === id && queue.time[slot] === now;
+  return queue.kind[slot] === ScheduledKind.lossOnCutLink && queue.data[slot] === id && queue.time[slot] === now;
 }
 
 /** Advances the clock to `time`. Does nothing if that is in the past. */
@@ -126,18 +126,18 @@ function nextDueTime({ queue }: World): Micros {
 }
 
 /** Returns the time of the run's next command, or Infinity if there is none. */
-function commandTime({ run, nextCommand, now }: World): Micros {
-  return nextCommand === run.commands.length ? Infinity : Math.max(now, run.commands[nextCommand]!.at);
+function commandTime({ run, nextCommandIndex, now }: World): Micros {
+  return nextCommandIndex === run.commands.length ? Infinity : Math.max(now, run.commands[nextCommandIndex]!.at);
 }
 
 /**
  * Whether the next command precedes the event at `dueTime`. If their times are equal, the command waits for `after`
  * events at that time.
  */
-function commandIsNext({ run, nextCommand, now, eventsAtNow: eventsAtThisTime }: World, dueTime: Micros): boolean {
-  if (nextCommand === run.commands.length) return false;
-  const { at, after } = run.commands[nextCommand]!;
-  return at < dueTime || after <= (now === at ? eventsAtThisTime : 0);
+function commandIsNext({ run, nextCommandIndex, now, eventsAtNow }: World, dueTime: Micros): boolean {
+  if (nextCommandIndex === run.commands.length) return false;
+  const { at, after } = run.commands[nextCommandIndex]!;
+  return at < dueTime || after <= (now === at ? eventsAtNow : 0);
 }
 
 /**
@@ -148,37 +148,37 @@ function dropStaleEntries(world: World): void {
   const { queue } = world;
   while (queue.size > 0) {
     const slot = firstSlot(queue);
-    const kind = queue.kind[slot]! as DueKind;
-    if (kind === DueKind.message) return;
+    const kind = queue.kind[slot]! as ScheduledKind;
+    if (kind === ScheduledKind.message) return;
     const data = queue.data[slot]!;
     const seq = queue.seq[slot]!;
     switch (kind) {
-      case DueKind.election:
-      case DueKind.heartbeat:
-      case DueKind.silence: {
+      case ScheduledKind.electionTimer:
+      case ScheduledKind.heartbeatTimer:
+      case ScheduledKind.minElectionTimer: {
         const timer = TIMER_BY_DUE_KIND[kind];
         if (isTimerDue(nodeOf(world, data), timer, seq)) return;
         dequeue(queue);
         requeueTimer(world, nodeOf(world, data), timer, seq);
         continue;
       }
-      case DueKind.write:
-        if (nodeOf(world, data).writeSeq === seq) return;
+      case ScheduledKind.diskWrite:
+        if (nodeOf(world, data).oldestWriteSeq === seq) return;
         break;
-      case DueKind.boot:
-        if (!nodeOf(world, data).booted) return;
+      case ScheduledKind.boot:
+        if (!nodeOf(world, data).hasBooted) return;
         break;
-      case DueKind.report:
+      case ScheduledKind.writeNotification:
         if (nodeOf(world, data).writeNotifications[0]?.seq === seq) return;
         break;
-      case DueKind.clientTimeout:
-      case DueKind.clientRetry:
+      case ScheduledKind.clientTimeout:
+      case ScheduledKind.clientRetry:
         if (findOpenOperation(world, data) !== undefined) return;
         break;
-      case DueKind.work:
-        if (clientOf(world.clients, data).nextWork === seq) return;
+      case ScheduledKind.workloadOperation:
+        if (clientOf(world.clients, data).nextWorkloadSeq === seq) return;
         break;
-      case DueKind.cut:
+      case ScheduledKind.lossOnCutLink:
         return;
     }
     dequeue(queue);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createWorld, defaultRun, parseRun, type Run, takeEvent } from './index.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
-import { busyHistory } from '../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../history/testing/random-histories.ts';
 
 const toPlainJson = (run: Run): Record<string, unknown> => JSON.parse(JSON.stringify(run)) as Record<string, unknown>;
 const parseProblem = (raw: unknown): string => {
@@ -15,7 +15,7 @@ const withOptions = (overrides: object): unknown =>
 
 test('parses a serialized run back to an equal run', () => {
   for (const seed of [1, 2, 3]) {
-    for (const run of [busyHistory(seed).world.run, simulateFaultRun(seed, { steps: 20 }).run]) {
+    for (const run of [randomCommandHistory(seed).world.run, simulateFaultRun(seed, { steps: 20 }).run]) {
       expect(parseRun(toPlainJson(run))).toStrictEqual({ ok: true, run });
     }
   }

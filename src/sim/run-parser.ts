@@ -2,7 +2,13 @@
 import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
 import { parseCommand } from './commands/parse.ts';
-import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants/index.ts';
+import {
+  sortDisabledRules,
+  isMutantId,
+  MUTANT_IDS,
+  type MutantId,
+  conflictingDisabledRule,
+} from '../raft/mutants/index.ts';
 import {
   type RunSettings,
   settingProblem,
@@ -98,11 +104,11 @@ function readOptions(raw: unknown): RunOptions {
       `The option “reads” must be ${describeAllowed(readMode, READ_MODE_IDS)}, not “${showValue(readMode)}”.`,
     );
   if (readMode !== DEFAULT_READ_MODE) options.reads = readMode;
-  const brokenRules = readBrokenRules(raw['unsafe'] ?? []);
-  return brokenRules.length === 0 ? options : { ...options, unsafe: brokenRules };
+  const disabledRules = readDisabledRules(raw['unsafe'] ?? []);
+  return disabledRules.length === 0 ? options : { ...options, unsafe: disabledRules };
 }
 
-function readBrokenRules(raw: unknown): readonly MutantId[] {
+function readDisabledRules(raw: unknown): readonly MutantId[] {
   if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of rules to turn off.');
   const ids = raw.map((id: unknown) => {
     if (isMutantId(id)) return id;
@@ -111,13 +117,13 @@ function readBrokenRules(raw: unknown): readonly MutantId[] {
     );
   });
   for (const id of ids) {
-    const conflictingRule = conflictingMutant(id, ids);
+    const conflictingRule = conflictingDisabledRule(id, ids);
     if (conflictingRule !== undefined)
       throw new Problem(
         `The option “unsafe” cannot list both ${id} and ${conflictingRule}, because they replace the same part of the protocol.`,
       );
   }
-  return sortMutants(ids);
+  return sortDisabledRules(ids);
 }
 
 function readSettings(raw: unknown): RunSettings {
@@ -207,7 +213,7 @@ function requireLogMatching(initial: readonly InitialServer[]): void {
       const mismatch = findLogMatchingViolation(a.log, b.log);
       if (mismatch === null) continue;
       throw new Problem(
-        `The logs of S${a.id} and S${b.id} agree at index ${mismatch.index} but not at index ${mismatch.differs}, which violates Log Matching.`,
+        `The logs of S${a.id} and S${b.id} agree at index ${mismatch.index} but not at index ${mismatch.differingIndex}, which violates Log Matching.`,
       );
     }
   }

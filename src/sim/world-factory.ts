@@ -2,7 +2,7 @@
 import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
 import type { Rules } from '../raft/core/rules.ts';
 import { type Configuration, NOBODY, type ServerId } from '../raft/core/types.ts';
-import { sortMutants, type MutantId, rulesWith } from '../raft/mutants/index.ts';
+import { sortDisabledRules, type MutantId, rulesWith } from '../raft/mutants/index.ts';
 import { createGhost } from './state/ghost.ts';
 import { checkStartingLogs } from './checks/monitor.ts';
 import { createClients } from './state/clients.ts';
@@ -19,23 +19,22 @@ import {
   presetNamed,
   toRunOptions,
 } from './settings/options.ts';
-import { createQueue, DueKind, enqueue } from './state/event-queue.ts';
+import { createQueue, ScheduledKind, enqueue } from './state/event-queue.ts';
 import { emptyList } from './util/append-only-list.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
 import type { World } from './state/world.ts';
 
 export interface WorldOptions {
   /** Rules to turn off in addition to those in the run's options. Used by tests. */
-  readonly unsafe?: readonly MutantId[];
+  readonly extraDisabledRules?: readonly MutantId[];
   /** Set to false to skip the safety checks. */
-  readonly checks?: boolean;
+  readonly runsSafetyChecks?: boolean;
 }
 
 /** Returns a run with the preset's options, default settings and no commands. */
 export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
-  // `switches` says which protocol options the preset turns on.
-  const { switches } = presetNamed(preset);
-  const enabledOptions = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
+  const { optionValues } = presetNamed(preset);
+  const enabledOptions = PRESET_OPTIONS.map(({ id }) => id).filter((id) => optionValues[id]);
   return {
     simulatorVersion: SIMULATOR_VERSION,
     seed: seed >>> 0,
@@ -46,48 +45,47 @@ export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'
 }
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
-export function createWorld(run: Run, { unsafe: extraBrokenRules = [], checks = true }: WorldOptions = {}): World {
+export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyChecks = true }: WorldOptions = {}): World {
   // `dials` is the stored name of the settings, such as latency and timeouts.
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
-  ids.forEach((id, position) => enqueue(queue, 0, position, DueKind.boot, id, null));
-  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...extraBrokenRules]);
+  ids.forEach((id, position) => enqueue(queue, 0, position, ScheduledKind.boot, id, null));
+  const disabledRules = sortDisabledRules([...(run.options.unsafe ?? []), ...extraDisabledRules]);
   const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
-  const options = optionsOf(run.options, ids, rulesWith(unsafe));
+  const options = optionsOf(run.options, ids, rulesWith(disabledRules));
   const world: World = {
     run,
-    nextCommand: 0,
+    nextCommandIndex: 0,
     options,
-    unsafe,
-    guaranteesVoid: unsafe.length > 0,
-    manual: run.clock === 'manual',
-    dials: { ...DEFAULT_SETTINGS, ...dials },
+    disabledRules,
+    hasLostSafetyGuarantees: disabledRules.length > 0,
+    isClockManual: run.clock === 'manual',
+    settings: { ...DEFAULT_SETTINGS, ...dials },
     now: 0,
     eventsAtNow: 0,
     events: 0,
-    deliveries: 0,
-    nextMessage: 1,
-    seq: servers,
+    deliveryCount: 0,
+    nextMessageId: 1,
+    nextSeq: servers,
     queue,
     nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], configuration))),
-    cut: new Uint8Array(linkCount),
+    cutLinks: new Uint8Array(linkCount),
     degradedLinks: [],
     sentCountByLink: new Int32Array(linkCount),
-    held: [],
+    heldMessages: [],
     clients: createClients(run.options.reads),
     applyCache: createApplyCache(),
-    // The global state that the safety checks use.
-    ghost: checks ? createGhost(servers) : null,
+    ghostState: runsSafetyChecks ? createGhost(servers) : null,
     violations: emptyList(),
     eventHash: 0,
-    draft: createEventDraft(0, 0, 1, options),
+    currentEvent: createEventDraft(0, 0, 1, options),
     firstResultIndex: 0,
-    results: [],
+    applyResults: [],
   };
   ensureAllWorkloads(world, NO_EVENT);
-  if (world.ghost !== null) checkStartingLogs(world, world.ghost);
+  if (world.ghostState !== null) checkStartingLogs(world, world.ghostState);
   return world;
 }
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster, PANELS } from '../../support/cluster.ts';
+import { ClusterPage, SIDE_PANEL_TABS } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 /**
@@ -83,7 +83,7 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
 const horizontalOverflow = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
 
-/** Expects large enough touch targets in the last element that matches `within`, and no horizontal scrolling. */
+/** Expects large enough touch targets in the last element that matches `rootSelector`, and no horizontal scrolling. */
 async function expectTouchFriendly(page: Page, label: string, rootSelector = 'body'): Promise<void> {
   await expect.poll(() => findTargetProblems(page, rootSelector), { message: label, timeout: 5_000 }).toEqual([]);
   expect(await horizontalOverflow(page), label).toBeLessThanOrEqual(0);
@@ -103,7 +103,7 @@ test.describe('on a touch screen', () => {
   // A phone shows one view at a time, and a tablet shows them all together.
   for (const [device, sizes] of Object.entries({ phones: PHONES, tablets: TABLETS }))
     test(`on ${device} touch targets are at least 44 px, and nothing scrolls sideways`, async ({ page }) => {
-      const cluster = new Cluster(page);
+      const cluster = new ClusterPage(page);
       await cluster.open({ seed: 6 });
       const checkAllSizes = async (label: string, rootSelector?: string) => {
         for (const size of sizes) {
@@ -123,7 +123,7 @@ test.describe('on a touch screen', () => {
       await openView('Logs');
       await checkAllSizes('logs');
       await openView('More');
-      for (const name of PANELS) {
+      for (const name of SIDE_PANEL_TABS) {
         await cluster.openPanel(name);
         await checkAllSizes(name);
       }
@@ -185,7 +185,7 @@ test.describe('at 200% zoom', () => {
   test.use({ viewport: largerViewport, deviceScaleFactor: 2 });
 
   test('every playback control, every tab and the logs are reachable', async ({ page }) => {
-    const cluster = new Cluster(page);
+    const cluster = new ClusterPage(page);
     await cluster.open({ seed: 6 });
     await cluster.button('Next key event').click();
     for (const size of [largerViewport, smallerViewport])
@@ -194,7 +194,7 @@ test.describe('at 200% zoom', () => {
         await page.getByRole('radio', { name: 'Details' }).check();
         for (const control of [
           ...(await cluster.playbackControls.getByRole('button').all()),
-          cluster.speed,
+          cluster.speedSelect,
           ...(await page.getByRole('tab').all()),
         ]) {
           if (!(await control.isVisible())) continue;
@@ -215,7 +215,7 @@ test.describe('at 200% zoom', () => {
 
 test('in forced-colors mode, no text is drawn on a backplate of its own color', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('#figure-8');
   /**
    * Lists the controls with a custom background whose text gets a system-colored backplate, which `forced-color-adjust:
@@ -244,7 +244,7 @@ test('with reduced motion nothing moves by itself, even in a lesson', async ({ p
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const countAnimations = () =>
     page.evaluate(() => document.getAnimations().filter((animation) => animation.playState === 'running').length);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('#cluster?seed=6');
   await expect(cluster.button('Play')).toBeFocused();
   for (let presses = 0; presses < 4; presses++) {

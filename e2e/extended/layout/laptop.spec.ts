@@ -1,4 +1,4 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
@@ -6,7 +6,7 @@ test.use({ viewport: { width: 1366, height: 657 } });
 test('on a laptop the cluster gets the full height, and the E key expands the timeline and then the space-time diagram', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const clusterHeight = async () => (await page.getByRole('region', { name: 'Cluster' }).boundingBox())?.height;
   const expandButton = cluster.button('Timeline ↑');
   await cluster.open();
@@ -26,7 +26,7 @@ test('on a laptop the cluster gets the full height, and the E key expands the ti
 });
 
 test('a partition can be drawn as a box around one side, or as a line between the two sides', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   const [s1, s2, s5] = [await cluster.centerOf(1), await cluster.centerOf(2), await cluster.centerOf(5)];
   const drag = async (from: { x: number; y: number }, to: { x: number; y: number }) => {

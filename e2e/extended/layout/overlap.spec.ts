@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 const sizes = [
@@ -50,13 +50,13 @@ async function expectLegible(page: Page, labels: number, situation: string): Pro
 
 for (const servers of [3, 5, 9])
   test(`nothing overlaps text with ${servers} servers, in an election, a write and a partition`, async ({ page }) => {
-    const cluster = new Cluster(page);
+    const cluster = new ClusterPage(page);
     await cluster.open({ servers });
-    await cluster.skipUntil(/^Election/);
-    await cluster.step(2);
+    await cluster.skipUntilHeadline(/^Election/);
+    await cluster.stepForward(2);
     await expectLegible(page, servers, 'election');
-    await cluster.skipUntil(/^S\d is the leader of term 1/);
-    const leader = await cluster.leader();
+    await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+    const leader = await cluster.leaderId();
     await page.keyboard.press('w');
     await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send', exact: true }).click();
     await expect(cluster.button(/^Client, sent x=1 to S\d/)).toBeVisible();
@@ -85,9 +85,9 @@ const findCoveredMessages = (page: Page) =>
   });
 
 test('a server’s buttons cover no text or message, with or without a partition', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S1 is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S1 is the leader of term 1/);
   for (const situation of ['connected', 'partitioned']) {
     for (const id of [1, 2, 3, 4, 5]) {
       await cluster.server(id).click();
@@ -125,14 +125,14 @@ test('nothing overlaps text in Figure 8', async ({ page }) => {
 
 /** Scenarios that use extensions of Raft, each with the number of steps that leads to its most informative moment. */
 const extensionScenarios = [
-  { name: 'install-snapshot', steps: 6, shows: 'InstallSnapshot, chunk 1 of 4', labels: 5 },
-  { name: 'back-with-prevote', steps: 4, shows: 'PreVote for term 2', labels: 6 },
-  { name: 'deaf-leader-loyal-voters', steps: 4, shows: 'ignoring S1', labels: 5 },
-  { name: 'leadership-transfer', steps: 3, shows: 'transferring to S2', labels: 6 },
-  { name: 'other-members', steps: 2, shows: 'Cold: only 1 of 3', labels: 6 },
+  { name: 'install-snapshot', steps: 6, expectedText: 'InstallSnapshot, chunk 1 of 4', labels: 5 },
+  { name: 'back-with-prevote', steps: 4, expectedText: 'PreVote for term 2', labels: 6 },
+  { name: 'deaf-leader-loyal-voters', steps: 4, expectedText: 'ignoring S1', labels: 5 },
+  { name: 'leadership-transfer', steps: 3, expectedText: 'transferring to S2', labels: 6 },
+  { name: 'other-members', steps: 2, expectedText: 'Cold: only 1 of 3', labels: 6 },
 ] as const;
 
-for (const { name, steps, shows: expectedText, labels } of extensionScenarios)
+for (const { name, steps, expectedText, labels } of extensionScenarios)
   test(`nothing overlaps text in ${name}`, async ({ page }) => {
     await page.goto(`./#${name}`);
     for (let step = 1; step <= steps; step++) {

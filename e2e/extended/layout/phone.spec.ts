@@ -1,17 +1,17 @@
 import type { Locator } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
 test('a tap selects a server, the bottom sheet runs its actions, and a long press opens its menu', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });
-  await cluster.speed.selectOption('2');
+  await cluster.speedSelect.selectOption('2');
   await cluster.button('Play').tap();
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
   await cluster.button('Pause').tap();
-  const leader = await cluster.leader();
+  const leader = await cluster.leaderId();
 
   await cluster.tap(leader);
   const sheet = page.getByRole('region', { name: 'Selection' });
@@ -28,7 +28,7 @@ test('a tap selects a server, the bottom sheet runs its actions, and a long pres
 });
 
 test('a partition is drawn with a finger, and each side is labeled', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   const tool = cluster.button('Partition');
   await tool.tap();
@@ -55,7 +55,7 @@ async function boxOf(locator: Locator) {
 }
 
 test('a phone shows one view at a time, without horizontal scrolling', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });
   await cluster.button('Next key event').tap();
   await expect(cluster.headline).toHaveText(/is requesting votes$/);
@@ -78,7 +78,7 @@ test('a phone shows one view at a time, without horizontal scrolling', async ({ 
 });
 
 test('stepping, Why? and the space-time diagram work by touch', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 6 });
   const sheet = page.getByRole('region', { name: 'Selection' });
   const tapControl = async (name: string) => cluster.playbackControls.getByRole('button', { name, exact: true }).tap();
@@ -96,7 +96,7 @@ test('stepping, Why? and the space-time diagram work by touch', async ({ page })
   };
   for (let presses = 0; presses < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); presses++)
     await nextKeyEvent();
-  const leader = await cluster.leader();
+  const leader = await cluster.leaderId();
   const electionTime = await cluster.clock.innerText();
   const states = await cluster.serverStates();
 

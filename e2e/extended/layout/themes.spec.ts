@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster, PANELS } from '../../support/cluster.ts';
+import { ClusterPage, SIDE_PANEL_TABS } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -62,7 +62,7 @@ async function expectLargeControls(page: Page): Promise<void> {
 }
 
 test('accessible in both themes: every panel, and a rule with its firings', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await test.step('the header and the playback controls have the expected positions and sizes', async () => {
     const box = async (role: 'banner' | 'region', name?: string) => {
@@ -73,9 +73,9 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
     expect(await box('region', 'Playback controls')).toEqual([0, 576, 1020, 52]);
   });
 
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('2');
-  for (const name of PANELS)
+  for (const name of SIDE_PANEL_TABS)
     await test.step(name, async () => {
       await cluster.openPanel(name);
       await expectAccessible(page);
@@ -91,10 +91,10 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
 });
 
 test('accessible in both themes: every dialog', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const dialog = page.getByRole('dialog');
   await cluster.open();
-  await cluster.step(4);
+  await cluster.stepForward(4);
   for (const [name, openDialog] of Object.entries({
     'Keyboard shortcuts': () => cluster.button('Keyboard shortcuts').click(),
     'New run': () => cluster.button('New run').click(),
@@ -125,9 +125,9 @@ test('accessible in both themes: every dialog', async ({ page }) => {
 });
 
 test('accessible in both themes: branches, their dialog, their comparison, and the manual clock', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.step(4);
+  await cluster.stepForward(4);
   await test.step('branches', async () => {
     // An action in the past starts a branch.
     await page.keyboard.press('ArrowLeft');
@@ -164,9 +164,9 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
 test('accessible in both themes: the space-time diagram, with a selection and from one server’s point of view', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   await expect(diagram.getByRole('gridcell').first()).toBeAttached();

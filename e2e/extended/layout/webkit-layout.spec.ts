@@ -1,10 +1,10 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 // Chromium tolerates these layout mistakes and WebKit does not, so the tests measure the causes.
 
 test('the outline of an empty log cell lies inside its SVG element', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   const outline = page.locator('[data-state=missing] rect').first();
   const spaceBelow = await outline.evaluate((rect: SVGRectElement) => {
     const { y, height } = rect.getBBox();

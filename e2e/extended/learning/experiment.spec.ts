@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -78,7 +78,7 @@ test('hides the results until a prediction is made, and can be used by keyboard 
     await expect(dialog).toBeHidden();
     await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
     await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeVisible();
-    await new Cluster(page).step(1);
+    await new ClusterPage(page).stepForward(1);
     await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeHidden();
 
     await page.getByRole('button', { name: 'Back to the experiment' }).click();

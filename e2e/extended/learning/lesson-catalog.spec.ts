@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -36,7 +36,7 @@ class LessonCatalog {
 const tourOffer = (page: Page) => page.getByRole('group', { name: 'New here?' });
 
 test('a quiz question is answered, explained, exported and deleted; accessible in both themes', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await expect(tourOffer(page)).toBeVisible();
   await expectAccessible(page);
@@ -85,7 +85,7 @@ test('the tour is not offered again after it is ignored, even without storage', 
       },
     });
   });
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await expect(tourOffer(page)).toBeVisible();
   await page.keyboard.press('Shift+S');

@@ -1,14 +1,14 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('finds a run in which the selected server wins an election, plays it as a branch, and undoes it', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
-  const follower = ((await cluster.leader()) % 5) + 1;
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+  const follower = ((await cluster.leaderId()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button(`Can S${follower} win an election?`).click();
   const dialog = page.getByRole('dialog', { name: 'Model checker' });
@@ -64,7 +64,7 @@ test('a question about an entry uses the chosen term if the logs differ at that 
 });
 
 test('Escape stops a search, which can be continued, and a second Escape closes the dialog', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Model checker' });
   const answer = dialog.getByRole('heading', { level: 2 });

@@ -41,11 +41,11 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await expect(presentation.root.getByText('3 votes')).toBeVisible();
     // Going back a step by accident and then forward again keeps the votes.
     await page.keyboard.press('PageUp');
-    await expect(presentation.reveal).toBeHidden();
+    await expect(presentation.revealButton).toBeHidden();
     await presentation.advanceTo('asking');
-    await expect(presentation.reveal).toBeVisible();
+    await expect(presentation.revealButton).toBeVisible();
     await expect(presentation.root.getByText('3 votes')).toBeVisible();
-    await expect(presentation.chart).toBeHidden();
+    await expect(presentation.voteChart).toBeHidden();
     await expectAccessible(page);
   });
 
@@ -79,9 +79,9 @@ test('votes are tallied privately in the presentation and the notes, then reveal
 
   await test.step('the correct answer is revealed, with the votes for each answer', async () => {
     await page.keyboard.press('Enter');
-    await expect(presentation.reveal).toBeHidden();
+    await expect(presentation.revealButton).toBeHidden();
     await presentation.advanceTo('explaining');
-    await expect(presentation.chart.getByRole('listitem')).toHaveText([/12 votes, correct/, /3 votes/, /0 votes/]);
+    await expect(presentation.voteChart.getByRole('listitem')).toHaveText([/12 votes, correct/, /3 votes/, /0 votes/]);
     expect(await presentation.findSmallText()).toEqual([]);
     await expectAccessible(page);
   });
@@ -93,7 +93,7 @@ test('a question in the presentation gives nothing away; votes can be typed, and
   const presentation = new Presentation(page);
   await presentation.presentLesson('log-replication/appended');
   await presentation.advanceTo('asking');
-  await expect(presentation.reveal).toBeVisible();
+  await expect(presentation.revealButton).toBeVisible();
 
   // The usual headline and replica counts would reveal the answer, so they are hidden.
   const headline = presentation.root.getByRole('heading', { level: 1 });
@@ -122,9 +122,9 @@ test('a question in the presentation gives nothing away; votes can be typed, and
   await page.keyboard.press('c');
   await expect(presentation.root.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(presentation.reveal).toBeHidden();
+  await expect(presentation.revealButton).toBeHidden();
   await presentation.advanceTo('explaining');
-  await expect(presentation.chart.getByRole('listitem').filter({ hasText: 'correct' })).toHaveText(
+  await expect(presentation.voteChart.getByRole('listitem').filter({ hasText: 'correct' })).toHaveText(
     /3, 1 vote, correct/,
   );
   await expect(headline).toHaveText('S1 is the leader of term 1');

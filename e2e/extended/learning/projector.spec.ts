@@ -1,7 +1,7 @@
 import jsQR from 'jsqr';
 import type { Page } from 'playwright/test';
 import { PNG } from 'pngjs';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 import { Presentation } from '../../support/presentation.ts';
@@ -10,10 +10,10 @@ import { Presentation } from '../../support/presentation.ts';
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 /** Opens a run and advances it until a leader is elected. */
-async function openRun(page: Page): Promise<Cluster> {
-  const cluster = new Cluster(page);
+async function openRun(page: Page): Promise<ClusterPage> {
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   return cluster;
 }
 
@@ -22,7 +22,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
 }) => {
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
-  await presentation.present();
+  await presentation.startPresenting();
 
   await test.step('the cluster fills the presentation', async () => {
     await expect(page.getByRole('region', { name: 'Playback controls' })).toBeHidden();
@@ -143,23 +143,23 @@ test('two labeled buttons move forward and back without a clicker, and do not co
   // Turn off full screen, so that the test can resize the window.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
-  const { root, next, back } = presentation;
+  const { root, nextButton, backButton } = presentation;
   const headline = root.getByRole('heading', { level: 1 });
   await page.goto('./#figure-8');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  await presentation.present();
-  await expect(next).toHaveText('Next step');
+  await presentation.startPresenting();
+  await expect(nextButton).toHaveText('Next step');
 
   await test.step('pressing the button while a step plays skips to the end of that step', async () => {
-    await next.click();
-    await expect(next).toHaveText('PlayingSkip ahead');
-    await next.click();
-    await expect(next).toHaveText('Next step');
+    await nextButton.click();
+    await expect(nextButton).toHaveText('PlayingSkip ahead');
+    await nextButton.click();
+    await expect(nextButton).toHaveText('Next step');
     await expect(headline).toHaveText('S1 is the leader of term 2');
-    await back.click();
+    await backButton.click();
     await expect(headline).toHaveText('S2 is the leader of term 1');
-    await next.press('Enter');
-    await expect(next).toHaveText('PlayingSkip ahead');
+    await nextButton.press('Enter');
+    await expect(nextButton).toHaveText('PlayingSkip ahead');
     await page.keyboard.press('PageDown');
     await expect(headline).toHaveText('S1 is the leader of term 2');
   });
@@ -173,7 +173,7 @@ test('two labeled buttons move forward and back without a clicker, and do not co
     ] as const) {
       await page.setViewportSize({ width, height });
       const clusterBox = (await root.locator('[data-picture="stage"]').boundingBox())!;
-      for (const button of [back, next]) {
+      for (const button of [backButton, nextButton]) {
         await expect(button).toBeInViewport({ ratio: 0.999 });
         const box = (await button.boundingBox())!;
         expect(Math.min(box.width, box.height), `${width}`).toBeGreaterThanOrEqual(40);
@@ -194,7 +194,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
-  await presentation.present();
+  await presentation.startPresenting();
 
   await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
     const heightOf = async (selector: string) => (await presentation.root.locator(selector).boundingBox())?.height ?? 0;
@@ -279,7 +279,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
   await expect(link).toHaveValue(/#1/);
   const url = await link.inputValue();
   await page.keyboard.press('Escape');
-  await presentation.present();
+  await presentation.startPresenting();
   await expectAccessible(page);
 
   const otherPage = await context.newPage();
@@ -295,7 +295,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
     await expect(page.getByRole('dialog')).toBeHidden();
     await expect(presentation.root).toBeVisible();
     await otherPage.goto(scannedUrl);
-    await expect(new Cluster(otherPage).headline).toHaveText(await cluster.headline.innerText());
+    await expect(new ClusterPage(otherPage).headline).toHaveText(await cluster.headline.innerText());
   });
 
   await test.step('a second presentation neither takes over the notes nor responds to them', async () => {
@@ -328,7 +328,7 @@ test('a notification that is taller than the headline starts on screen', async (
   await page.goto('./#cluster?options=etdc');
   const notice = page.getByRole('list', { name: 'Notifications' }).filter({ visible: true }).getByRole('listitem');
   await expect(notice).toContainText('not “etdc”');
-  await new Presentation(page).present();
+  await new Presentation(page).startPresenting();
   await expect(notice).toContainText('not “etdc”');
   const { y, height } = (await notice.boundingBox())!;
   expect(y).toBeGreaterThan(0);

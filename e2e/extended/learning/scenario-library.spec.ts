@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import type { SimulationCall } from '../../../src/workers/simulation/protocol.ts';
 import { createSimulationService } from '../../../src/workers/simulation/service.ts';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -58,7 +58,7 @@ async function nextStep(page: Page): Promise<boolean> {
 test('by mouse: finishing a scenario marks it as completed, and a scenario from another topic opens', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.button('Scenarios').click();
   const library = new Library(page);
@@ -117,7 +117,7 @@ test('by mouse: finishing a scenario marks it as completed, and a scenario from 
 });
 
 test('a file chosen in the library opens in the editor, and "New scenario" can be undone', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   const library = new Library(page);
   await library.open();
   const chooser = page.waitForEvent('filechooser');
@@ -140,7 +140,7 @@ test('on a phone a scenario’s details fill the screen, are accessible, and do 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   const library = new Library(page);
   await library.open();
@@ -187,7 +187,7 @@ test('every scenario passes its expectations in the browser, and ends in the sam
   page,
 }) => {
   // Open a paused run, because a playing one would compete with the scenarios for the CPU.
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   const worker = await page.evaluateHandle(() => {
     const resourceUrls = performance.getEntriesByType('resource').map(({ name }) => name);
     return new Worker(

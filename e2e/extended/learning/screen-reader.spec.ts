@@ -3,7 +3,7 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Finds the number key of the announced option that matches `pattern`. For "2: S1 and S2." the key is 2. */
-function keyOf(announcement: string, pattern: RegExp): string {
+function numberKeyForOption(announcement: string, pattern: RegExp): string {
   const options = [...announcement.matchAll(/(\d): ([^:]+?)(?=\s\d: |\n|$)/g)];
   const [, key] = options.find(([, , text]) => pattern.test(text!)) ?? [];
   expect(key, `${pattern} matches an option in: ${announcement}`).toBeDefined();
@@ -14,14 +14,14 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   page,
 }) => {
   const screenReader = new ScreenReader(page);
-  await screenReader.listen();
+  await screenReader.recordAnnouncements();
   await speedUpClock(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#lesson/losing-a-leader');
   const atStart = await screenReader.waitForAnnouncement(/is the leader of term/);
   // The leader and its term are announced.
   expect(atStart).toMatch(/S1 is the leader of term 3/);
-  const tree = await screenReader.tree();
+  const tree = await screenReader.accessibilityTree();
   expect(tree).toMatch(/heading "Lesson \d+: Replacing an unreachable leader" \[level=1\]/);
   expect(tree).toContain('Step 1 of 8');
   expect(tree).toMatch(/button "S1, leader, term 3, /);
@@ -46,9 +46,12 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   expect(afterPrediction).not.toMatch(/S[345] receives? (a )?heartbeats? from S1/);
   // After a wrong observation, the events are replayed and announced again.
   const [observationQuestion = ''] = /Which followers received[^\n]*/.exec(afterPrediction) ?? [];
-  const afterReplay = await pressAndListen([keyOf(observationQuestion, /None of them/)], /Events since you submitted/);
+  const afterReplay = await pressAndListen(
+    [numberKeyForOption(observationQuestion, /None of them/)],
+    /Events since you submitted/,
+  );
   expect(afterReplay).toMatch(/That is not what happened/);
-  const verdict = await pressAndListen([keyOf(observationQuestion, /Only S2/)], /Not quite|Correct/);
+  const verdict = await pressAndListen([numberKeyForOption(observationQuestion, /Only S2/)], /Not quite|Correct/);
   expect(verdict).toMatch(/Not quite\. Your answer: S3\. Correct answer: S3, S4 and S5\. Common misconception: /);
 
   expect(await pressAndListen(['Enter'], /timer expires first/)).toMatch(
@@ -59,7 +62,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   const writeQuestion = await pressAndListen(['Enter'], /Predict\./);
   expect(writeQuestion).toMatch(/a client sends the write x=8 to S1\. What happens to x=8\?/);
   const afterWrite = await pressAndListen(
-    [keyOf(writeQuestion, /stored but not committed/), 'Enter'],
+    [numberKeyForOption(writeQuestion, /stored but not committed/), 'Enter'],
     /Events since you submitted/,
   );
   expect(afterWrite).toMatch(/S1 appends x=8 as entry 2/);
@@ -75,7 +78,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   await screenReader.press('Tab');
   await expect(page.getByRole('textbox', { name: 'Terms of the entries in S1’s log' })).toBeFocused();
   await page.keyboard.type('3 4');
-  expect(await screenReader.tree()).toMatch(/3 4: 2 entries/);
+  expect(await screenReader.accessibilityTree()).toMatch(/3 4: 2 entries/);
   const submit = page.getByRole('button', { name: 'Submit answer' });
   for (let presses = 0; presses < 12 && !(await submit.and(page.locator(':focus')).count()); presses++)
     await screenReader.press('Tab');
@@ -87,5 +90,5 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
     /Only the newer leader can get new writes committed/,
   );
   expect(await pressAndListen(['Enter'], /Lesson complete/)).toMatch(/Lesson goal: Explain what an old leader/);
-  expect(await screenReader.tree()).toContain('heading "Lesson complete"');
+  expect(await screenReader.accessibilityTree()).toContain('heading "Lesson complete"');
 });

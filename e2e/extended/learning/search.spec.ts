@@ -1,9 +1,9 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('the search is accessible while it shows results', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   await page.keyboard.press('/');
   const search = page.getByRole('dialog', { name: 'Search', exact: true });
   await expect(search.getByRole('option', { name: 'Majority' })).toBeVisible();

@@ -1,9 +1,9 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('keeps the most recently chosen number of servers, and typing replaces an example', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   const editor = page.getByRole('dialog', { name: 'Log editor' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
@@ -75,7 +75,7 @@ test('on a phone a summary stays visible during typing and links to the full ana
 });
 
 test('typed logs are analyzed, validated and used to start a run', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('Shift+E');
   const editor = page.getByRole('dialog', { name: 'Log editor' });
@@ -133,14 +133,14 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
     await expect(editor).toBeHidden();
     await expect(page.getByRole('heading', { level: 1, name: 'The cluster has no leader' })).toBeVisible();
     await expect(cluster.server(1)).toHaveAccessibleName(/down/);
-    await cluster.skipUntil(/^S2 is the leader of term/);
+    await cluster.skipUntilHeadline(/^S2 is the leader of term/);
     await cluster.button('Undo new run').click();
     await expect(cluster.server(5)).toBeVisible();
   });
 });
 
 test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   await page.keyboard.press('Shift+E');
   const editor = page.getByRole('dialog', { name: 'Log editor' });
   const firstLogField = editor.getByRole('textbox', { name: 'Log of S1 (entry terms)' });

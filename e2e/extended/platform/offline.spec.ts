@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
-import { Cluster } from '../../support/cluster.ts';
-import { serve, type Host } from '../../support/host.ts';
+import { ClusterPage } from '../../support/cluster.ts';
+import { startStaticServer, type StaticServer } from '../../support/host.ts';
 import { Presentation } from '../../support/presentation.ts';
 
 // These tests go offline by shutting down the web server instead of using the browser's offline mode. The site is
@@ -15,13 +15,13 @@ test.use({ serviceWorkers: 'allow' });
 
 const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
-let host: Host;
+let host: StaticServer;
 let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await cp(buildFolder, folder, { recursive: true });
-  host = await serve({ '/course/raft/': folder });
+  host = await startStaticServer({ '/course/raft/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   context.on('weberror', (error) => errors.push(String(error.error())));
@@ -33,11 +33,11 @@ test.afterEach(async () => {
 });
 
 /** A paused run. A playing one would compete with the service worker's downloads for the CPU. */
-const RUN = '#cluster?seed=3';
+const PAUSED_RUN_LINK = '#cluster?seed=3';
 
 /** Opens the page, and waits until the service worker has cached every file. */
-async function visit(page: Page, baseUrl = host.url): Promise<void> {
-  await page.goto(baseUrl + RUN);
+async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
+  await page.goto(baseUrl + PAUSED_RUN_LINK);
   await page.waitForFunction(async () => {
     await navigator.serviceWorker.ready;
     return navigator.serviceWorker.controller?.state === 'activated';
@@ -45,7 +45,7 @@ async function visit(page: Page, baseUrl = host.url): Promise<void> {
 }
 
 test('the manual opens from the menu when the server is down, and is accessible', async ({ page, context }) => {
-  await visit(page);
+  await visitAndCache(page);
   await host.close();
   await page.getByRole('button', { name: 'View', exact: true }).click();
   const [manual] = await Promise.all([
@@ -62,12 +62,12 @@ test('the manual opens from the menu when the server is down, and is accessible'
 });
 
 test('everything works when the server is closed after the first visit', async ({ page, context }) => {
-  await visit(page);
+  await visitAndCache(page);
   await host.close();
   const requestsBefore = host.requestCount();
 
   await page.reload();
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await expect(page.getByText(/Couldn’t check for updates/)).toBeVisible();
   await expect(cluster.server(5)).toBeVisible();
   const clock = await cluster.clock.innerText();
@@ -102,7 +102,7 @@ test('everything works when the server is closed after the first visit', async (
   });
 
   await test.step('the presentation and the notes window open', async () => {
-    await new Presentation(page).present();
+    await new Presentation(page).startPresenting();
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
   });
@@ -113,7 +113,7 @@ test('an update installs atomically, is offered, and applies only to the tab tha
   page,
   context,
 }) => {
-  await visit(page);
+  await visitAndCache(page);
   const completeUpdate = await beginUpdate();
 
   await test.step('a partly deployed update is not installed', async () => {
@@ -126,20 +126,20 @@ test('an update installs atomically, is offered, and applies only to the tab tha
     });
     await host.close();
     await page.reload();
-    await expect(new Cluster(page).server(5)).toBeVisible();
-    await host.open();
+    await expect(new ClusterPage(page).server(5)).toBeVisible();
+    await host.restart();
   });
 
   const otherTab = await context.newPage();
   await test.step('a complete update is offered, and accepting it keeps the position in the run', async () => {
     await completeUpdate();
     // The browser checks for an update when a page loads, and shows the cached version in the meantime.
-    await otherTab.goto(host.url + RUN);
-    const cluster = new Cluster(otherTab);
+    await otherTab.goto(host.url + PAUSED_RUN_LINK);
+    const cluster = new ClusterPage(otherTab);
     await expect(otherTab.getByText('A new version is available.')).toBeVisible();
     expect(await otherTab.title()).toBe('Raftarium');
-    await cluster.skipUntil(/^S\d is the leader of term 1/);
-    await cluster.step(2);
+    await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+    await cluster.stepForward(2);
     const clock = await cluster.clock.innerText();
     const headline = await cluster.headline.innerText();
     await otherTab.getByRole('button', { name: 'Reload to update' }).click();
@@ -162,10 +162,10 @@ test('two copies on one host do not share their files', async ({ page, context }
   const secondFolder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await host.close();
   await cp(buildFolder, secondFolder, { recursive: true });
-  host = await serve({ '/one/': folder, '/one/two/': secondFolder });
-  await visit(page);
+  host = await startStaticServer({ '/one/': folder, '/one/two/': secondFolder });
+  await visitAndCache(page);
   const otherTab = await context.newPage();
-  await visit(otherTab, `${host.url}two/`);
+  await visitAndCache(otherTab, `${host.url}two/`);
   // The first copy's service worker also handles the subpath until the second copy has its own.
   const cachedFolderNames = () =>
     otherTab.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
@@ -176,7 +176,7 @@ test('two copies on one host do not share their files', async ({ page, context }
   await otherTab.close();
   await host.close();
   await page.reload();
-  await expect(new Cluster(page).server(5)).toBeVisible();
+  await expect(new ClusterPage(page).server(5)).toBeVisible();
   await rm(secondFolder, { recursive: true });
 });
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 
 // The single-file build is opened from the file system, with no server, network or other files.
 
@@ -34,20 +34,20 @@ test('the single-file build runs, writes, shows the library and exports a scenar
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${pathToFileURL(join(folder, 'raftarium.html')).href}#cluster?seed=1&servers=5`);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await expect(cluster.button('Play')).toBeFocused();
   // The fonts are embedded in the file.
   await page.evaluate(() => document.fonts.ready);
   expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
 
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('w');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Key' }).fill('x');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('1');
   await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect
-    .poll(async () => (await cluster.step(), cluster.logSummary(await cluster.leader())))
+    .poll(async () => (await cluster.stepForward(), cluster.logSummary(await cluster.leaderId())))
     .toMatch(/last log index 1/);
 
   await page.getByRole('button', { name: 'Scenarios' }).click();

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('a run survives a reload', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 11 });
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   await page.goto('./');
@@ -30,7 +30,7 @@ test('the panel width and the run that the first release stored are restored', a
   // The stored 518 pixels include the line beside the panel.
   await expect(page.getByRole('separator', { name: 'Side panel width' })).toHaveAttribute('aria-valuenow', '517');
   await page.getByRole('button', { name: 'Continue where you left off' }).click();
-  await expect(new Cluster(page).clock).toHaveText('0.354 s');
+  await expect(new ClusterPage(page).clock).toHaveText('0.354 s');
 });
 
 test('unreadable stored data is reported and kept, and the page still works', async ({ page }) => {
@@ -39,14 +39,14 @@ test('unreadable stored data is reported and kept, and the page still works', as
       localStorage.setItem(`raftarium.${key}`, '{"broken');
   });
   await speedUpClock(page);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('./');
   await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('could not be read');
   await expect(cluster.headline).toHaveText(/is the leader of term 1/);
 });
 
 test('an invalid link shows an error, and the default run plays', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('./#<b>figure</b>');
   const notices = page.getByRole('list', { name: 'Notifications' });
   await expect(notices).toContainText('This link cannot be opened');
@@ -56,7 +56,7 @@ test('an invalid link shows an error, and the default run plays', async ({ page 
 });
 
 test('a link typed while the page is open is followed, and an invalid one shows an error', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await page.goto('./#cluster?seed=9&servers=3');
   await expect(cluster.server(4)).toBeHidden();
@@ -83,9 +83,9 @@ test('a crashed worker restarts automatically, and after a second crash the user
       const { workers } = window as unknown as { workers: Worker[] };
       workers.at(-1)?.dispatchEvent(new Event('error'));
     });
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 5 });
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   const [headline, clock] = [await cluster.headline.innerText(), await cluster.clock.innerText()];
 
   await crashWorker();
@@ -98,6 +98,6 @@ test('a crashed worker restarts automatically, and after a second crash the user
   await cluster.button('Restart from here').click();
   await expect(cluster.button('Restart from here')).toBeHidden();
   await expect(cluster.clock).toHaveText(clock);
-  await cluster.step();
+  await cluster.stepForward();
   await expect(cluster.server(1)).toBeVisible();
 });

@@ -1,4 +1,4 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('the simulation runs in a Worker and streams at most one frame at a time', async ({ page }) => {
@@ -10,7 +10,7 @@ test('the simulation runs in a Worker and streams at most one frame at a time', 
         super(...args);
         this.addEventListener(
           'message',
-          ({ data }) => (counts.responses += Number(data.reply.value?.keyframe !== undefined)),
+          ({ data }) => (counts.responses += Number(data.reply.value?.isFullState !== undefined)),
         );
       }
       override postMessage(message: { request: { type: string } }): void {
@@ -21,7 +21,7 @@ test('the simulation runs in a Worker and streams at most one frame at a time', 
       }
     };
   });
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const counts = () => page.evaluate(() => (window as unknown as { counts: Record<string, number> }).counts);
   await page.goto('./');
   await expect.poll(async () => (await counts())['responses']).toBeGreaterThan(20);

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -7,7 +7,7 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-async function runTo(cluster: Cluster, seconds: number): Promise<void> {
+async function runTo(cluster: ClusterPage, seconds: number): Promise<void> {
   const { page } = cluster;
   await expect(page.getByRole('dialog')).toBeHidden();
   await press(page, 'g');
@@ -18,7 +18,7 @@ async function runTo(cluster: Cluster, seconds: number): Promise<void> {
 }
 
 test('the read dialog is accessible while it shows an error', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.chooseServerAction(1, 'Read here');
   const dialog = page.getByRole('dialog');
@@ -32,7 +32,7 @@ test('the read dialog is accessible while it shows an error', async ({ page }) =
 test('clients can be added, configured and disconnected; faults prompt for an amount and can be healed', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.open();
   await press(page, 'Shift+W');

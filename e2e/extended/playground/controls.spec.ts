@@ -1,9 +1,9 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('menus take the focus while they are open and restore it when they close', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
 
   await test.step('a server’s menu opens by mouse or keyboard, supports arrow and letter keys, and restores the focus', async () => {
@@ -58,7 +58,7 @@ test('menus take the focus while they are open and restore it when they close', 
   });
 
   await test.step('a number prompt opened from a menu takes the focus and restores it', async () => {
-    await cluster.step(2);
+    await cluster.stepForward(2);
     const message = page.getByRole('button', { name: /^RequestVote from/ }).first();
     await message.focus();
     await page.keyboard.press('.');
@@ -73,7 +73,7 @@ test('menus take the focus while they are open and restore it when they close', 
 });
 
 test('radio buttons, tabs and tooltips follow the standard keyboard conventions', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
 
   await test.step('the tabs are a single tab stop, and arrow keys switch between them', async () => {

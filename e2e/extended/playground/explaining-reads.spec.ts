@@ -1,4 +1,4 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -12,7 +12,7 @@ for (const [scenario, condition, heading, reason] of [
   ['read-index', 'a read has to wait…', 'Why is there no response yet?', 'unreachable from S1'],
 ] as const) {
   test(`runs until ${condition}, and explains the read in the Why? panel`, async ({ page }) => {
-    const cluster = new Cluster(page);
+    const cluster = new ClusterPage(page);
     await page.goto(`/#${scenario}`);
     await expect(cluster.button(/^S5, /)).toBeVisible();
     await page.keyboard.press('Shift+G');

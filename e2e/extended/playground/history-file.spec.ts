@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -24,7 +24,7 @@ async function dropFile(page: Page, name: string, text: string): Promise<void> {
 }
 
 test('a dropped history is checked and drawn, and a dropped scenario still opens in the editor', async ({ page }) => {
-  await new Cluster(page).open();
+  await new ClusterPage(page).open();
   const dialog = page.getByRole('dialog', { name: 'Linearizability check' });
   const verdict = dialog.getByRole('heading', { level: 3 });
   const rows = dialog.locator('tbody').getByRole('row');

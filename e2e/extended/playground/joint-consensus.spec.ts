@@ -1,13 +1,13 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 // Tests how the side panel shows quorums during a membership change, including disjoint majorities.
 
 test('the dialog grows a cluster from three to five servers through joint consensus, by keyboard', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.skipUntil(/^S3 is the leader/);
+  await cluster.skipUntilHeadline(/^S3 is the leader/);
   await page.getByRole('tab', { name: 'Inspect' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspect' });
   await cluster.button('Change membership…').click();
@@ -49,7 +49,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
 });
 
 test('disjoint majorities are shown side by side, and safety holds with the rule turned on', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await page.goto('./#figure-10');
   await expect(cluster.headline).toBeVisible();
   await page.getByRole('tab', { name: 'Safety' }).click();

@@ -2,15 +2,15 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { readHistory } from '../../../src/formats/history-file/reader.ts';
 import { checkHistory } from '../../../src/linearizability/index.ts';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 const STALE_READ_HEADLINE = 'Stale read: C1 got x=1, but x was already 2';
 const requestGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
 
-async function openStaleRead(page: Page): Promise<Cluster> {
-  const cluster = new Cluster(page);
+async function openStaleRead(page: Page): Promise<ClusterPage> {
+  const cluster = new ClusterPage(page);
   await page.goto('./#stale-read');
   await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await cluster.tab('Safety').click();

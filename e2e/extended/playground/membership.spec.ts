@@ -1,12 +1,12 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 // Membership changes in the cluster view: single-server changes and joint consensus.
 
 test('a server added with the mouse catches up and becomes a voter', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.skipUntil(/^S3 is the leader/);
+  await cluster.skipUntilHeadline(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.button('Membership').click();
   await cluster.button('Add a server').click();
@@ -32,9 +32,9 @@ test('a server added with the mouse catches up and becomes a voter', async ({ pa
 });
 
 test('adding two servers by keyboard needs majorities of both configurations', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3, servers: 3 });
-  await cluster.skipUntil(/^S3 is the leader/);
+  await cluster.skipUntilHeadline(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await page.keyboard.press('Shift+I');
   await expect(cluster.button('Add a server')).toBeFocused();

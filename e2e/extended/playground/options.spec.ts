@@ -1,9 +1,9 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('choosing a preset and toggling an option shows a warning, and both can be undone', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.tab('Rules').click();
   const rules = page.getByRole('tabpanel', { name: 'Rules' });

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 interface Point {
@@ -19,9 +19,9 @@ async function drag(page: Page, [first, ...points]: readonly Point[], onStop: ()
 }
 
 test('dragging the playback position moves the clock, and revisiting a time shows the same state', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   const slider = page.getByRole('region', { name: 'Whole run' }).getByRole('slider');
   const { x, y, width, height } = (await slider.boundingBox())!;
   const pointAt = (fraction: number): Point => ({ x: x + fraction * width, y: y + height / 2 });
@@ -52,9 +52,9 @@ test('dragging the playback position moves the clock, and revisiting a time show
 });
 
 test('dragging the timeline moves the clock, and End restores the latest state', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   const visibleState = async () => [
     await cluster.clock.innerText(),
     await cluster.eventCount(),

@@ -1,8 +1,8 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('a selected server shows its actions, and a partition can be healed in the cluster view', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   const toolbar = page.getByRole('toolbar', { name: 'S3' });
 
@@ -30,7 +30,7 @@ test('a selected server shows its actions, and a partition can be healed in the 
 });
 
 test('Space and arrow keys control playback after a click, and the focused control after Tab', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
 
   await test.step('Space plays a scenario that was started paused', async () => {
@@ -73,7 +73,7 @@ test('a teacher can write a question, share it without its answer, and present i
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.tab('Teach').click();
   const notes = page.getByRole('tabpanel', { name: 'Teach' });
@@ -103,7 +103,7 @@ test('a teacher can write a question, share it without its answer, and present i
     await expect(panel.getByText('Your answer: S1')).toBeVisible();
     await expect(panel.getByText('No timer has run out.')).toHaveCount(0);
     await panel.getByRole('button', { name: 'Continue the simulation' }).click();
-    await expect(new Cluster(student).headline).toHaveText(/S\d is the leader of term 1/);
+    await expect(new ClusterPage(student).headline).toHaveText(/S\d is the leader of term 1/);
     await student.close();
   });
 
@@ -118,7 +118,7 @@ test('a teacher can write a question, share it without its answer, and present i
 test('the write dialog links to the write rate setting, and clicking elsewhere releases the focus', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('w');
   await page

@@ -1,10 +1,10 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('keyboard shortcuts reach the playback controls, announce the state, prompt for input, and are listed', async ({
   page,
 }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
 
   await test.step('the skip link leads to the playback controls', async () => {
@@ -87,6 +87,6 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
     await page.keyboard.press('?');
     await page.keyboard.press('0');
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(cluster.speed).toHaveValue('follow');
+    await expect(cluster.speedSelect).toHaveValue('follow');
   });
 });

@@ -1,13 +1,13 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('selecting an event in the space-time diagram by keyboard selects it in every view', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const keyboard = new Keyboard(page);
   await keyboard.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
-  const leader = await cluster.leader();
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+  const leader = await cluster.leaderId();
   const electionTime = await cluster.clock.innerText();
   await keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });

@@ -1,9 +1,9 @@
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('with the manual clock, choosing events by keyboard can produce a split vote', async ({ page }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   const keyboard = new Keyboard(page);
   await keyboard.open({ servers: 4 });
   await keyboard.moveFocusTo(cluster.playbackControls.getByRole('button', { name: 'More', exact: true }));

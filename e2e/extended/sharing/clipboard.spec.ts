@@ -1,5 +1,5 @@
 import type { Page } from 'playwright/test';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 // Opens the Share dialog without the Clipboard API, which browsers withhold from plain HTTP pages such as a classroom
@@ -10,7 +10,7 @@ async function openShare(page: Page) {
     Object.assign(window, { realClipboard: navigator.clipboard });
     Reflect.deleteProperty(Navigator.prototype, 'clipboard');
   });
-  await new Cluster(page).open({ seed: 3 });
+  await new ClusterPage(page).open({ seed: 3 });
   await page.keyboard.press('s');
   const dialog = page.getByRole('dialog', { name: 'Share this run' });
   await expect(dialog.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/#/);

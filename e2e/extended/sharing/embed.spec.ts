@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type FrameLocator, type Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
-import { serve, type Host } from '../../support/host.ts';
+import { startStaticServer, type StaticServer } from '../../support/host.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
 
 // These tests embed Raftarium in an iframe on a page from another origin.
@@ -13,14 +13,14 @@ test.use({ serviceWorkers: 'allow' });
 
 const buildFolder = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
-let host: Host;
-let blog: Host;
+let appServer: StaticServer;
+let embeddingSite: StaticServer;
 let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
-  host = await serve({ '/raft/': buildFolder }, 'localhost');
-  blog = await serve({ '/': folder });
+  appServer = await startStaticServer({ '/raft/': buildFolder }, 'localhost');
+  embeddingSite = await startStaticServer({ '/': folder });
   errors = [];
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   context.on('weberror', (error) => errors.push(String(error.error())));
@@ -28,21 +28,21 @@ test.beforeEach(async ({ context }) => {
 test.afterEach(async () => {
   // Copy the errors first, because a full app that the test opened logs errors when its host shuts down.
   const errorsBeforeShutdown = [...errors];
-  await host.close();
-  await blog.close();
+  await appServer.close();
+  await embeddingSite.close();
   await rm(folder, { recursive: true });
   expect(errorsBeforeShutdown).toEqual([]);
 });
 
 /** Opens a page that embeds Raftarium. `urlSuffix` is the part of the iframe's URL after `?embed`. */
 async function embed(page: Page, urlSuffix: string, { width = 720, height = 420 } = {}): Promise<FrameLocator> {
-  const source = `${host.url}?embed${urlSuffix}`.replaceAll('&', '&amp;');
+  const source = `${appServer.url}?embed${urlSuffix}`.replaceAll('&', '&amp;');
   await writeFile(
     join(folder, 'index.html'),
     `<!doctype html><title>A course</title><link rel="icon" href="data:,"><h1>Consensus</h1>
      <iframe src="${source}" width="${width}" height="${height}" title="Raft"></iframe>`,
   );
-  await page.goto(blog.url);
+  await page.goto(embeddingSite.url);
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible();
   return frame;
@@ -58,8 +58,8 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
 }) => {
   // Use another origin of the same site. A browser may deny storage to a cross-site frame, which would make the storage
   // check meaningless.
-  await blog.close();
-  blog = await serve({ '/': folder }, 'localhost');
+  await embeddingSite.close();
+  embeddingSite = await startStaticServer({ '/': folder }, 'localhost');
   await speedUpClock(page);
   const frame = await embed(page, '#cluster?seed=1&servers=5');
   const address = page.frames()[1]!.url();
@@ -196,13 +196,13 @@ test('autoplay restarts a manual-clock run if the link points to its end', async
 });
 
 test('the embed fits a frame of any size, and is accessible', async ({ page }) => {
-  await page.goto(`${host.url}?embed#figure-8?at=0.05`);
-  for (const { width, height, logs: showsLogs } of [
-    { width: 320, height: 240, logs: false },
-    { width: 320, height: 420, logs: false },
-    { width: 520, height: 400, logs: true },
-    { width: 720, height: 420, logs: true },
-    { width: 1000, height: 640, logs: true },
+  await page.goto(`${appServer.url}?embed#figure-8?at=0.05`);
+  for (const { width, height, showsLogs } of [
+    { width: 320, height: 240, showsLogs: false },
+    { width: 320, height: 420, showsLogs: false },
+    { width: 520, height: 400, showsLogs: true },
+    { width: 720, height: 420, showsLogs: true },
+    { width: 1000, height: 640, showsLogs: true },
   ])
     await test.step(`${width} x ${height}`, async () => {
       await page.setViewportSize({ width, height });

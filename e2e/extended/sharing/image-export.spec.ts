@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('an exported SVG does not depend on installed fonts or on browser-only features', async ({ page, context }) => {
-  const cluster = new Cluster(page);
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('s');
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -2,21 +2,21 @@ import { readFile } from 'node:fs/promises';
 import jsQR from 'jsqr';
 import type { Download, Locator, Page } from 'playwright/test';
 import { PNG } from 'pngjs';
-import { Cluster } from '../../support/cluster.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Opens the Share dialog for a run that has a leader and one crashed server. */
-async function openShare(page: Page): Promise<Share> {
-  const cluster = new Cluster(page);
+async function openShare(page: Page): Promise<ShareDialog> {
+  const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.skipUntil(/^S\d is the leader of term 1/);
+  await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
-  return new Share(page).open();
+  return new ShareDialog(page).open();
 }
 
-class Share {
+class ShareDialog {
   readonly page: Page;
   readonly dialog: Locator;
   readonly link: Locator;
@@ -55,7 +55,7 @@ class Share {
 const readDownload = async (download: Download): Promise<Buffer> => readFile(await download.path());
 
 /** Decodes a QR code from a screenshot, as a phone's camera would. */
-async function scan(code: Locator): Promise<string | undefined> {
+async function scanQrCode(code: Locator): Promise<string | undefined> {
   const { data, width, height } = PNG.sync.read(await code.screenshot({ scale: 'device' }));
   return jsQR(new Uint8ClampedArray(data), width, height)?.data;
 }
@@ -94,21 +94,21 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
     const stateHash = await share.dialog.getByText(/^State hash/).innerText();
     const recipientPage = await context.newPage();
     await recipientPage.goto(link);
-    await expect(new Cluster(recipientPage).server(3)).toHaveAccessibleName(/down/);
-    const recipientShare = await new Share(recipientPage).open();
+    await expect(new ClusterPage(recipientPage).server(3)).toHaveAccessibleName(/down/);
+    const recipientShare = await new ShareDialog(recipientPage).open();
     await expect(recipientShare.dialog.getByText(/^State hash/)).toHaveText(stateHash);
     await recipientPage.close();
   });
 
   await test.step('keys do not reach the page behind the dialog', async () => {
     // Keys must not reach the page even if no element has the focus. Otherwise, `c` would crash the selected server.
-    const before = await new Cluster(page).serverStates();
+    const before = await new ClusterPage(page).serverStates();
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     for (const key of ['2', 'c', 'ArrowRight', 'Space']) await page.keyboard.press(key);
     await expect(share.dialog).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(share.dialog).toBeHidden();
-    expect(await new Cluster(page).serverStates()).toBe(before);
+    expect(await new ClusterPage(page).serverStates()).toBe(before);
   });
 });
 
@@ -139,7 +139,7 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
   expect(dialogSquareSize).toBe(Math.round(dialogSquareSize));
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await scan(qrCodeIn(share.dialog)), colorScheme).toBe(link);
+    expect(await scanQrCode(qrCodeIn(share.dialog)), colorScheme).toBe(link);
   }
 
   const fullScreen = page.getByRole('dialog', { name: 'Scan to open' });
@@ -153,7 +153,7 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
     expect(fullScreenSquareSize).toBe(Math.round(fullScreenSquareSize));
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
-      expect(await scan(qrCodeIn(fullScreen)), colorScheme).toBe(link);
+      expect(await scanQrCode(qrCodeIn(fullScreen)), colorScheme).toBe(link);
     }
     await expect(fullScreen.getByText(link)).toBeVisible();
     await expectAccessible(page);
@@ -194,11 +194,11 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
   await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
     /src="https:\/\/example\.org\/raft\/\?embed#[^]*title="Raft: 5 servers"/,
   );
-  expect(await scan(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
+  expect(await scanQrCode(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
 
   await page.reload();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect((await new Share(page).open()).baseUrl).toHaveValue('https://example.org/raft/');
+  await expect((await new ShareDialog(page).open()).baseUrl).toHaveValue('https://example.org/raft/');
 });
 
 test('the SVG export is self-contained, the PNG has twice its size, and exporting one view gives a smaller image', async ({
@@ -279,7 +279,7 @@ test('on a phone the dialog fills the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./');
   await page.getByRole('button', { name: 'Pause' }).click();
-  const share = await new Share(page).open();
+  const share = await new ShareDialog(page).open();
   expect(await share.dialog.boundingBox()).toEqual({ x: 0, y: 0, width: 390, height: 844 });
   await expectAccessible(page);
 });

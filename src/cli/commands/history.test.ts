@@ -17,7 +17,7 @@ test.each([
     Buffer.from(`\uFEFF${EXAMPLE.toReversed().join('\r\n\r\n')}`, 'utf16le'),
   ],
 ])('the example in the help text is linearizable %s', async (_, content) =>
-  expect(await callCli('history', files.file('good', content))).toEqual({
+  expect(await callCli('history', files.writeFile('good', content))).toEqual({
     code: 0,
     out: 'Linearizable: 4 operations on 1 key.',
     err: '',
@@ -25,7 +25,7 @@ test.each([
 );
 
 test('reports an empty history as linearizable with 0 operations', async () =>
-  expect(await callCli('history', files.file('empty', ''))).toMatchObject({
+  expect(await callCli('history', files.writeFile('empty', ''))).toMatchObject({
     code: 0,
     out: 'Linearizable: 0 operations on 0 keys.',
   }));
@@ -43,7 +43,7 @@ test('reports a stale read from standard input with its line numbers', async () 
 });
 
 test('suggests --initial when it would help, and accepts an empty value for it', async () => {
-  const file = files.file('initial', '{"client":0,"op":"get","key":"x","result":"","call":1,"return":2}');
+  const file = files.writeFile('initial', '{"client":0,"op":"get","key":"x","result":"","call":1,"return":2}');
   expect(await callCli('history', file)).toMatchObject({ code: 1, out: expect.stringContaining('--initial ""') });
   expect(await callCli('history', file, '--initial', '')).toMatchObject({ code: 0 });
 });
@@ -54,7 +54,7 @@ const GET_1 = '{"client":1,"op":"get","key":"x","result":"1","call":5,"return":6
 
 test('a put that timed out does not fail a correct store', async () => {
   const text = [PUT_1, PUT_2.replace('}', ',"result":"timeout"}'), GET_1].join('\n');
-  expect(await callCli('history', files.file('timed-out', text), '--order')).toEqual({
+  expect(await callCli('history', files.writeFile('timed-out', text), '--order')).toEqual({
     code: 0,
     out: expect.stringContaining('The order leaves out 1 operation with an unknown outcome.'),
     err: expect.stringContaining('timed-out:2: A “result” of "timeout" means that the outcome is unknown'),
@@ -63,7 +63,7 @@ test('a put that timed out does not fail a correct store', async () => {
 
 test('rejects a read whose result is in the wrong field, and quotes the line', async () => {
   const get = GET_1.replace('result', 'value');
-  const { code, out, err } = await callCli('history', files.file('misnamed', [PUT_1, PUT_2, get].join('\n')));
+  const { code, out, err } = await callCli('history', files.writeFile('misnamed', [PUT_1, PUT_2, get].join('\n')));
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain('misnamed:3: This operation has “value” but no “result”.');
   expect(err).toContain(`\n  ${get}`);
@@ -94,7 +94,7 @@ test.each([
     'the write on line 4 completed before the read on line 6 started',
   ],
 ])('finds a stale read in %s', async (_, text, sentence) =>
-  expect(await callCli('history', files.file('stale', text))).toEqual({
+  expect(await callCli('history', files.writeFile('stale', text))).toEqual({
     code: 1,
     out: expect.stringContaining(`Stale read: ${sentence}`),
     err: '',
@@ -102,7 +102,7 @@ test.each([
 );
 
 test('--order prints the linearization order', async () => {
-  const file = files.file(
+  const file = files.writeFile(
     'order',
     `{"client":1,"op":"put","key":"k","value":"a","call":1,"return":9}
      {"client":2,"op":"put","key":"k","value":"b","call":2,"return":10}
@@ -116,8 +116,8 @@ test('--order prints the linearization order', async () => {
 
 test('points out when a Jepsen history may assume another initial value or another meaning of nil', async () => {
   const read = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}`;
-  expect((await callCli('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
-  const lostWriteFile = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
+  expect((await callCli('history', files.writeFile('zero', read('0')))).out).toContain('add --initial "0"');
+  const lostWriteFile = files.writeFile('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
   expect(await callCli('history', lostWriteFile)).toMatchObject({
     code: 1,
     out: expect.stringContaining('In the Knossos checker'),
@@ -129,7 +129,7 @@ test('reports a history as undecided when the budget runs out', async () => {
     { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, unansweredPercent: 5 },
     seededRandomInt(1),
   );
-  const result = await callCli('history', files.file('hard', serializeHistory(hardHistory)), '--budget', '1');
+  const result = await callCli('history', files.writeFile('hard', serializeHistory(hardHistory)), '--budget', '1');
   expect(result).toMatchObject({ code: 3, out: expect.stringContaining('The checker ran out of steps on key "k0"') });
 });
 
@@ -137,9 +137,9 @@ test.each([
   ['requires exactly one file', []],
   ['File not found', [files.path('missing')]],
   ['is a directory', [files.path('')]],
-  ['bad:2: “op” is missing', [files.file('bad', '\n{}')]],
+  ['bad:2: “op” is missing', [files.writeFile('bad', '\n{}')]],
   ['--order does not take a value', ['-', '--order=yes']],
-  ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
+  ['more than 500000 lines', [files.writeFile('long', '{}\n'.repeat(500_001))]],
 ])('rejects invalid input with the message "%s"', async (message, args) =>
   expect(await callCli('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
 );

@@ -3,9 +3,9 @@ import { readHistory } from '../../formats/history-file/reader.ts';
 import {
   describeSize,
   explainConflict,
-  positionOf,
+  sourcePositionOf,
   quoteSource,
-  suggestInitial,
+  suggestInitialValue,
 } from '../../formats/history-file/report.ts';
 import { defaultBudget, MAX_STEPS } from '../../linearizability/budget.ts';
 import { checkHistory } from '../../linearizability/index.ts';
@@ -77,7 +77,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
   const sizeText = describeSize(file);
   // `spans` holds the location of each operation in the text of the file.
   const citeOperation = (index: number): string =>
-    `${name}:${positionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
+    `${name}:${sourcePositionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
   const printOperations = (heading: string, indexes: readonly number[]): void => {
     if (indexes.length > 0) terminal.out(heading);
     if (indexes.length > MAX_SHOWN_OPERATIONS) terminal.out(`  (only the last ${MAX_SHOWN_OPERATIONS} are shown)`);
@@ -107,19 +107,18 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
         `No sequential order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
         conflict.operations,
       );
-      printOperations('The values that were observed come from these writes:', conflict.background);
+      printOperations('The values that were observed come from these writes:', conflict.sourceWrites);
       for (const sentence of explainConflict(file, conflict)) terminal.out(sentence);
-      const suggestedValue = initial === null ? suggestInitial(file, conflict) : null;
+      const suggestedValue = initial === null ? suggestInitialValue(file, conflict) : null;
       if (suggestedValue !== null)
         terminal.out(`If keys start with the value "${suggestedValue}", add --initial "${suggestedValue}".`);
       return 1;
     }
-    // `verdict.at` is the operation at which the checker gave up, and `verdict.open` counts those in progress.
     case 'undecided':
       terminal.out(`Undecided: ${sizeText}.`);
       printOperations(
-        `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} in progress at this point:`,
-        [verdict.at],
+        `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.concurrentCount, 'operation', 'operations')} in progress at this point:`,
+        [verdict.stuckOperationIndex],
       );
       if (budget < MAX_STEPS) terminal.out(`To search longer, use --budget ${MAX_BUDGET}.`);
       return 3;

@@ -8,7 +8,7 @@ import type { History, Moment } from '../../history/index.ts';
 import { traceLines } from '../../formats/trace/index.ts';
 import { clientLines } from '../client-report.ts';
 import { optionsFlagHelp } from '../option-help.ts';
-import { UsageError, readDuration, readNumber, readOptions, readSwitches } from '../options.ts';
+import { UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
 import { playInput } from '../playback.ts';
 import { resolveUserPath, readSource } from '../input.ts';
 import { stateHashText, summaryLines, timeText } from '../summary.ts';
@@ -52,7 +52,8 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   if (name === undefined || names.length > 1)
     throw new UsageError('The run command requires exactly one file, link or scenario name. Put links in quotes.');
   const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, 0xffff_ffff);
-  const enabledOptions = values['options'] === undefined ? undefined : readSwitches('--options', values['options']);
+  const enabledOptions =
+    values['options'] === undefined ? undefined : readProtocolOptions('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
   const source = await readSource(name);
   terminal.progress('Running...');
@@ -81,7 +82,7 @@ const writeError = (name: string, error: unknown): UsageError =>
   new UsageError(`Cannot write ${name}: ${error instanceof Error ? error.message : String(error)}`);
 
 function saveHistory({ end }: History, name: string, terminal: Terminal): void {
-  const { recorded: operations } = clientHistory(end);
+  const { checkerOperations: operations } = clientHistory(end);
   try {
     writeFileSync(resolveUserPath(name), serializeHistory(operations));
   } catch (error) {

@@ -31,7 +31,7 @@ import {
   readOptions,
   readRange,
   readRules,
-  readSwitches,
+  readProtocolOptions,
 } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -103,12 +103,12 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
       : readRange('--seeds', values['seeds'], LAST_SEED);
   const options: RandomRunOptions = {
     ...(values['servers'] === undefined ? {} : { servers: readNumber('--servers', values['servers'], 1, 51) }),
-    // `on` lists the protocol options to turn on.
-    ...(values['options'] === undefined ? {} : { on: readSwitches('--options', values['options']) }),
-    ...(values['unsafe'] === undefined ? {} : { unsafe: readUnsafeRules(values['unsafe']) }),
+    ...(values['options'] === undefined ? {} : { enabledOptions: readProtocolOptions('--options', values['options']) }),
+    ...(values['unsafe'] === undefined ? {} : { extraDisabledRules: readDisabledRules(values['unsafe']) }),
   };
   const clients = clientOptions(values);
-  const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENT_MUTANTS) === true;
+  const hasClients =
+    Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in CLIENT_MUTANTS) === true;
   const onlyKind = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
   const startTime = performance.now();
@@ -138,17 +138,16 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
 
 type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
 
-/** `missing` names what the cluster failed to achieve after the faults stopped, or is '' if it recovered. */
-const hasFailed = (outcome: RandomRun): boolean => outcome.missing !== '' || findingIn(outcome) !== null;
+const hasFailed = (outcome: RandomRun): boolean => outcome.livenessFailure !== '' || findingIn(outcome) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
   const readModes = reads?.split(',').map((mode) => oneOf('--reads', mode, [...READ_MODE_IDS, 'safe'] as const));
   return {
     ...(readModes === undefined
       ? {}
-      : { reads: readModes.flatMap((mode) => (mode === 'safe' ? SAFE_READ_MODES : mode)) }),
-    ...(retries === undefined ? {} : { retrying: oneOf('--retries', retries, RETRY_POLICIES) }),
-    ...(clocks === undefined ? {} : { badClocks: oneOf('--clocks', clocks, ['good', 'bad']) === 'bad' }),
+      : { readModes: readModes.flatMap((mode) => (mode === 'safe' ? SAFE_READ_MODES : mode)) }),
+    ...(retries === undefined ? {} : { retryPolicy: oneOf('--retries', retries, RETRY_POLICIES) }),
+    ...(clocks === undefined ? {} : { allowsClockFaults: oneOf('--clocks', clocks, ['good', 'bad']) === 'bad' }),
   };
 }
 
@@ -175,17 +174,16 @@ function findingIn(outcome: RandomRun): Finding | null {
 /** An undecided history also counts as a failure. */
 function linearizabilityFinding(outcome: RandomRun): Finding | null {
   if (!('verdict' in outcome) || outcome.verdict.kind === 'linearizable') return null;
-  // `invokedBy` and `returnedBy` are the ids of the events that started and ended an operation.
   const { verdict, operations } = outcome;
   if (verdict.kind === 'undecided') {
     return {
-      event: operations[verdict.at]!.invokedBy,
+      event: operations[verdict.stuckOperationIndex]!.invokeEventId,
       sentence: `The checker could not decide whether the history of key ${verdict.key} is linearizable.`,
     };
   }
-  const { client, command, returnedBy } = operations[verdict.conflict.operations.at(-1)!]!;
+  const { client, command, returnEventId } = operations[verdict.conflict.operations.at(-1)!]!;
   return {
-    event: returnedBy,
+    event: returnEventId,
     sentence: `Not linearizable: no sequential order explains the response to C${client}’s ${clientCommandText(command)}.`,
   };
 }
@@ -195,21 +193,21 @@ function progressText(seeds: number, totalSeeds: number, minutes: number, startT
   return minutes === Infinity ? `${seeds} of ${totalSeeds} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
-const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['missing'], string>> = {
+const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['livenessFailure'], string>> = {
   '': 'the cluster recovered',
-  leader: 'no leader was elected',
-  commit: 'no write was committed',
-  stability: 'the leader changed again',
-  copies: 'a server did not catch up with the leader',
-  members: 'a membership change neither finished nor was aborted',
-  read: 'a read received no response',
+  noLeader: 'no leader was elected',
+  writeNotCommitted: 'no write was committed',
+  leaderChanged: 'the leader changed again',
+  memberNotCaughtUp: 'a server did not catch up with the leader',
+  membershipChangeUnfinished: 'a membership change neither finished nor was aborted',
+  readUnanswered: 'a read received no response',
 };
 
 async function describeFinding(seed: number, outcome: RandomRun, pageUrl: string): Promise<string[]> {
   const finding = findingIn(outcome);
   const description =
     finding === null
-      ? `after the faults stopped, ${RECOVERY_FAILURES[outcome.missing]}.`
+      ? `after the faults stopped, ${RECOVERY_FAILURES[outcome.livenessFailure]}.`
       : `event ${finding.event + 1}: ${finding.sentence}`;
   return [
     `FAILED seed ${seed}: ${description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
@@ -221,8 +219,7 @@ async function describeFinding(seed: number, outcome: RandomRun, pageUrl: string
 function linkTo({ run, events, now }: RandomRunResult, finding: Finding | null): Promise<string> {
   const end = { events, now };
   const moment = finding === null ? end : momentAfter(run, finding.event + 1);
-  // `look` is the view state of the link.
-  return writeRunLink({ run, branches: null, moment, end, look: {}, title: `Swarm, seed ${run.seed}` });
+  return writeRunLink({ run, branches: null, moment, end, viewState: {}, title: `Swarm, seed ${run.seed}` });
 }
 
 function momentAfter(run: Run, events: number): { events: number; now: number } {
@@ -232,7 +229,7 @@ function momentAfter(run: Run, events: number): { events: number; now: number } 
 }
 
 /** Parses `--unsafe`, and rejects rules that cannot be disabled together. */
-function readUnsafeRules(text: string) {
+function readDisabledRules(text: string) {
   const unsafe = readRules('--unsafe', text);
   const run = defaultRun(1);
   const parsed = parseRun({ ...run, options: { ...run.options, unsafe } });

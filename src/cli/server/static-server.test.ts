@@ -13,9 +13,9 @@ const startServer = async (port: number) => {
 let address = '';
 beforeAll(async () => {
   mkdirSync(files.path('page/assets'), { recursive: true });
-  files.file('page/index.html', 'the page');
-  files.file('page/assets/a.js', 'a part');
-  files.file('secret.txt', 'not of the page');
+  files.writeFile('page/index.html', 'the page');
+  files.writeFile('page/assets/a.js', 'a part');
+  files.writeFile('secret.txt', 'not of the page');
   address = await startServer(0);
 });
 afterAll(() => {

@@ -13,7 +13,7 @@ export async function callCli(...args: readonly string[]) {
 export interface TempFolder {
   path(name: string): string;
   /** Writes a file and returns its path. */
-  file(name: string, content: string | Uint8Array): string;
+  writeFile(name: string, content: string | Uint8Array): string;
   remove(): void;
 }
 
@@ -22,7 +22,7 @@ export function createTempFolder(): TempFolder {
   const path = (name: string) => join(root, name);
   return {
     path,
-    file(name, content) {
+    writeFile(name, content) {
       writeFileSync(path(name), content);
       return path(name);
     },
@@ -33,7 +33,7 @@ export function createTempFolder(): TempFolder {
 }
 
 /** Returns a scenario with a manual clock that elects S1, runs `steps`, and then checks `expect`. */
-export const scenario = (expect: object, steps: readonly object[] = []): string =>
+export const scenarioText = (expect: object, steps: readonly object[] = []): string =>
   JSON.stringify(
     {
       raftarium: 1,

@@ -8,6 +8,6 @@ const rangeOf = (settingId: string) => TIMEOUT_RANGES.find(({ id }) => id === se
 export const TRIAL_RUNNERS: Readonly<Record<ExperimentId, TrialRunner>> = {
   'random-timeouts': {
     measure: (settingId, seed) => measureTrial(rangeOf(settingId), seed),
-    open: (settingId, seed) => buildTrialScenario(rangeOf(settingId), seed),
+    buildScenario: (settingId, seed) => buildTrialScenario(rangeOf(settingId), seed),
   },
 };

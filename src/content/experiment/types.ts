@@ -8,26 +8,26 @@ export interface ExperimentSetting {
   /** The name in the chart, such as "150–155 ms". */
   readonly label: string;
   /** The maximum number of trials. The user can choose fewer to get results sooner. */
-  readonly trials: number;
+  readonly maxTrials: number;
   /** The simulated time after which a trial is abandoned. */
   readonly timeLimit: Micros;
   /**
    * The published curve: the fraction of trials (0 to 1) that finished by each time. It is empty if none was published.
    */
-  readonly published: readonly PublishedPoint[];
+  readonly publishedCurve: readonly PublishedPoint[];
   readonly publishedMean: Micros;
   /** Whether the true mean is higher than `publishedMean`, because the published curve runs off its graph. */
   readonly meanIsLowerBound: boolean;
 }
 
 export interface PublishedPoint {
-  readonly at: Micros;
-  /** The fraction of trials (0 to 1) that finished by the time `at`. */
-  readonly share: number;
+  readonly time: Micros;
+  /** The fraction of trials (0 to 1) that finished by `time`. */
+  readonly fraction: number;
 }
 
 export interface Trial {
-  readonly setting: string;
+  readonly settingId: string;
   readonly seed: number;
   /** The measured time, or null if the trial hit the time limit. */
   readonly elapsed: Micros | null;
@@ -35,9 +35,9 @@ export interface Trial {
 
 /** A trial as the text of a scenario file. */
 export interface TrialScenario {
-  readonly text: string;
+  readonly scenarioJson: string;
   /** The moment just before the measurement starts. */
-  readonly from: Moment;
+  readonly measurementStart: Moment;
 }
 
 /** The description of an experiment, which the page can use without loading the simulator. */
@@ -50,5 +50,5 @@ export type ExperimentId = 'random-timeouts';
 /** Runs the trials of an experiment in the worker. `setting` must be the id of one of its settings. */
 export interface TrialRunner {
   measure(setting: string, seed: number): Micros | null;
-  open(setting: string, seed: number): TrialScenario;
+  buildScenario(setting: string, seed: number): TrialScenario;
 }

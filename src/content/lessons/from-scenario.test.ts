@@ -22,8 +22,10 @@ function loadAsLesson(name: string) {
 
 test.each(SCENARIO_LIBRARY.map(({ name }) => name))('the steps of %s never go back in time', (name) => {
   const { lesson, momentAt } = loadAsLesson(name);
-  // `at` is the marker where a step starts, and `until` is the marker of the event that decides its question.
-  const markers = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
+  const markers = lesson.steps.flatMap(({ startMarker, question }) => [
+    startMarker!,
+    ...(question ? [question.decidingMarker] : []),
+  ]);
   const moments = markers.map(momentAt);
   expect(moments).not.toContain(undefined);
   expect(moments.filter((moment, i) => i > 0 && isBefore(moment, moments[i - 1]!))).toEqual([]);
@@ -32,13 +34,13 @@ test.each(SCENARIO_LIBRARY.map(({ name }) => name))('the steps of %s never go ba
 test('a question about the deciding vote plays until the leader is elected', () => {
   const { lesson } = loadAsLesson('normal-election');
   const questionStep = lesson.steps.findIndex(({ question }) => question?.text.startsWith('Which reply'));
-  expect(lesson.steps[questionStep]!.question!.until).toBe('leads');
+  expect(lesson.steps[questionStep]!.question!.decidingMarker).toBe('leads');
   expect(lesson.steps[questionStep + 1]!.text).toContain('becomes the leader of term 1');
   expect(lesson.steps.map(({ text }) => text).join(' ')).not.toContain('still a candidate');
 });
 
 test('the question in Figure 8 comes before S1 advances commitIndex by counting replicas', () => {
   const { lesson, momentAt } = loadAsLesson('figure-8');
-  const { at } = lesson.steps.find(({ question }) => question !== undefined)!;
-  expect(isBefore(momentAt(at!), momentAt('counted'))).toBe(true);
+  const { startMarker } = lesson.steps.find(({ question }) => question !== undefined)!;
+  expect(isBefore(momentAt(startMarker!), momentAt('counted'))).toBe(true);
 });

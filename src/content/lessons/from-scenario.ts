@@ -23,46 +23,46 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
   const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
   return {
     id: 'question',
-    part: 'first-steps',
+    topic: 'first-steps',
     title,
     goal: '',
     misconception: '',
     minutes: 0,
     sections: [],
-    teacher: '',
+    instructorNotes: '',
     runs: { asked: { title, run, markers } },
     steps: story.map((step, i) => withoutGrading(toLessonStep(step, i, stepMarker(i), defaultViewFor(run)))),
-    quiz: [],
+    quizItemIds: [],
   };
 }
 
 const withoutGrading = (step: LessonStep): LessonStep =>
-  step.question === undefined ? step : { ...step, question: { ...step.question, ungraded: true } };
+  step.question === undefined ? step : { ...step, question: { ...step.question, isUngraded: true } };
 
 /** Returns null if the scenario has no notes and no questions. */
 export function lessonFromScenario(metadata: ScenarioMetadata, text: string, playedStory: PlayedStory): Lesson | null {
   const { story } = playedStory;
   if (story.length === 0) return null;
-  const { title, goal, misconception, minutes, sections, teacher, shows: view } = metadata;
+  const { title, goal, misconception, minutes, sections, instructorNotes, shows: view } = metadata;
   return {
     id: 'scenario',
-    part: 'first-steps',
+    topic: 'first-steps',
     title,
     goal,
     misconception,
     minutes,
     sections,
-    teacher,
+    instructorNotes,
     runs: { scenario: { text } },
     steps: story.flatMap((step, i) =>
-      isSkipped(i, playedStory) ? [] : toLessonStep(step, i, decidingMarker(i, playedStory), view),
+      isSkipped(i, playedStory) ? [] : toLessonStep(step, i, findDecidingMarker(i, playedStory), view),
     ),
-    quiz: [],
+    quizItemIds: [],
   };
 }
 
 /** Returns the marker of the event that decides the question of step `i`. */
-function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
+function findDecidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
   // `until` is the label of the deciding step, or `end`. If it is '', the next step decides the question.
   const decidingPoint = story[i]?.question?.until ?? '';
   if (decidingPoint === 'end' || decidingPoint in markers) return decidingPoint;
@@ -85,18 +85,17 @@ function toLessonStep(
   decidingPoint: RunMarker,
   view: ScenarioMetadata['shows'],
 ): LessonStep {
-  const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows: view };
+  const step: LessonStep = { id: stepMarker(i), text: note, startMarker: stepMarker(i), view };
   return question === null ? step : { ...step, question: toLessonQuestion(question, decidingPoint) };
 }
 
-/** A scenario's question has no follow-up question (`observation`) about what the student saw. */
 function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
   const { text, answers } = question;
   return {
     text,
     prompt: { kind: 'choice', answers },
-    until: decidingPoint,
-    observation: null,
+    decidingMarker: decidingPoint,
+    observationQuestion: null,
     because: correctExplanation(question),
   };
 }

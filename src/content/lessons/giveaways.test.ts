@@ -1,7 +1,7 @@
 /** The form of a question must not reveal its answer. Covers lessons, the quiz and the scenario library. */
 import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { gradeOption, type MultipleChoiceQuestion, optionText } from '../../formats/multiple-choice.ts';
 import { LESSONS } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
@@ -22,7 +22,7 @@ const MULTIPLE_CHOICE: readonly NamedQuestion[] = [
   ),
   ...QUIZ.flatMap(({ id, variants }) => variants.map(({ text, answers }) => ({ name: `${id}: ${text}`, answers }))),
   ...SCENARIO_LIBRARY.flatMap(({ name, text }) =>
-    scenarioOf(text)
+    parseValidScenario(text)
       .steps.flatMap(({ question }) => question ?? [])
       .map(({ text, answers }) => ({ name: `${name}: ${text}`, answers })),
   ),
@@ -58,15 +58,16 @@ test('the correct option is not a single short word among longer phrases', () =>
 
 test('a step does not highlight exactly the servers or entries that answer its question', () => {
   const revealingQuestions = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
-    // `prompt.right` lists the correct servers or entries.
     if (prompt.kind === 'server') {
       const servers = new Set(highlight.flatMap((target) => ('server' in target ? target.server : [])));
-      return servers.size === prompt.right.length && prompt.right.every((server) => servers.has(server));
+      return (
+        servers.size === prompt.correctAnswer.length && prompt.correctAnswer.every((server) => servers.has(server))
+      );
     }
     if (prompt.kind !== 'entry') return false;
     const entries = highlight.filter((target) => target.kind === 'entry');
     const isAnswer = ({ server, index }: (typeof entries)[number]): boolean =>
-      prompt.right.some((right) => right.server === server && right.index === index);
+      prompt.correctAnswer.some((right) => right.server === server && right.index === index);
     return entries.length > 0 && entries.every(isAnswer);
   });
   expect(namesOf(revealingQuestions)).toEqual([]);

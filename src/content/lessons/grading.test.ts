@@ -7,23 +7,21 @@ const defaultFeedback: WrongAnswerFeedback = { misconception: 'Anything goes.', 
 const specificFeedback: WrongAnswerFeedback = { misconception: 'The first wins.', because: 'It did not.' };
 
 function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
-  // `until` is the marker of the deciding event, and `observation` is the follow-up question.
-  const question = { text: '', prompt, until: 'end', observation: null, because: '' };
+  const question = { text: '', prompt, decidingMarker: 'end', observationQuestion: null, because: '' };
   const verdict = gradeAnswer({ id: 's', text: '', question } satisfies LessonStep, answer);
   if (verdict === null) return 'none';
-  return verdict.right ? 'right' : verdict.wrong!.misconception;
+  return verdict.right ? 'right' : verdict.wrongAnswerFeedback!.misconception;
 }
 
 test('a server answer must contain exactly the correct servers, in any order', () => {
-  // `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
   const prompt: AnswerPrompt = {
     kind: 'server',
-    right: [1, 3],
-    wrong: [
+    correctAnswer: [1, 3],
+    wrongAnswerFeedback: [
       { answer: 1, ...specificFeedback },
       { answer: [1, 2], ...specificFeedback },
     ],
-    otherwise: defaultFeedback,
+    defaultFeedback,
   };
   const gradeServers = (...servers: number[]) => grade(prompt, { kind: 'server', servers });
   expect(gradeServers(3, 1)).toBe('right');
@@ -40,49 +38,45 @@ test('grades choices, messages, entries, logs and numbers', () => {
   expect(grade({ kind: 'choice', answers: options }, { kind: 'choice', option: 0 })).toBe('right');
   expect(grade({ kind: 'choice', answers: options }, { kind: 'choice', option: 1 })).toBe('The first wins.');
   const message = { type: 'AppendEntries', from: 1, to: 2 } as const;
-  const messagePrompt: AnswerPrompt = { kind: 'message', right: [message], otherwise: defaultFeedback };
+  const messagePrompt: AnswerPrompt = { kind: 'message', correctAnswer: [message], defaultFeedback };
   expect(grade(messagePrompt, { kind: 'message', message })).toBe('right');
   expect(grade(messagePrompt, { kind: 'message', message: { ...message, to: 3 } })).toBe('Anything goes.');
-  const entryPrompt: AnswerPrompt = { kind: 'entry', right: [{ server: 1, index: 2 }], otherwise: defaultFeedback };
+  const entryPrompt: AnswerPrompt = { kind: 'entry', correctAnswer: [{ server: 1, index: 2 }], defaultFeedback };
   expect(grade(entryPrompt, { kind: 'entry', server: 1, index: 2 })).toBe('right');
   expect(grade(entryPrompt, { kind: 'entry', server: 2, index: 2 })).toBe('Anything goes.');
   const logPrompt: AnswerPrompt = {
     kind: 'log',
     server: 1,
-    right: '1 1 4',
-    wrong: [{ answer: '1 1', ...specificFeedback }],
-    otherwise: defaultFeedback,
+    correctAnswer: '1 1 4',
+    wrongAnswerFeedback: [{ answer: '1 1', ...specificFeedback }],
+    defaultFeedback,
   };
   expect(grade(logPrompt, { kind: 'log', log: '  1 1   4 ' })).toBe('right');
   expect(grade(logPrompt, { kind: 'log', log: '1  1' })).toBe('The first wins.');
   expect(grade(logPrompt, { kind: 'log', log: '11 4' })).toBe('Anything goes.');
-  const numberPrompt: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise: defaultFeedback };
+  const numberPrompt: AnswerPrompt = { kind: 'number', correctAnswer: 3, unit: 'votes', defaultFeedback };
   expect(grade(numberPrompt, { kind: 'number', number: 3 })).toBe('right');
   expect(grade(numberPrompt, { kind: 'number', number: 4 })).toBe('Anything goes.');
 });
 
 test('gives no grade for a missing answer, a class poll, or an answer of the wrong kind', () => {
-  const prompt: AnswerPrompt = { kind: 'number', right: 3, unit: 'votes', otherwise: defaultFeedback };
+  const prompt: AnswerPrompt = { kind: 'number', correctAnswer: 3, unit: 'votes', defaultFeedback };
   expect(grade(prompt, null)).toBe('none');
-  // A `hands` answer is a class poll, with the number of votes for each option.
-  expect(grade(prompt, { kind: 'hands', hands: [1, 2] })).toBe('none');
+  expect(grade(prompt, { kind: 'classPoll', voteCounts: [1, 2] })).toBe('none');
   expect(grade(prompt, { kind: 'server', servers: [3] })).toBe('none');
 });
 
 test('an answer is incomplete if it is empty, malformed or of the wrong kind', () => {
-  const logPrompt: AnswerPrompt = { kind: 'log', server: 1, right: '1', otherwise: defaultFeedback };
+  const logPrompt: AnswerPrompt = { kind: 'log', server: 1, correctAnswer: '1', defaultFeedback };
   expect(isCompleteAnswer(logPrompt, null)).toBe(false);
   expect(isCompleteAnswer(logPrompt, { kind: 'log', log: ' ' })).toBe(false);
   expect(isCompleteAnswer(logPrompt, { kind: 'log', log: '1 x' })).toBe(false);
   expect(isCompleteAnswer(logPrompt, { kind: 'log', log: '1 2' })).toBe(true);
   expect(isCompleteAnswer(logPrompt, { kind: 'number', number: 1 })).toBe(false);
   expect(
-    isCompleteAnswer({ kind: 'server', right: [1], otherwise: defaultFeedback }, { kind: 'server', servers: [] }),
+    isCompleteAnswer({ kind: 'server', correctAnswer: [1], defaultFeedback }, { kind: 'server', servers: [] }),
   ).toBe(false);
   expect(
-    isCompleteAnswer(
-      { kind: 'number', right: 1, unit: '', otherwise: defaultFeedback },
-      { kind: 'number', number: NaN },
-    ),
+    isCompleteAnswer({ kind: 'number', correctAnswer: 1, unit: '', defaultFeedback }, { kind: 'number', number: NaN }),
   ).toBe(false);
 });

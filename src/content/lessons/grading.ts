@@ -4,9 +4,9 @@ import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../f
 
 /** Returns null if no answer was submitted, if the answer is a class poll, or if the question is ungraded. */
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
-  if (question === undefined || question.ungraded || answer === null || answer.kind === 'hands') return null;
+  if (question === undefined || question.isUngraded || answer === null || answer.kind === 'classPoll') return null;
   const feedback = feedbackFor(question.prompt, answer);
-  return feedback === undefined ? null : { right: feedback === null, wrong: feedback };
+  return feedback === undefined ? null : { right: feedback === null, wrongAnswerFeedback: feedback };
 }
 
 /** Whether the answer can be submitted: it is of the kind that the prompt expects, and it isn't empty. */
@@ -21,8 +21,8 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
       return prompt.kind === 'log' && /^\s*\d+(\s+\d+)*\s*$/.test(answer.log);
     case 'number':
       return prompt.kind === 'number' && Number.isFinite(answer.number);
-    // A class poll (a show of hands) fits any prompt.
-    case 'hands':
+    // A class poll fits any prompt.
+    case 'classPoll':
       return true;
     default:
       return prompt.kind === answer.kind;
@@ -31,43 +31,49 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
 
 /** Returns null for a correct answer, and undefined for an answer that doesn't fit the prompt. */
 function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
-  // `prompt.wrong` has the feedback for specific wrong answers, and `prompt.otherwise` the feedback for all others.
   switch (prompt.kind) {
     case 'choice': {
       const chosenOption = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;
-      return chosenOption && gradeOption(chosenOption).wrong;
+      return chosenOption && gradeOption(chosenOption).wrongAnswerFeedback;
     }
     case 'server':
       if (answer.kind !== 'server') return undefined;
-      if (isSameSet(answer.servers, prompt.right)) return null;
+      if (isSameSet(answer.servers, prompt.correctAnswer)) return null;
       return (
-        prompt.wrong?.find((wrongAnswer) => isSameSet(answer.servers, [wrongAnswer.answer].flat())) ?? prompt.otherwise
+        prompt.wrongAnswerFeedback?.find((wrongAnswer) => isSameSet(answer.servers, [wrongAnswer.answer].flat())) ??
+        prompt.defaultFeedback
       );
     case 'message': {
       if (answer.kind !== 'message') return undefined;
       const { type, from, to } = answer.message;
-      const isRight = prompt.right.some(
+      const isRight = prompt.correctAnswer.some(
         (message) => message.type === type && message.from === from && message.to === to,
       );
-      return isRight ? null : prompt.otherwise;
+      return isRight ? null : prompt.defaultFeedback;
     }
     case 'entry': {
       if (answer.kind !== 'entry') return undefined;
-      const isRight = prompt.right.some(({ server, index }) => server === answer.server && index === answer.index);
-      return isRight ? null : prompt.otherwise;
+      const isRight = prompt.correctAnswer.some(
+        ({ server, index }) => server === answer.server && index === answer.index,
+      );
+      return isRight ? null : prompt.defaultFeedback;
     }
     case 'log': {
       if (answer.kind !== 'log') return undefined;
       const typedLog = normalizeLogAnswer(answer.log);
-      if (typedLog === normalizeLogAnswer(prompt.right)) return null;
+      if (typedLog === normalizeLogAnswer(prompt.correctAnswer)) return null;
       return (
-        prompt.wrong?.find((wrongAnswer) => normalizeLogAnswer(wrongAnswer.answer) === typedLog) ?? prompt.otherwise
+        prompt.wrongAnswerFeedback?.find((wrongAnswer) => normalizeLogAnswer(wrongAnswer.answer) === typedLog) ??
+        prompt.defaultFeedback
       );
     }
     case 'number':
       if (answer.kind !== 'number') return undefined;
-      if (answer.number === prompt.right) return null;
-      return prompt.wrong?.find((wrongAnswer) => wrongAnswer.answer === answer.number) ?? prompt.otherwise;
+      if (answer.number === prompt.correctAnswer) return null;
+      return (
+        prompt.wrongAnswerFeedback?.find((wrongAnswer) => wrongAnswer.answer === answer.number) ??
+        prompt.defaultFeedback
+      );
   }
 }
 

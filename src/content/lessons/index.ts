@@ -1,11 +1,11 @@
 /** The syllabus, and the state machine that takes a student through a lesson. */
-import { SYLLABUS_PARTS } from './parts.ts';
-import { createPlaylists } from './playlists.ts';
+import { SYLLABUS_TOPICS } from './topics.ts';
+import { createLessonPlans } from './plans.ts';
 import { availability } from './syllabus/availability/index.ts';
 import { clients } from './syllabus/clients/index.ts';
 import { elections } from './syllabus/elections/index.ts';
 import { firstSteps, tour } from './syllabus/first-steps/index.ts';
-import { loss } from './syllabus/loss/index.ts';
+import { persistenceAndClusterSize } from './syllabus/loss/index.ts';
 import { membership } from './syllabus/membership/index.ts';
 import { partitions } from './syllabus/partitions/index.ts';
 import { replication } from './syllabus/replication/index.ts';
@@ -27,7 +27,7 @@ export { markerOfStep, runNameOfStep } from './player.ts';
 export { isCompleteAnswer, normalizeLogAnswer, gradeAnswer } from './grading.ts';
 export { stepMarker, lessonFromScenario } from './from-scenario.ts';
 export { type NextLesson, findNextLesson } from './next-lesson.ts';
-export { SYLLABUS_PARTS, tour };
+export { SYLLABUS_TOPICS, tour };
 
 /** All lessons, in teaching order. */
 export const LESSONS: readonly Lesson[] = [
@@ -36,14 +36,14 @@ export const LESSONS: readonly Lesson[] = [
   ...replication,
   ...safety,
   ...partitions,
-  ...loss,
+  ...persistenceAndClusterSize,
   ...availability,
   ...snapshots,
   ...membership,
   ...clients,
 ];
 
-export const PLAYLISTS = createPlaylists(LESSONS);
+export const LESSON_PLANS = createLessonPlans(LESSONS);
 
 /** Also finds the tour, which is not in `LESSONS`. */
 export const findLesson = (id: string): Lesson | undefined => [...LESSONS, tour].find((lesson) => lesson.id === id);

@@ -3,16 +3,21 @@ import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
 import { gradeAnswer } from './grading.ts';
-import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, type LessonQuestion, tour } from './index.ts';
+import { LESSONS, SYLLABUS_TOPICS, LESSON_PLANS, type LessonQuestion, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
-import { rightAnswer, rightObservation, wrongAnswers, wrongObservation } from './testing/answers.ts';
+import {
+  correctAnswerTo,
+  correctObservationOption,
+  wrongAnswersTo,
+  wrongObservationOption,
+} from './testing/answers.ts';
 import { playThrough } from './testing/play-through.ts';
 import {
   countAcknowledgedCopies,
-  entriesAt,
+  logLengthOf,
   isInFlight,
-  logAt,
+  logTermsOf,
   type LessonRun,
   playLessonRuns,
 } from './testing/lesson-runs.ts';
@@ -21,25 +26,25 @@ const ALL_LESSONS = [...LESSONS, tour];
 const ID_PATTERN = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 function wrongFeedbackOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
-  if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
-  // `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
-  return [...('wrong' in prompt ? (prompt.wrong ?? []) : []), prompt.otherwise];
+  if (prompt.kind === 'choice')
+    return prompt.answers.flatMap((option) => gradeOption(option).wrongAnswerFeedback ?? []);
+  return [...('wrongAnswerFeedback' in prompt ? (prompt.wrongAnswerFeedback ?? []) : []), prompt.defaultFeedback];
 }
 
 test('lessons have unique ids and are ordered by topic', () => {
   expect(LESSONS.length).toBeGreaterThanOrEqual(6);
   expect(new Set(ALL_LESSONS.map(({ id }) => id)).size).toBe(ALL_LESSONS.length);
-  const parts = SYLLABUS_PARTS.map(({ id }) => id);
-  const partIndexes = LESSONS.map(({ part }) => parts.indexOf(part));
+  const parts = SYLLABUS_TOPICS.map(({ id }) => id);
+  const partIndexes = LESSONS.map(({ topic }) => parts.indexOf(topic));
   expect(partIndexes).toEqual([...partIndexes].sort((a, b) => a - b));
 });
 
 test('playlists list existing lessons and allow enough time for them', () => {
   const ids = LESSONS.map(({ id }) => id);
-  for (const { lessons, minutes } of PLAYLISTS) {
-    expect(lessons.length).toBeGreaterThan(0);
-    for (const id of lessons) expect(ids).toContain(id);
-    const lessonMinutes = LESSONS.filter(({ id }) => lessons.includes(id)).reduce(
+  for (const { lessonIds, minutes } of LESSON_PLANS) {
+    expect(lessonIds.length).toBeGreaterThan(0);
+    for (const id of lessonIds) expect(ids).toContain(id);
+    const lessonMinutes = LESSONS.filter(({ id }) => lessonIds.includes(id)).reduce(
       (sum, lesson) => sum + lesson.minutes,
       0,
     );
@@ -64,7 +69,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       expect(lesson.sections.join()).not.toMatch(/diss.*,§/);
       expect(lesson.steps.some(({ question, task }) => question !== undefined || task !== undefined)).toBe(true);
     }
-    for (const text of [lesson.title, lesson.goal, lesson.teacher]) expect(text.trim()).not.toBe('');
+    for (const text of [lesson.title, lesson.goal, lesson.instructorNotes]) expect(text.trim()).not.toBe('');
   });
 
   test('its steps have unique, valid ids', () => {
@@ -86,16 +91,17 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       const { question } = step;
       if (question === undefined) continue;
       expect(step.task, `${name} has both a question and a task`).toBeUndefined();
-      // `until` is the marker of the event that decides the question.
-      expect(lessonRun.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(startEvent);
-      const { limit } = playbackTargetFor(lesson, {
+      expect(lessonRun.worldAt(question.decidingMarker).events, `${name}: ${question.decidingMarker}`).toBeGreaterThan(
+        startEvent,
+      );
+      const { lastVisibleMarker } = playbackTargetFor(lesson, {
         step: i,
         phase: 'explaining',
-        jumped: false,
+        enteredByJump: false,
         answer: null,
-        observed: [],
+        observationAnswers: [],
       });
-      const lastVisibleEvent = limit === null ? Infinity : lessonRun.worldAt(limit).events;
+      const lastVisibleEvent = lastVisibleMarker === null ? Infinity : lessonRun.worldAt(lastVisibleMarker).events;
       for (const proof of [question.proof, ...wrongFeedbackOf(question).map((feedback) => feedback.proof)]) {
         if (proof === undefined) continue;
         expect(
@@ -113,14 +119,15 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       for (const target of step.highlight ?? []) {
         const message = `${name}: ${JSON.stringify(target)}`;
         if (target.kind === 'message') expect(isInFlight(world, target.message), message).toBe(true);
-        else expect(target.server, message).toBeLessThanOrEqual(lessonRun.servers);
-        if (target.kind === 'entry') expect(target.index, message).toBeLessThanOrEqual(entriesAt(world, target.server));
+        else expect(target.server, message).toBeLessThanOrEqual(lessonRun.serverCount);
+        if (target.kind === 'entry')
+          expect(target.index, message).toBeLessThanOrEqual(logLengthOf(world, target.server));
       }
-      // A comparison replays the run with the disabled rule (see `world.unsafe`) or the given option turned on.
-      if (step.compare === 'rule')
-        expect(world.unsafe, `${name}: the comparison must change something`).not.toEqual([]);
-      else if (step.compare)
-        expect(world.options[step.compare], `${name}: the comparison must change something`).not.toBe(true);
+      // A comparison replays the run with the disabled rule or the given option turned on.
+      if (step.compareWithEnabled === 'rule')
+        expect(world.disabledRules, `${name}: the comparison must change something`).not.toEqual([]);
+      else if (step.compareWithEnabled)
+        expect(world.options[step.compareWithEnabled], `${name}: the comparison must change something`).not.toBe(true);
     }
   });
 
@@ -128,14 +135,14 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
     for (const { step, i, name } of steps) {
       if (step.question === undefined) continue;
       const lessonRun = runOfStep(i);
-      const { prompt, observation, until } = step.question;
-      const [before, after] = [lessonRun.worldAt(markerOfStep(lesson, i)), lessonRun.worldAt(until)];
+      const { prompt, observationQuestion, decidingMarker } = step.question;
+      const [before, after] = [lessonRun.worldAt(markerOfStep(lesson, i)), lessonRun.worldAt(decidingMarker)];
       expect(
-        observation?.answers.filter(({ right }) => right),
+        observationQuestion?.answers.filter(({ right }) => right),
         `${name}: the observation question needs one correct answer`,
       ).toHaveLength(1);
-      expect(observation!.answers.length, name).toBeGreaterThanOrEqual(2);
-      expect(observation!.answers.length, name).toBeLessThanOrEqual(4);
+      expect(observationQuestion!.answers.length, name).toBeGreaterThanOrEqual(2);
+      expect(observationQuestion!.answers.length, name).toBeLessThanOrEqual(4);
       for (const { misconception, because } of wrongFeedbackOf(step.question)) {
         expect(misconception, name).not.toBe('');
         expect(because, name).not.toBe('');
@@ -146,20 +153,26 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
           expect(prompt.answers.length, name).toBeLessThanOrEqual(4);
           break;
         case 'server':
-          for (const server of [...prompt.right, ...(prompt.wrong ?? []).flatMap(({ answer }) => [answer].flat())]) {
-            expect(server, name).toBeLessThanOrEqual(lessonRun.servers);
+          for (const server of [
+            ...prompt.correctAnswer,
+            ...(prompt.wrongAnswerFeedback ?? []).flatMap(({ answer }) => [answer].flat()),
+          ]) {
+            expect(server, name).toBeLessThanOrEqual(lessonRun.serverCount);
           }
           break;
         case 'message':
-          for (const message of prompt.right) expect(isInFlight(before, message), `${name}: in flight`).toBe(true);
+          for (const message of prompt.correctAnswer)
+            expect(isInFlight(before, message), `${name}: in flight`).toBe(true);
           break;
         case 'entry':
-          for (const { server, index } of prompt.right) {
-            expect(index, `${name}: S${server}`).toBeLessThanOrEqual(entriesAt(before, server));
+          for (const { server, index } of prompt.correctAnswer) {
+            expect(index, `${name}: S${server}`).toBeLessThanOrEqual(logLengthOf(before, server));
           }
           break;
         case 'log':
-          expect(logAt(after, prompt.server), `${name}: the log of S${prompt.server} at ${until}`).toBe(prompt.right);
+          expect(logTermsOf(after, prompt.server), `${name}: the log of S${prompt.server} at ${decidingMarker}`).toBe(
+            prompt.correctAnswer,
+          );
           break;
       }
     }
@@ -168,28 +181,31 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
   test('the tour explains every task and shows the Why? panel exactly once', () => {
     if (id !== 'tour') return;
     for (const { task } of lesson.steps) if (task) expect(task.because).not.toBe(undefined);
-    expect(lesson.steps.filter(({ why }) => why)).toHaveLength(1);
+    expect(lesson.steps.filter(({ showsWhyPanel }) => showsWhyPanel)).toHaveLength(1);
   });
 
   test('its tasks wait for valid conditions', () => {
     for (const { step, name } of steps) {
       if (step.task === undefined) continue;
-      const { condition, args } = step.task.until;
+      const { condition, args } = step.task.completedWhen;
       expect(parseCondition({ name: condition, args }), name).toMatchObject({ ok: true });
     }
   });
 
   test('its quiz items exist', () => {
     const quizItemIds = QUIZ.map((item) => item.id);
-    for (const item of lesson.quiz) expect(quizItemIds, id).toContain(item);
+    for (const item of lesson.quizItemIds) expect(quizItemIds, id).toContain(item);
   });
 
   test('can be completed with correct answers', () => {
-    const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), observe: rightObservation });
+    const path = playThrough(lesson, {
+      answer: ({ prompt }) => correctAnswerTo(prompt),
+      answerObservation: correctObservationOption,
+    });
     expect(path.some(({ phase }) => phase === 'replaying')).toBe(false);
     for (const { step, phase, answer } of path) {
       if (phase === 'explaining')
-        expect(gradeAnswer(lesson.steps[step]!, answer)).toEqual({ right: true, wrong: null });
+        expect(gradeAnswer(lesson.steps[step]!, answer)).toEqual({ right: true, wrongAnswerFeedback: null });
     }
     expect(path.at(-1)!.step).toBe(lesson.steps.length - 1);
   });
@@ -198,26 +214,26 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
     const maxWrongAnswers = Math.max(
       1,
       ...steps.map(({ step, i }) =>
-        step.question === undefined ? 0 : wrongAnswers(step.question.prompt, runOfStep(i).servers).length,
+        step.question === undefined ? 0 : wrongAnswersTo(step.question.prompt, runOfStep(i).serverCount).length,
       ),
     );
     for (let answerIndex = 0; answerIndex < maxWrongAnswers; answerIndex++) {
       const path = playThrough(lesson, {
         answer({ prompt }, servers) {
-          const answers = wrongAnswers(prompt, servers);
-          return answers[answerIndex % answers.length] ?? rightAnswer(prompt);
+          const answers = wrongAnswersTo(prompt, servers);
+          return answers[answerIndex % answers.length] ?? correctAnswerTo(prompt);
         },
-        observe: wrongObservation,
+        answerObservation: wrongObservationOption,
       });
       const questionCount = lesson.steps.filter(({ question }) => question !== undefined).length;
       expect(path.filter(({ phase }) => phase === 'replaying')).toHaveLength(questionCount);
       for (const { step, phase, answer } of path) {
         if (phase !== 'explaining') continue;
         const { prompt } = lesson.steps[step]!.question!;
-        if (wrongAnswers(prompt, runOfStep(step).servers).length === 0) continue;
+        if (wrongAnswersTo(prompt, runOfStep(step).serverCount).length === 0) continue;
         const verdict = gradeAnswer(lesson.steps[step]!, answer)!;
         expect(verdict.right, `${id}/${lesson.steps[step]!.id}: ${JSON.stringify(answer)}`).toBe(false);
-        expect(verdict.wrong!.because).not.toBe('');
+        expect(verdict.wrongAnswerFeedback!.because).not.toBe('');
       }
     }
   });

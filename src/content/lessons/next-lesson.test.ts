@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { findNextLesson, TOUR_ID } from './next-lesson.ts';
-import { LESSONS, PLAYLISTS } from './index.ts';
+import { LESSONS, LESSON_PLANS } from './index.ts';
 
-const course = { lessons: LESSONS, playlists: PLAYLISTS };
-const [plan] = PLAYLISTS;
+const course = { lessons: LESSONS, plans: LESSON_PLANS };
+const [plan] = LESSON_PLANS;
 
 test('follows the order of the active plan, and returns no lesson after its last one', () => {
-  const results = plan!.lessons.map((id) => findNextLesson(course, id, plan!.id));
-  expect(results.map(({ next }) => next?.id ?? '')).toEqual([...plan!.lessons.slice(1), '']);
-  expect(results[1]!.plan).toEqual({ title: plan!.title, position: 2, total: plan!.lessons.length });
+  const results = plan!.lessonIds.map((id) => findNextLesson(course, id, plan!.id));
+  expect(results.map(({ next }) => next?.id ?? '')).toEqual([...plan!.lessonIds.slice(1), '']);
+  expect(results[1]!.plan).toEqual({ title: plan!.title, position: 2, total: plan!.lessonIds.length });
 });
 
 test('follows the syllabus if no plan is active or the lesson is not in the plan', () => {
-  const [firstLessonId] = plan!.lessons;
+  const [firstLessonId] = plan!.lessonIds;
   const followingLesson = LESSONS[LESSONS.findIndex(({ id }) => id === firstLessonId) + 1];
   expect(findNextLesson(course, firstLessonId!, '')).toEqual({ next: followingLesson, plan: null });
-  const indexOutsidePlan = LESSONS.findIndex(({ id }) => !plan!.lessons.includes(id));
+  const indexOutsidePlan = LESSONS.findIndex(({ id }) => !plan!.lessonIds.includes(id));
   expect(findNextLesson(course, LESSONS[indexOutsidePlan]!.id, plan!.id)).toEqual({
     next: LESSONS[indexOutsidePlan + 1],
     plan: null,

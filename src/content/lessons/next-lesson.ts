@@ -1,5 +1,5 @@
 /** The next lesson of the active lesson plan, or otherwise of the syllabus. */
-import type { Lesson, Playlist } from './types.ts';
+import type { Lesson, LessonPlan } from './types.ts';
 
 export interface NextLesson {
   /** Null after the last lesson. */
@@ -13,15 +13,15 @@ export interface NextLesson {
 /** The id of the tour, which comes before the first lesson. */
 export const TOUR_ID = 'tour';
 
-interface LessonsAndPlaylists {
+interface LessonsAndPlans {
   readonly lessons: readonly Lesson[];
-  readonly playlists: readonly Playlist[];
+  readonly plans: readonly LessonPlan[];
 }
 
 /** `planId` is the id of the active lesson plan, or '' if there is none. */
-export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: string, planId: string): NextLesson {
-  const activePlan = playlists.find((playlist) => playlist.id === planId && playlist.lessons.includes(id));
-  const lessonIds = activePlan?.lessons ?? lessons.map((lesson) => lesson.id);
+export function findNextLesson({ lessons, plans }: LessonsAndPlans, id: string, planId: string): NextLesson {
+  const activePlan = plans.find((playlist) => playlist.id === planId && playlist.lessonIds.includes(id));
+  const lessonIds = activePlan?.lessonIds ?? lessons.map((lesson) => lesson.id);
   const index = lessonIds.indexOf(id);
   const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === lessonIds[index + 1]);
   return {

@@ -6,11 +6,9 @@ import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
 
 export type LessonPhase =
-  /** The run is moving to the step's marker. */
-  | 'going'
+  | 'movingToStep'
   | 'reading'
-  /** The student is carrying out the step's task. */
-  | 'doing'
+  | 'doingTask'
   | 'asking'
   /** The answer was submitted, and the run is playing to the deciding event. */
   | 'watching'
@@ -28,35 +26,35 @@ export interface LessonPosition {
   /**
    * Whether the student got here by a link, by Back or by the list of steps. If so, the run jumps instead of playing.
    */
-  readonly jumped: boolean;
+  readonly enteredByJump: boolean;
   /** The answer that was submitted in this step. */
   readonly answer: LessonAnswer | null;
   /** The indexes of the observation options that the student chose, oldest first. */
-  readonly observed: readonly number[];
+  readonly observationAnswers: readonly number[];
 }
 
 export type LessonEvent =
   /** The run has reached the target from `playbackTargetFor`. */
-  | { readonly kind: 'arrived' }
+  | { readonly kind: 'playbackArrived' }
   | { readonly kind: 'continue' }
   /** The student submits an answer, which can't be changed afterward. */
-  | { readonly kind: 'lock'; readonly answer: LessonAnswer }
-  | { readonly kind: 'observe'; readonly option: number }
+  | { readonly kind: 'submitAnswer'; readonly answer: LessonAnswer }
+  | { readonly kind: 'answerObservation'; readonly option: number }
   /** The task's condition is met, or the student skipped the task. */
-  | { readonly kind: 'done' }
-  | { readonly kind: 'goTo'; readonly step: number };
+  | { readonly kind: 'taskDone' }
+  | { readonly kind: 'goToStep'; readonly step: number };
 
 /** Where the run must go, how it gets there, and how far ahead the student may look. */
 export interface PlaybackTarget {
-  readonly run: string;
+  readonly runName: string;
   /** The destination, or null to stay at the current moment. */
-  readonly to: RunMarker | null;
-  /** `closely` plays to the deciding event of a question, and lingers on that event even if it is a routine one. */
-  readonly mode: 'play' | 'closely' | 'slow' | 'jump';
+  readonly toMarker: RunMarker | null;
+  /** `playAndLinger` plays to the deciding event of a question, and lingers on that event even if it is a routine one. */
+  readonly mode: 'play' | 'playAndLinger' | 'slowReplay' | 'jump';
   /** The starting point, or null to start at the current moment. */
-  readonly from: RunMarker | null;
+  readonly fromMarker: RunMarker | null;
   /** The last point that the student may see, or null if there is no limit. */
-  readonly limit: RunMarker | null;
+  readonly lastVisibleMarker: RunMarker | null;
 }
 
 /** Starts the lesson at `step`, which is clamped to the range of its steps. */
@@ -64,43 +62,43 @@ export function startLesson(lesson: Lesson, step = 0): LessonPosition {
   return enterStep(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
 }
 
-const enterStep = (step: number, jumped: boolean): LessonPosition => ({
+const enterStep = (step: number, enteredByJump: boolean): LessonPosition => ({
   step,
-  phase: 'going',
-  jumped,
+  phase: 'movingToStep',
+  enteredByJump,
   answer: null,
-  observed: [],
+  observationAnswers: [],
 });
 
 /** Ignores an event that doesn't apply in the current phase. */
 export function reduceLesson(lesson: Lesson, position: LessonPosition, event: LessonEvent): LessonPosition {
   const step = lesson.steps[position.step]!;
   switch (event.kind) {
-    case 'arrived':
-      return { ...position, phase: afterArriving(step, position) };
+    case 'playbackArrived':
+      return { ...position, phase: phaseAfterArriving(step, position) };
     case 'continue':
       return continueLesson(lesson, position);
-    case 'lock':
+    case 'submitAnswer':
       if (position.phase !== 'asking') return position;
-      return { ...position, phase: step.question?.ungraded ? 'ended' : 'watching', answer: event.answer };
-    case 'observe':
-      return observe(step, position, event.option);
-    case 'done':
-      return position.phase === 'doing' ? { ...position, phase: 'reading' } : position;
-    case 'goTo':
+      return { ...position, phase: step.question?.isUngraded ? 'ended' : 'watching', answer: event.answer };
+    case 'answerObservation':
+      return answerObservation(step, position, event.option);
+    case 'taskDone':
+      return position.phase === 'doingTask' ? { ...position, phase: 'reading' } : position;
+    case 'goToStep':
       return startLesson(lesson, event.step);
   }
 }
 
-function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): LessonPhase {
+function phaseAfterArriving(step: LessonStep, { phase, answer }: LessonPosition): LessonPhase {
   const { question, task } = step;
   switch (phase) {
-    case 'going':
-      return question !== undefined ? 'asking' : task !== undefined ? 'doing' : 'reading';
+    case 'movingToStep':
+      return question !== undefined ? 'asking' : task !== undefined ? 'doingTask' : 'reading';
     case 'watching':
       // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
       // wrong.
-      return question!.observation === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
+      return question!.observationQuestion === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
     case 'replaying':
       return 'observing';
     default:
@@ -115,11 +113,15 @@ function continueLesson({ steps }: Lesson, position: LessonPosition): LessonPosi
 }
 
 /** The first wrong observation starts a replay. The second leads to the explanation, so that no student gets stuck. */
-function observe({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
-  const chosenOption = question?.observation?.answers[option];
+function answerObservation({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
+  const chosenOption = question?.observationQuestion?.answers[option];
   if (position.phase !== 'observing' || chosenOption === undefined) return position;
-  const observed = [...position.observed, option];
-  return { ...position, phase: chosenOption.right || observed.length === 2 ? 'explaining' : 'replaying', observed };
+  const observationAnswers = [...position.observationAnswers, option];
+  return {
+    ...position,
+    phase: chosenOption.right || observationAnswers.length === 2 ? 'explaining' : 'replaying',
+    observationAnswers,
+  };
 }
 
 /** Returns the name of the run that a step uses. */
@@ -129,43 +131,60 @@ export function runNameOfStep({ steps, runs }: Lesson, step: number): string {
 
 /** Returns the marker where a step starts: its own marker, or the one where the previous step ended. */
 export function markerOfStep(lesson: Lesson, step: number): RunMarker {
-  const { at } = lesson.steps[step]!;
-  if (at !== undefined) return at;
+  const { startMarker } = lesson.steps[step]!;
+  if (startMarker !== undefined) return startMarker;
   if (step === 0 || runNameOfStep(lesson, step - 1) !== runNameOfStep(lesson, step)) return 'start';
-  return lesson.steps[step - 1]!.question?.until ?? markerOfStep(lesson, step - 1);
+  return lesson.steps[step - 1]!.question?.decidingMarker ?? markerOfStep(lesson, step - 1);
 }
 
 export function playbackTargetFor(lesson: Lesson, position: LessonPosition): PlaybackTarget {
-  const { step, phase, jumped } = position;
-  const { at, jump = false, question } = lesson.steps[step]!;
-  const run = runNameOfStep(lesson, step);
-  // A question plays from `stepStart` to `question.until`, the marker of its deciding event.
+  const { step, phase, enteredByJump } = position;
+  const { startMarker, jumpsToMarker = false, question } = lesson.steps[step]!;
+  const runName = runNameOfStep(lesson, step);
   const stepStart = markerOfStep(lesson, step);
   switch (phase) {
-    case 'going': {
-      const entersNewRun = step === 0 || runNameOfStep(lesson, step - 1) !== run;
-      const staysInPlace = at === undefined && !jumped && !entersNewRun;
-      const mode = jumped || jump || at === undefined ? 'jump' : 'play';
-      return { run, to: staysInPlace ? null : stepStart, mode, from: null, limit: playbackLimit(lesson, step) };
+    case 'movingToStep': {
+      const entersNewRun = step === 0 || runNameOfStep(lesson, step - 1) !== runName;
+      const staysInPlace = startMarker === undefined && !enteredByJump && !entersNewRun;
+      const mode = enteredByJump || jumpsToMarker || startMarker === undefined ? 'jump' : 'play';
+      return {
+        runName,
+        toMarker: staysInPlace ? null : stepStart,
+        mode,
+        fromMarker: null,
+        lastVisibleMarker: playbackLimit(lesson, step),
+      };
     }
     case 'watching':
     case 'replaying':
       return {
-        run,
-        to: question!.until,
-        mode: phase === 'watching' ? 'closely' : 'slow',
-        from: stepStart,
-        limit: question!.until,
+        runName,
+        toMarker: question!.decidingMarker,
+        mode: phase === 'watching' ? 'playAndLinger' : 'slowReplay',
+        fromMarker: stepStart,
+        lastVisibleMarker: question!.decidingMarker,
       };
     case 'observing':
-      return { run, to: null, mode: 'jump', from: null, limit: question!.until };
+      return { runName, toMarker: null, mode: 'jump', fromMarker: null, lastVisibleMarker: question!.decidingMarker };
     case 'reading':
-    case 'doing':
+    case 'doingTask':
     case 'asking':
-      return { run, to: null, mode: 'jump', from: null, limit: playbackLimit(lesson, step) };
+      return {
+        runName,
+        toMarker: null,
+        mode: 'jump',
+        fromMarker: null,
+        lastVisibleMarker: playbackLimit(lesson, step),
+      };
     case 'explaining':
     case 'ended':
-      return { run, to: null, mode: 'jump', from: null, limit: playbackLimit(lesson, step + 1, run) };
+      return {
+        runName,
+        toMarker: null,
+        mode: 'jump',
+        fromMarker: null,
+        lastVisibleMarker: playbackLimit(lesson, step + 1, runName),
+      };
   }
 }
 

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { pollChoicesFor } from './poll-choices.ts';
 import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
-// In a prompt, `wrong` has the feedback for specific wrong answers, and `otherwise` the feedback for all others.
 const defaultFeedback: WrongAnswerFeedback = { misconception: 'Something else.', because: 'It is not so.' };
 const specificFeedback: WrongAnswerFeedback = { misconception: 'One is enough.', because: 'It is not.' };
 
@@ -10,10 +9,10 @@ test('a number question lists 1 to the cluster size, plus any anticipated wrong 
   const choices = pollChoicesFor(
     {
       kind: 'number',
-      right: 3,
+      correctAnswer: 3,
       unit: 'servers',
-      wrong: [{ answer: 0, ...specificFeedback }],
-      otherwise: defaultFeedback,
+      wrongAnswerFeedback: [{ answer: 0, ...specificFeedback }],
+      defaultFeedback,
     },
     5,
   );
@@ -25,7 +24,7 @@ test('a number question lists 1 to the cluster size, plus any anticipated wrong 
 
 test('each wrong server has its own misconception or the default one', () => {
   const choices = pollChoicesFor(
-    { kind: 'server', right: [2], wrong: [{ answer: 1, ...specificFeedback }], otherwise: defaultFeedback },
+    { kind: 'server', correctAnswer: [2], wrongAnswerFeedback: [{ answer: 1, ...specificFeedback }], defaultFeedback },
     3,
   );
   expect(choices.map(({ misconception }) => misconception)).toEqual([
@@ -40,9 +39,9 @@ test('logs are sorted, so that their order does not reveal the correct one', () 
     {
       kind: 'log',
       server: 3,
-      right: '1 3',
-      wrong: [{ answer: '1 2', ...specificFeedback }],
-      otherwise: defaultFeedback,
+      correctAnswer: '1 3',
+      wrongAnswerFeedback: [{ answer: '1 2', ...specificFeedback }],
+      defaultFeedback,
     },
     5,
   );
@@ -55,15 +54,13 @@ test('logs are sorted, so that their order does not reveal the correct one', () 
 test('a message question lists all possible senders, but only if there is a single recipient', () => {
   const replyToS4 = { type: 'RequestVoteResponse', from: 2, to: 4 } as const;
   expect(
-    pollChoicesFor({ kind: 'message', right: [replyToS4], otherwise: defaultFeedback }, 5).map(({ text }) => text),
+    pollChoicesFor({ kind: 'message', correctAnswer: [replyToS4], defaultFeedback }, 5).map(({ text }) => text),
   ).toEqual(['S1', 'S2', 'S3', 'S5']);
   expect(
-    pollChoicesFor({ kind: 'message', right: [replyToS4, { ...replyToS4, to: 3 }], otherwise: defaultFeedback }, 5),
+    pollChoicesFor({ kind: 'message', correctAnswer: [replyToS4, { ...replyToS4, to: 3 }], defaultFeedback }, 5),
   ).toEqual([]);
 });
 
 test('an entry question has no poll choices', () => {
-  expect(pollChoicesFor({ kind: 'entry', right: [{ server: 1, index: 1 }], otherwise: defaultFeedback }, 5)).toEqual(
-    [],
-  );
+  expect(pollChoicesFor({ kind: 'entry', correctAnswer: [{ server: 1, index: 1 }], defaultFeedback }, 5)).toEqual([]);
 });

@@ -3,7 +3,7 @@ import type { AnswerPrompt } from './types.ts';
 import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
 /** The full text of the chosen option; empty if the prompt has no such option. */
-export function chosenText(prompt: AnswerPrompt, option: number): string {
+export function chosenOptionText(prompt: AnswerPrompt, option: number): string {
   const chosenOption = prompt.kind === 'choice' ? prompt.answers[option] : undefined;
   return chosenOption === undefined ? '' : optionText(chosenOption);
 }
@@ -14,19 +14,23 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
     case 'choice':
       return prompt.answers;
     case 'server':
-      return serverIds(clusterSize).map((id) => toOption(`S${id}`, prompt.right.includes(id), feedbackFor(prompt, id)));
+      return serverIds(clusterSize).map((id) =>
+        toOption(`S${id}`, prompt.correctAnswer.includes(id), feedbackFor(prompt, id)),
+      );
     case 'number':
-      return numbersOf(prompt, clusterSize).map((n) => toOption(String(n), n === prompt.right, feedbackFor(prompt, n)));
+      return numberChoices(prompt, clusterSize).map((n) =>
+        toOption(String(n), n === prompt.correctAnswer, feedbackFor(prompt, n)),
+      );
     case 'log':
-      return [prompt.right, ...(prompt.wrong ?? []).map(({ answer }) => answer)]
+      return [prompt.correctAnswer, ...(prompt.wrongAnswerFeedback ?? []).map(({ answer }) => answer)]
         .sort()
-        .map((log) => toOption(log, log === prompt.right, feedbackFor(prompt, log)));
+        .map((log) => toOption(log, log === prompt.correctAnswer, feedbackFor(prompt, log)));
     case 'message':
-      return sendersOf(prompt.right, clusterSize).map((id) =>
+      return possibleSenders(prompt.correctAnswer, clusterSize).map((id) =>
         toOption(
           `S${id}`,
-          prompt.right.some(({ from }) => from === id),
-          prompt.otherwise,
+          prompt.correctAnswer.some(({ from }) => from === id),
+          prompt.defaultFeedback,
         ),
       );
     case 'entry':
@@ -39,33 +43,39 @@ const toOption = (text: string, right: boolean, feedback: WrongAnswerFeedback): 
 
 const serverIds = (clusterSize: number): readonly number[] => Array.from({ length: clusterSize }, (_, i) => i + 1);
 
-/** Returns the feedback for this specific wrong answer, or the default feedback (`otherwise`). */
 const feedbackFor = <Answer>(
   {
-    wrong = [],
-    otherwise,
+    wrongAnswerFeedback = [],
+    defaultFeedback,
   }: {
-    readonly wrong?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
-    readonly otherwise: WrongAnswerFeedback;
+    readonly wrongAnswerFeedback?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
+    readonly defaultFeedback: WrongAnswerFeedback;
   },
   givenAnswer: Answer,
-): WrongAnswerFeedback => wrong.find(({ answer }) => answer === givenAnswer) ?? otherwise;
+): WrongAnswerFeedback => wrongAnswerFeedback.find(({ answer }) => answer === givenAnswer) ?? defaultFeedback;
 
 /**
  * Includes every number from 1 to the cluster size, so that the list doesn't hint at the answer, and all anticipated
  * answers.
  */
-function numbersOf(
-  { right, wrong = [] }: Extract<AnswerPrompt, { kind: 'number' }>,
+function numberChoices(
+  { correctAnswer, wrongAnswerFeedback = [] }: Extract<AnswerPrompt, { kind: 'number' }>,
   clusterSize: number,
 ): readonly number[] {
-  const numbers = new Set([...serverIds(clusterSize), right, ...wrong.map(({ answer }) => answer)]);
+  const numbers = new Set([
+    ...serverIds(clusterSize),
+    correctAnswer,
+    ...wrongAnswerFeedback.map(({ answer }) => answer),
+  ]);
   return [...numbers].sort((a, b) => a - b);
 }
 
 /** Returns the possible senders if all correct messages go from a server to the same recipient, and otherwise none. */
-function sendersOf(right: Extract<AnswerPrompt, { kind: 'message' }>['right'], clusterSize: number): readonly number[] {
-  const recipient = right[0]?.to;
-  const isIdentifiedBySender = right.every((message) => message.to === recipient && message.from > 0);
+function possibleSenders(
+  correctMessages: Extract<AnswerPrompt, { kind: 'message' }>['correctAnswer'],
+  clusterSize: number,
+): readonly number[] {
+  const recipient = correctMessages[0]?.to;
+  const isIdentifiedBySender = correctMessages.every((message) => message.to === recipient && message.from > 0);
   return isIdentifiedBySender ? serverIds(clusterSize).filter((id) => id !== recipient) : [];
 }

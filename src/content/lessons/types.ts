@@ -12,7 +12,7 @@ import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { MessageRef } from '../../formats/scenario/index.ts';
 
 /** The topics of the syllabus, in teaching order. */
-export type SyllabusPartId =
+export type SyllabusTopicId =
   | 'first-steps'
   | 'elections'
   | 'replication'
@@ -24,8 +24,8 @@ export type SyllabusPartId =
   | 'membership'
   | 'clients';
 
-export interface SyllabusPart {
-  readonly id: SyllabusPartId;
+export interface SyllabusTopic {
+  readonly id: SyllabusTopicId;
   readonly title: string;
   /** The learning goal of the topic, in one sentence. */
   readonly goal: string;
@@ -34,7 +34,7 @@ export interface SyllabusPart {
 export interface Lesson {
   /** Lowercase letters, digits and hyphens. The id appears in links, so it must never change. */
   readonly id: string;
-  readonly part: SyllabusPartId;
+  readonly topic: SyllabusTopicId;
   readonly title: string;
   /** The learning goal of the lesson. */
   readonly goal: string;
@@ -44,13 +44,12 @@ export interface Lesson {
   readonly minutes: number;
   /** The related sections of the paper and the dissertation, such as "§5.2". */
   readonly sections: readonly string[];
-  /** Notes for the teacher. */
-  readonly teacher: string;
+  readonly instructorNotes: string;
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
   readonly steps: readonly LessonStep[];
   /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
-  readonly quiz: readonly string[];
+  readonly quizItemIds: readonly string[];
 }
 
 /** A scenario of the library, or the text of a scenario file that only this lesson needs. */
@@ -74,22 +73,22 @@ export interface LessonStep {
   /** A key of the lesson's `runs`. The default is the run of the previous step. */
   readonly run?: string;
   /** The run plays to this marker and pauses. By default, the run stays where it is. */
-  readonly at?: RunMarker;
-  /** Jumps to `at` instead of playing there, to skip a long and uninteresting part of the run. */
-  readonly jump?: boolean;
+  readonly startMarker?: RunMarker;
+  /** Jumps to `startMarker` instead of playing there, to skip a long and uninteresting part of the run. */
+  readonly jumpsToMarker?: boolean;
   readonly highlight?: readonly LessonHighlight[];
   /** The view to show. The default is the previous step's view, or `timeline` in the first step. */
-  readonly shows?: LessonView;
+  readonly view?: LessonView;
   /** A prediction that the student must make before the run continues. */
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */
   readonly task?: LessonTask;
   /** Shows the run side by side with a replay that has the disabled rule, or this option, turned on. */
-  readonly compare?: 'rule' | OptionId;
+  readonly compareWithEnabled?: 'rule' | OptionId;
   /** Whether to show the Why? explanation of the latest event once the task is done. */
-  readonly why?: boolean;
+  readonly showsWhyPanel?: boolean;
   /** A related page, which the step links to with a button. */
-  readonly page?: 'experiment';
+  readonly relatedPage?: 'experiment';
   /** Notes that appear only in the presenter's notes window. */
   readonly speakerNotes?: string;
   /**
@@ -113,17 +112,17 @@ export interface LessonQuestion {
   readonly prompt: AnswerPrompt;
   readonly hint?: string;
   /** The marker of the deciding event. After the answer is submitted, the run plays up to and including this event. */
-  readonly until: RunMarker;
+  readonly decidingMarker: RunMarker;
   /**
    * The "What did you see?" question. It comes before the explanation, after a wrong answer or a class poll, and a
    * wrong observation starts a slow replay. It is null only for a question that comes from a scenario.
    */
-  readonly observation: MultipleChoiceQuestion | null;
+  readonly observationQuestion: MultipleChoiceQuestion | null;
   /** The author withheld the solution, so the question ends as soon as it is answered. */
-  readonly ungraded?: true;
+  readonly isUngraded?: true;
   /** The explanation of the correct answer. */
   readonly because: string;
-  /** The marker of the event that proves the answer. The default is `until`. */
+  /** The marker of the event that proves the answer. The default is `decidingMarker`. */
   readonly proof?: RunMarker;
 }
 
@@ -134,31 +133,37 @@ export type AnswerPrompt =
    * one.
    */
   | ({ readonly kind: 'choice' } & Pick<MultipleChoiceQuestion, 'answers'>)
-  /** The student selects exactly the servers in `right`. */
-  | ({ readonly kind: 'server'; readonly right: readonly ServerId[] } & WrongAnswers<ServerId | readonly ServerId[]>)
-  /** The student clicks a message in flight. Any message in `right` is correct. */
-  | { readonly kind: 'message'; readonly right: readonly MessageRef[]; readonly otherwise: WrongAnswerFeedback }
-  /** The student clicks a log entry. Any entry in `right` is correct. */
+  /** The student selects exactly the servers in `correctAnswer`. */
+  | ({ readonly kind: 'server'; readonly correctAnswer: readonly ServerId[] } & WrongAnswers<
+      ServerId | readonly ServerId[]
+    >)
+  /** The student clicks a message in flight. Any message in `correctAnswer` is correct. */
+  | {
+      readonly kind: 'message';
+      readonly correctAnswer: readonly MessageRef[];
+      readonly defaultFeedback: WrongAnswerFeedback;
+    }
+  /** The student clicks a log entry. Any entry in `correctAnswer` is correct. */
   | {
       readonly kind: 'entry';
-      readonly right: readonly { readonly server: ServerId; readonly index: Index }[];
-      readonly otherwise: WrongAnswerFeedback;
+      readonly correctAnswer: readonly { readonly server: ServerId; readonly index: Index }[];
+      readonly defaultFeedback: WrongAnswerFeedback;
     }
   /** The student types the terms that a server's log will have, such as 1 1 4. */
-  | ({ readonly kind: 'log'; readonly server: ServerId; readonly right: string } & WrongAnswers<string>)
-  | ({ readonly kind: 'number'; readonly right: number; readonly unit: string } & WrongAnswers<number>);
+  | ({ readonly kind: 'log'; readonly server: ServerId; readonly correctAnswer: string } & WrongAnswers<string>)
+  | ({ readonly kind: 'number'; readonly correctAnswer: number; readonly unit: string } & WrongAnswers<number>);
 
-/** The feedback for specific wrong answers. Any other wrong answer gets `otherwise`. */
+/** The feedback for specific wrong answers. Any other wrong answer gets `defaultFeedback`. */
 interface WrongAnswers<Answer> {
-  readonly wrong?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
-  readonly otherwise: WrongAnswerFeedback;
+  readonly wrongAnswerFeedback?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
+  readonly defaultFeedback: WrongAnswerFeedback;
 }
 
 export interface LessonTask {
   /** Such as "Double-click S1." */
   readonly instruction: string;
   /** The condition from `sim/conditions` that completes the task. It is checked from the start of the step. */
-  readonly until: { readonly condition: ConditionName; readonly args: CommandArgs };
+  readonly completedWhen: { readonly condition: ConditionName; readonly args: CommandArgs };
   /** The hint appears if the task is still not done after a while. */
   readonly hint: string;
   /** The explanation that appears once the task is done. */
@@ -176,13 +181,13 @@ export type LessonAnswer =
   | { readonly kind: 'log'; readonly log: string }
   | { readonly kind: 'number'; readonly number: number }
   /** The number of votes for each option in a class poll, in the order of the options. A poll is not graded. */
-  | { readonly kind: 'hands'; readonly hands: readonly number[] };
+  | { readonly kind: 'classPoll'; readonly voteCounts: readonly number[] };
 
 /** A lesson plan: an ordered list of lessons for a purpose, such as a 50-minute class. */
-export interface Playlist {
+export interface LessonPlan {
   readonly id: string;
   readonly title: string;
   readonly goal: string;
   readonly minutes: number;
-  readonly lessons: readonly string[];
+  readonly lessonIds: readonly string[];
 }

@@ -1,19 +1,19 @@
 /** Checks on the teaching text of the lessons, the quiz, the glossary and the scenario library. */
 import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general-statements.ts';
-import { LESSONS, type LessonStep, SYLLABUS_PARTS, tour } from './index.ts';
+import { LESSONS, type LessonStep, SYLLABUS_TOPICS, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { PROOF_CAPTIONS } from '../quiz/proof-captions.ts';
 import { GLOSSARY } from '../glossary/index.ts';
 
-const SCENARIOS = SCENARIO_LIBRARY.map(({ text }) => scenarioOf(text));
+const SCENARIOS = SCENARIO_LIBRARY.map(({ text }) => parseValidScenario(text));
 
 test('every "Needs:" and "Next:" in a scenario names scenarios of the library', () => {
   // "Figure 11" is short for "Figure 11: ...". Longer titles go first, because a title can contain another one.
   const titles = SCENARIOS.flatMap(({ title }) => [title, title.split(':')[0]!]).sort((a, b) => b.length - a.length);
-  const references = SCENARIOS.flatMap(({ teacher }) => teacher.split(/(?:Needs|Next): /).slice(1));
+  const references = SCENARIOS.flatMap(({ instructorNotes }) => instructorNotes.split(/(?:Needs|Next): /).slice(1));
   const unresolvedReferences = references.filter(
     (reference) => !/^(?:[\s,.]|and)*$/.test(titles.reduce((rest, title) => rest.replace(title, ''), reference)),
   );
@@ -22,12 +22,12 @@ test('every "Needs:" and "Next:" in a scenario names scenarios of the library', 
 });
 
 test('every "Next:" in a lesson names the lesson or the topic that follows it', () => {
-  const references = LESSONS.flatMap(({ id, teacher }, i) => {
-    const [, mention] = teacher.split('Next: ');
+  const references = LESSONS.flatMap(({ id, instructorNotes }, i) => {
+    const [, mention] = instructorNotes.split('Next: ');
     return mention === undefined ? [] : [{ id, mention, next: LESSONS[i + 1]! }];
   });
   const wrongReferences = references.filter(({ mention, next }) => {
-    const part = SYLLABUS_PARTS.find(({ id }) => id === next.part)!;
+    const part = SYLLABUS_TOPICS.find(({ id }) => id === next.topic)!;
     return mention.startsWith('the topic ')
       ? !mention.toLowerCase().includes(part.title.toLowerCase())
       : !mention.startsWith(next.title);

@@ -4,7 +4,7 @@ import type { QuizItem } from './types.ts';
 export const loss: readonly QuizItem[] = [
   {
     id: 'q09',
-    hard: true,
+    isHard: true,
     proof: { run: { scenario: 'forgotten-vote' }, at: 'two-leaders' },
     claims: ['two-leaders-in-different-terms'],
     variants: [

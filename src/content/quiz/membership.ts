@@ -104,7 +104,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q19',
     proof: { run: { scenario: 'bug-of-2015' }, at: 's1-leads-again' },
-    hard: true,
+    isHard: true,
     variants: [
       {
         text: 'With single-server changes, any majority of the old configuration overlaps any majority of the new one. What could still go wrong in the algorithm as it was published in 2014?',

@@ -5,7 +5,7 @@ import voteForTheLoser from './vote-for-the-loser.json?raw';
 export const partitions: readonly QuizItem[] = [
   {
     id: 'q12',
-    hard: true,
+    isHard: true,
     proof: { run: { scenario: 'deposed-leader-commits' }, at: 's1-commits' },
     claims: [
       'a-deposed-leader-can-commit',

@@ -9,7 +9,7 @@ import { PROOF_CAPTIONS } from './proof-captions.ts';
 test('every item has a unique id and belongs to a lesson', () => {
   expect(QUIZ.length).toBeGreaterThan(10);
   expect(new Set(QUIZ.map(({ id }) => id)).size).toBe(QUIZ.length);
-  const listedItemIds = new Set(LESSONS.flatMap(({ quiz }) => quiz));
+  const listedItemIds = new Set(LESSONS.flatMap(({ quizItemIds }) => quizItemIds));
   for (const { id } of QUIZ) {
     expect(id).toMatch(/^q\d\d$/);
     expect(listedItemIds, 'no lesson lists this item').toContain(id);
@@ -21,7 +21,7 @@ test('every item has a caption for its proof run', () => {
 });
 
 test.each(QUIZ.map((item) => [item.id, item] as const))('%s has several variants and a proof run', (id, item) => {
-  expect(item.variants.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
+  expect(item.variants.length).toBeGreaterThanOrEqual(item.isHard ? 3 : 2);
   expect(new Set(item.variants.map(({ text }) => text)).size).toBe(item.variants.length);
   for (const { text, answers } of item.variants) {
     expect(answers.length, text).toBeGreaterThanOrEqual(2);

@@ -4,7 +4,7 @@ import type { QuizItem } from './types.ts';
 export const replication: readonly QuizItem[] = [
   {
     id: 'q04',
-    hard: true,
+    isHard: true,
     proof: { run: { scenario: 'log-replication' }, at: 'committed' },
     claims: [
       'commits-with-a-majority',

@@ -33,14 +33,16 @@ export function dueQuizItems(
   lessons: readonly Lesson[],
   history: AnswerHistory,
 ): readonly DueQuizItem[] {
-  const introducedItemIds = new Set(lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quiz }) => quiz));
+  const introducedItemIds = new Set(
+    lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quizItemIds }) => quizItemIds),
+  );
   return items.flatMap((item) => (introducedItemIds.has(item.id) ? dueVariant(item, history) : []));
 }
 
 function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
   // An item is finished after two correct answers, or three if it is hard.
-  if (itemAnswers.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
+  if (itemAnswers.filter(({ right }) => right).length >= (item.isHard ? 3 : 2)) return [];
   const variantIndex = itemAnswers.length % item.variants.length;
   const dueItems: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
   const lastAnswer = itemAnswers.at(-1);

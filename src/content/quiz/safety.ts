@@ -5,7 +5,7 @@ import type { QuizItem } from './types.ts';
 export const safety: readonly QuizItem[] = [
   {
     id: 'q05',
-    hard: true,
+    isHard: true,
     proof: { run: { text: fourCopies }, at: 'overwritten' },
     claims: [
       'entry-on-four-of-five-can-be-lost',

@@ -8,7 +8,7 @@ export interface QuizItem {
   readonly id: string;
   readonly variants: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
   /** Most people get it wrong, so it is asked three times. */
-  readonly hard?: true;
+  readonly isHard?: true;
   /** The moment of a run that proves the answer. */
   readonly proof: { readonly run: LessonRunSource; readonly at: RunMarker };
   /** The model checker claims that back the item's general statements. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
 import { advanceTo, createWorld, executeCommand, type OptionId, type World } from '../../sim/index.ts';
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
-import { play, scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { runSteps, parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import type { ScenarioFailure } from '../../formats/scenario/types.ts';
 import { SECOND } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
@@ -11,11 +11,11 @@ import { findLibraryScenario } from './index.ts';
 /** With each of these seeds, S1 is elected first, whichever options are on. */
 const SEEDS = [24, 28, 40];
 
-interface File {
+interface ScenarioFile {
   readonly cluster: object;
   readonly steps: readonly { readonly do?: string; readonly expect?: unknown; readonly ask?: unknown }[];
 }
-const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
+const fileOf = (name: string): ScenarioFile => JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
 
 /** Returns the world just after the scenario's last link failure, with only these options turned on. */
 function worldAfterFaults(name: string, enabledOptions: readonly OptionId[], seed: number): World {
@@ -23,8 +23,8 @@ function worldAfterFaults(name: string, enabledOptions: readonly OptionId[], see
   const lastFaultIndex = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
   const stepsWithoutChecks = steps.slice(0, lastFaultIndex + 1).map(({ expect: _, ask: __, ...step }) => step);
   const options = { preVote: false, checkQuorum: false, stickiness: false, noop: true };
-  const switches = { ...options, ...Object.fromEntries(enabledOptions.map((id) => [id, true])) };
-  const { result } = play({ ...cluster, ...switches, seed }, stepsWithoutChecks);
+  const optionValues = { ...options, ...Object.fromEntries(enabledOptions.map((id) => [id, true])) };
+  const { result } = runSteps({ ...cluster, ...optionValues, seed }, stepsWithoutChecks);
   expect(result.failures).toEqual([]);
   const world = createWorld(result.run);
   advanceTo(world, result.end.now);
@@ -118,13 +118,14 @@ describe.each([
 });
 
 /** Returns the expectations that fail when these rules are turned off. */
-function failuresWithout(name: string, brokenRules: readonly MutantId[]): readonly ScenarioFailure[] {
+function failuresWithout(name: string, disabledRules: readonly MutantId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
-  return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })))
-    .failures;
+  return runScenario(
+    parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
+  ).failures;
 }
 
-/** The id of each broken rule, with a scenario whose expectations fail when that rule is broken. */
+/** The id of each disabled rule, with a scenario whose expectations fail when that rule is disabled. */
 const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
@@ -134,20 +135,18 @@ const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
   ['leadsUnheard', 'prevote-check-quorum'],
 ];
 
-test.each(DETECTING_SCENARIOS)('with the broken rule %s, %s fails', (rule, name) => {
+test.each(DETECTING_SCENARIOS)('with the disabled rule %s, %s fails', (rule, name) => {
   expect(failuresWithout(name, [])).toEqual([]);
   expect(failuresWithout(name, [rule])).not.toEqual([]);
 });
 
-test('the transfer target is ignored only with the broken rule', () => {
+test('the transfer target is ignored only with the disabled rule', () => {
   expect(failuresWithout('transfer-ignored', ['ignoresSuccessor'])).toEqual([]);
   expect(failuresWithout('transfer-ignored', [])).not.toEqual([]);
 });
 
-test('every rule beyond Figure 2 that can be broken has a scenario', () => {
+test('every rule beyond Figure 2 that can be disabled has a scenario', () => {
   // The rules for snapshots (SN), PreVote (PV), CheckQuorum (CQ) and leadership transfer (LT).
-  const extensionMutants = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
-  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual(
-    [...extensionMutants].sort(),
-  );
+  const extensionRules = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
+  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...extensionRules].sort());
 });

@@ -4,41 +4,42 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import type { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
-import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import { optionsRequiredBy, READ_MODES } from '../../sim/settings/read-modes.ts';
 import { advance, createHistory } from '../../history/index.ts';
 import { DEFAULT_SETTINGS, type Run, type World } from '../../sim/index.ts';
 import { leaseDuration, serverTime } from '../../sim/engine/server-clock.ts';
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import type { ScenarioResult } from '../../formats/scenario/types.ts';
 import { MS } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
 
-const playByName = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
+const runLibraryScenario = (name: string): ScenarioResult =>
+  runScenario(parseValidScenario(findLibraryScenario(name)!.text));
 
 /**
  * Returns the linearizability verdict and the last result. The result matters because never responding is linearizable
  * too.
  */
 function outcomeOf(name: string, optionOverrides: Partial<Run['options']> = {}): [verdict: string, lastResult: string] {
-  const { run, end } = playByName(name);
+  const { run, end } = runLibraryScenario(name);
   const history = createHistory({ ...run, options: { ...run.options, ...optionOverrides } });
   advance(history, end.now + 2000 * MS);
-  const { operations, recorded } = clientHistory(history.world);
-  const verdict = checkHistory(recorded);
+  const { operations, checkerOperations } = clientHistory(history.world);
+  const verdict = checkHistory(checkerOperations);
   return [verdict.kind === 'notLinearizable' ? verdict.conflict.kind : verdict.kind, operations.at(-1)!.result];
 }
 
 function worldAt(name: string, label: string): World {
-  const { run, markers } = playByName(name);
+  const { run, markers } = runLibraryScenario(name);
   const history = createHistory(run);
   advance(history, markers[label]!.now, { maxEvents: markers[label]!.events });
   return history.world;
 }
 
-/** For each broken client rule: the scenario that shows it, the anomaly, and the result of the last operation. */
+/** For each disabled client rule: the scenario that shows it, the anomaly, and the result of the last operation. */
 const ANOMALIES: Record<
   keyof typeof CLIENT_MUTANTS,
   { name: string; anomaly: string; resultWithRuleOff: string; resultWithRuleOn: string }
@@ -72,9 +73,9 @@ const ANOMALIES: Record<
 };
 
 test.each(Object.entries(ANOMALIES))(
-  'the broken rule %s causes a client anomaly, which disappears with the rule on',
+  'the disabled rule %s causes a client anomaly, which disappears with the rule on',
   (rule, expected) => {
-    expect(playByName(expected.name).run.options.unsafe).toEqual([rule]);
+    expect(runLibraryScenario(expected.name).run.options.unsafe).toEqual([rule]);
     expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.resultWithRuleOff]);
     expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.resultWithRuleOn]);
   },
@@ -116,6 +117,8 @@ test.each([
 ])('in %s at %s, the servers %j consider their lease valid', (name, label, expectedHolders) => {
   const world = worldAt(name, label);
   // `leaseUntil` is the time at which a server's lease ends, by that server's own clock.
-  const leaseHolders = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
+  const leaseHolders = world.nodes.filter(
+    (node) => serverTime(world, node) < heartbeatRoundsOf(node.server).leaseUntil,
+  );
   expect(leaseHolders.map(({ id }) => id)).toEqual(expectedHolders);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { commitmentAt, mainViolation, toArray, violationSentence } from '../../sim/index.ts';
 import { findLibraryScenario } from './index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 
 const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: object; steps: { label?: string }[] };
 
@@ -11,7 +11,7 @@ const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: 
 function playTo(label: string, ...extraSteps: readonly object[]) {
   const steps = figure8.steps.slice(0, figure8.steps.findIndex((step) => step.label === label) + 1);
   const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...extraSteps] };
-  const { history, result } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
+  const { history, result } = runScenarioWithHistory(parseValidScenario(JSON.stringify(file)));
   return {
     world: history.world,
     violations: toArray(history.world.violations),
@@ -19,7 +19,7 @@ function playTo(label: string, ...extraSteps: readonly object[]) {
   };
 }
 
-test('at (c), only the commit rule is broken', () => {
+test('at (c), only the commit rule is violated', () => {
   const { violations } = playTo('counted');
   expect(violations.map(({ check }) => check)).toEqual(['commitRule']);
   expect(violationSentence(violations[0]!)).toBe(
@@ -33,7 +33,7 @@ test('the election at (d) does not claim that entry 2 was committed', () => {
   );
 });
 
-test('State Machine Safety is broken when S5 applies a different entry', () => {
+test('State Machine Safety is violated when S5 applies a different entry', () => {
   const safetyViolationsAt = (label: string) =>
     playTo(label).violations.filter(({ check }) => check === 'stateMachineSafety');
   expect(safetyViolationsAt('s2-overwritten')).toEqual([]);
@@ -45,8 +45,7 @@ test('State Machine Safety is broken when S5 applies a different entry', () => {
 test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
   const replicationSteps = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
   const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
-  // S1 treats entry 2 as committed (`known`), although it isn't.
-  expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ known: true, committed: false });
+  expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ isCoveredByCommitIndex: true, committed: false });
   expect(commitmentAt(playTo('counted', write, ...replicationSteps).world, 1, 2)).toMatchObject({ committed: true });
 });
 
@@ -59,9 +58,9 @@ test('an entry that is committed after the election of a later leader is reporte
     { after: 600 },
     ...removals,
   ];
-  // The broken rule `changesAgainAtOnce` lets a leader start a membership change before the previous one is committed.
+  // The disabled rule `changesAgainAtOnce` lets a leader start a membership change before the previous one is committed.
   const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
-  const { history } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
+  const { history } = runScenarioWithHistory(parseValidScenario(JSON.stringify(file)));
   expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
     /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,
   );

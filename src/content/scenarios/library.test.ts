@@ -6,14 +6,14 @@ import { advance, createHistory } from '../../history/index.ts';
 import { stateHash } from '../../sim/index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { generalSentences } from '../testing/general-statements.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
-import { transcript } from '../../formats/scenario/testing/transcript.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
+import { formatTranscript } from '../../formats/scenario/testing/transcript.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_GROUPS } from './index.ts';
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 
 describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims }) => {
-  const scenario = scenarioOf(text);
+  const scenario = parseValidScenario(text);
   const { result, history } = runScenarioWithHistory(scenario);
 
   test('every step runs, and every expectation holds', () => {
@@ -29,13 +29,13 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
   });
 
   test('matches its golden transcript', async () => {
-    const lines = [`${number}. ${scenario.title}`, '', transcript({ result, history }), ''];
+    const lines = [`${number}. ${scenario.title}`, '', formatTranscript({ result, history }), ''];
     await expect(lines.join('\n')).toMatchFileSnapshot(`${group}/golden/${name}.txt`);
   });
 
   test('has complete metadata for the library and for teachers', () => {
-    const { title, goal, misconception, correction, tasks, teacher, minutes, sections } = scenario;
-    for (const text of [goal, correction, teacher]) expect(text).toMatch(/^[A-Z].*[.?]$/);
+    const { title, goal, misconception, correction, tasks, instructorNotes, minutes, sections } = scenario;
+    for (const text of [goal, correction, instructorNotes]) expect(text).toMatch(/^[A-Z].*[.?]$/);
     expect(title).toMatch(/[^.]$/);
     expect(misconception).toMatch(/\.$/);
     expect(tasks.length).toBeGreaterThan(1);
@@ -74,7 +74,7 @@ describe('the library', () => {
     const names = SCENARIO_LIBRARY.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name).toMatch(/^[a-z]+(-[a-z0-9]+)*$/);
-    const titles = SCENARIO_LIBRARY.map(({ text }) => scenarioOf(text).title);
+    const titles = SCENARIO_LIBRARY.map(({ text }) => parseValidScenario(text).title);
     expect(new Set(titles).size).toBe(titles.length);
   });
 

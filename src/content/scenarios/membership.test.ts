@@ -3,18 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
 import { toArray } from '../../sim/index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { findLibraryScenario } from './index.ts';
 
-interface File {
+interface ScenarioFile {
   readonly cluster: object;
 }
 
 /** The properties that the scenario violates when exactly these rules are turned off. */
-function violatedProperties(name: string, brokenRules: readonly MutantId[]): readonly string[] {
-  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
+function violatedProperties(name: string, disabledRules: readonly MutantId[]): readonly string[] {
+  const file = JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
   const { history } = runScenarioWithHistory(
-    scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })),
+    parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
   );
   return [...new Set(toArray(history.world.violations).map(({ check }) => check))];
 }
@@ -27,7 +27,7 @@ describe.each<readonly [name: string, rule: MutantId, property: string]>([
   ['bug-of-2015', 'changesBeforeCommit', 'leaderCompleteness'],
   ['bug-of-2015-five-servers', 'changesBeforeCommit', 'leaderCompleteness'],
   ['removed-leader-counts', 'countsRemovedLeader', 'leaderCompleteness'],
-])('%s with the broken rule %s', (name, rule, property) => {
+])('%s with the disabled rule %s', (name, rule, property) => {
   test(`breaks ${property}`, () => {
     expect(violatedProperties(name, [rule])).toContain(property);
   });
@@ -37,28 +37,29 @@ describe.each<readonly [name: string, rule: MutantId, property: string]>([
 });
 
 test('an entry that is applied after a membership change is attributed to the server that applied it', () => {
-  const { history } = runScenarioWithHistory(scenarioOf(findLibraryScenario('bug-of-2015')!.text));
+  const { history } = runScenarioWithHistory(parseValidScenario(findLibraryScenario('bug-of-2015')!.text));
   const violation = toArray(history.world.violations).find(
     ({ check, index }) => check === 'stateMachineSafety' && index === 2,
   );
   expect(violation?.servers).toEqual([1, 2]);
 });
 
-/** These broken rules violate no safety property; they make the cluster unavailable. */
+/** These disabled rules violate no safety property; they make the cluster unavailable. */
 test.each<readonly [name: string, rule: MutantId]>([
   ['remove-leader-too-early', 'resignsEarly'],
   ['added-behind', 'addsBehind'],
   ['three-in-a-row', 'addsBehind'],
-])('%s meets its expectations only with the broken rule %s', (name, rule) => {
-  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
-  const failures = (brokenRules: readonly MutantId[]) =>
-    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: brokenRules } })))
-      .result.failures;
+])('%s meets its expectations only with the disabled rule %s', (name, rule) => {
+  const file = JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
+  const failures = (disabledRules: readonly MutantId[]) =>
+    runScenarioWithHistory(
+      parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
+    ).result.failures;
   expect(failures([rule])).toEqual([]);
   expect(failures([])).not.toEqual([]);
 });
 
-test('every membership rule that can be broken has a scenario', () => {
+test('every membership rule that can be disabled has a scenario', () => {
   // The rules for membership changes (MC), joint consensus (JC) and learners (LN).
   const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
   const coveredRules = new Set(

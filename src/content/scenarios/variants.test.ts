@@ -1,6 +1,6 @@
 /** Notes and lessons say what would happen if a scenario went differently. These runs check those statements. */
 import { describe, expect, test } from 'vitest';
-import { play, problemsOf } from '../../formats/scenario/testing/scenarios.ts';
+import { runSteps, failureMessagesOf } from '../../formats/scenario/testing/scenarios.ts';
 import { findLibraryScenario } from './index.ts';
 
 type Step = Readonly<Record<string, unknown>>;
@@ -14,7 +14,7 @@ function problemsAfter(name: string, label: string, steps: readonly Step[], clus
   const labelIndex = file.steps.findIndex((step) => step.label === label);
   if (labelIndex < 0) throw new Error(`${name} has no step labeled ${label}.`);
   const openingSteps = file.steps.slice(0, labelIndex + 1).map(({ ask: _, ...step }) => step);
-  return problemsOf(play({ ...file.cluster, ...cluster }, [...openingSteps, ...steps]));
+  return failureMessagesOf(runSteps({ ...file.cluster, ...cluster }, [...openingSteps, ...steps]));
 }
 
 describe('membership changes', () => {
@@ -100,7 +100,7 @@ describe('PreVote', () => {
   });
 
   test('lets a server with a delayed pre-vote start an election that it loses', () => {
-    const scenarioRun = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
+    const scenarioRun = runSteps({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
       { do: 'deliverAll' },
       // `silence` makes S2 forget its recent contact with the leader, so that it can grant a pre-vote.
@@ -117,7 +117,7 @@ describe('PreVote', () => {
       },
       { do: 'deliverAll', expect: { leader: null, role: { S1: 'follower' } } },
     ]);
-    expect(problemsOf(scenarioRun)).toEqual([]);
+    expect(failureMessagesOf(scenarioRun)).toEqual([]);
   });
 });
 

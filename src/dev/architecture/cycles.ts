@@ -7,7 +7,7 @@ type ImportGraph = Map<string, Map<string, SourceImport>>;
 /** Cycles between files that exist at run time. Type imports don't count. */
 export function findFileCycles(imports: readonly SourceImport[]): string[] {
   const graph: ImportGraph = new Map();
-  for (const anImport of betweenSources(imports)) {
+  for (const anImport of importsBetweenSourceFiles(imports)) {
     if (!anImport.typeOnly) addEdge(graph, anImport.from, anImport.to, anImport);
   }
   return describeCycles(graph, [...graph.keys()]);
@@ -19,7 +19,7 @@ export function findFileCycles(imports: readonly SourceImport[]): string[] {
  */
 export function findFolderCycles(imports: readonly SourceImport[]): string[] {
   const graph: ImportGraph = new Map();
-  for (const anImport of betweenSources(imports)) {
+  for (const anImport of importsBetweenSourceFiles(imports)) {
     const [from, to] = [anImport.from.split(/(?<=\/)/), anImport.to.split(/(?<=\/)/)];
     const depth = from.findIndex((segment, i) => segment !== to[i]) + 1;
     addEdge(graph, from.slice(0, depth).join(''), to.slice(0, depth).join(''), anImport);
@@ -28,7 +28,7 @@ export function findFolderCycles(imports: readonly SourceImport[]): string[] {
   return describeCycles(graph, folders);
 }
 
-const betweenSources = (imports: readonly SourceImport[]): SourceImport[] =>
+const importsBetweenSourceFiles = (imports: readonly SourceImport[]): SourceImport[] =>
   imports.filter(({ from, isPackage }) => !isPackage && !isTestFile(from));
 
 function addEdge(graph: ImportGraph, from: string, to: string, anImport: SourceImport): void {

@@ -17,7 +17,7 @@ const colorPattern =
 
 /** Code that could make a run differ between machines or JavaScript engines. */
 export function findNondeterminism(path: string, source: ts.SourceFile): string[] {
-  return everyNode(source, (node) => {
+  return collectFindings(source, (node) => {
     if (ts.isPropertyAccessExpression(node)) {
       const name = node.name.text;
       if (node.expression.getText(source) === 'Math') return exactMath.test(name) ? undefined : `Math.${name}`;
@@ -44,7 +44,7 @@ function isPowerOfVariables(node: ts.Node): boolean {
 
 /** Colors in scripts. They belong in the design tokens, so that both themes work. */
 export function findColorLiterals(path: string, source: ts.SourceFile): string[] {
-  return everyNode(source, (node) => {
+  return collectFindings(source, (node) => {
     if (ts.isJsxAttribute(node)) {
       const value = node.initializer && ts.isStringLiteral(node.initializer) ? node.initializer.text : undefined;
       const isNamedColor = /^(fill|stroke|color)$/.test(node.name.getText(source)) && /^[a-z]+$/.test(value ?? '');
@@ -80,7 +80,7 @@ export function findLongFile(path: string, text: string): string[] {
   return lines > MAX_LINES ? [`${path}: ${lines} lines; over ${MAX_LINES}, split it by concept`] : [];
 }
 
-function everyNode(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
+function collectFindings(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
   const findings: string[] = [];
   const visit = (node: ts.Node): void => {
     const finding = examine(node);

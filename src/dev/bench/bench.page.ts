@@ -2,7 +2,7 @@
 import { connectWorker } from '../../workers/rpc/client.ts';
 import type { SimulationApi, SimulationErrorKind } from '../../workers/simulation/protocol.ts';
 import { type NavigationTimes, measureNavigation } from './history/navigation.ts';
-import { CHANNEL_WORKLOADS, MEMORY_RUN_HOURS } from './harness/workloads.ts';
+import { PAGE_TO_WORKER_WORKLOADS, MEMORY_RUN_HOURS } from './harness/workloads.ts';
 import { simulateHours, type LongSession } from './history/memory.ts';
 
 declare global {
@@ -34,7 +34,7 @@ window.runHistoryBenchmark = () =>
   runWorker(new Worker(new URL('./history/navigation.worker.ts', import.meta.url), { type: 'module' }));
 window.runChannelBenchmark = async () => {
   const results: NavigationTimes[] = [];
-  for (const { servers, events, times: repetitions } of CHANNEL_WORKLOADS) {
+  for (const { servers, events, repetitions } of PAGE_TO_WORKER_WORKLOADS) {
     const worker = new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
     const client = connectWorker<SimulationApi, SimulationErrorKind>(worker);
     results.push(await measureNavigation(client.request, servers, events, repetitions));

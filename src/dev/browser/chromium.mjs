@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../setup/install.mjs';
+import { repositoryRoot } from '../setup/install.mjs';
 import { findOnPath, installDebianPackages } from './system-programs.mjs';
 
 /**
@@ -25,7 +25,8 @@ const INSTALLERS = [
   // The headless shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it.
   () => installDebianPackages(['chromium-headless-shell']),
   () => installDebianPackages(['chromium']),
-  () => spawnSync('npx playwright install --only-shell chromium', { cwd: root, shell: true, stdio: 'inherit' }),
+  () =>
+    spawnSync('npx playwright install --only-shell chromium', { cwd: repositoryRoot, shell: true, stdio: 'inherit' }),
 ];
 
 /**

@@ -1,11 +1,11 @@
 // Builds the app for scripts such as the benchmarks, at most once per process.
 import { build } from 'vite';
-import { root } from '../setup/install.mjs';
+import { repositoryRoot } from '../setup/install.mjs';
 
 /** @type {Promise<unknown> | undefined} */
 let buildPromise;
 
 export function buildApp() {
-  buildPromise ??= build({ root, logLevel: 'warn' });
+  buildPromise ??= build({ root: repositoryRoot, logLevel: 'warn' });
   return buildPromise;
 }

@@ -1,7 +1,7 @@
 // Bundles a TypeScript entry point and its dependencies into a program for Node 20, which can't run TypeScript.
 import { join } from 'node:path';
 import { build } from 'vite';
-import { root } from '../setup/install.mjs';
+import { repositoryRoot } from '../setup/install.mjs';
 
 /**
  * @param {string} entry a source file, relative to the repository
@@ -11,10 +11,10 @@ import { root } from '../setup/install.mjs';
 export async function bundleForNode(entry, folder, name) {
   await build({
     configFile: false,
-    root,
+    root: repositoryRoot,
     logLevel: 'warn',
     build: {
-      ssr: join(root, entry),
+      ssr: join(repositoryRoot, entry),
       outDir: folder,
       emptyOutDir: true,
       copyPublicDir: false,

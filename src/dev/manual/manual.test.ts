@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { textFiles } from '../architecture/testing/repository.ts';
-import { root } from '../setup/install.mjs';
+import { repositoryRoot } from '../setup/install.mjs';
 import { parsePage, readManual, renderPage } from './pages.ts';
 import { buildManual } from './plugin.ts';
 
@@ -14,14 +14,16 @@ describe('the documentation', () => {
     const hasAnchor = (path: string, anchor: string) =>
       anchor === '' || documents.some((page) => page.path === path && page.anchors.includes(anchor));
     expect(links.length).toBeGreaterThan(50);
-    expect(links.filter(({ path, anchor }) => !existsSync(join(root, path)) || !hasAnchor(path, anchor))).toEqual([]);
+    expect(
+      links.filter(({ path, anchor }) => !existsSync(join(repositoryRoot, path)) || !hasAnchor(path, anchor)),
+    ).toEqual([]);
   });
 
   test('names only source files and npm scripts that exist', () => {
-    const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    const { scripts } = JSON.parse(readFileSync(join(repositoryRoot, 'package.json'), 'utf8'));
     const missingNames = documents.flatMap(({ markdown }) => [
       ...Array.from(markdown.matchAll(/`((?:src|e2e)\/[\w./-]+)`/g), ([, path]) => path!).filter(
-        (path) => !existsSync(join(root, path)),
+        (path) => !existsSync(join(repositoryRoot, path)),
       ),
       ...Array.from(markdown.matchAll(/npm run (?:-s )?([\w:]+)/g), ([, name]) => name!).filter(
         (name) => !(name in scripts),
@@ -31,17 +33,17 @@ describe('the documentation', () => {
   });
 
   test('lists every page of docs/ in the README', () =>
-    expect(readManual(root).map(({ path }) => path)).toEqual(
+    expect(readManual(repositoryRoot).map(({ path }) => path)).toEqual(
       expect.arrayContaining(documents.map(({ path }) => path).filter((path) => path.startsWith('docs/'))),
     ));
 
   test('has a README of at most 8 kB', () =>
-    expect(readFileSync(join(root, 'README.md')).length).toBeLessThanOrEqual(8000));
+    expect(readFileSync(join(repositoryRoot, 'README.md')).length).toBeLessThanOrEqual(8000));
 });
 
 describe('the manual on the site', () => {
   test('contains every file and heading that it links to', () => {
-    const files = buildManual(root);
+    const files = buildManual(repositoryRoot);
     const pages = [...files].filter(([name]) => name.endsWith('.html'));
     const brokenLinks = pages.flatMap(([name, html]) =>
       Array.from(String(html).matchAll(/ (?:href|src)="(?!https:|\.\.\/)([^"#]*)#?([^"]*)"/g))

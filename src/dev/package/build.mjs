@@ -2,12 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { build } from 'vite';
 import { bundleForNode } from '../build/node-bundle.mjs';
-import { root } from '../setup/install.mjs';
+import { repositoryRoot } from '../setup/install.mjs';
 
 /** @param {string} folder the output folder, which is emptied first */
 export async function buildPackage(folder) {
   await buildPackageCode(folder);
-  await build({ root, logLevel: 'warn', build: { outDir: `${folder}/page`, emptyOutDir: true } });
+  await build({ root: repositoryRoot, logLevel: 'warn', build: { outDir: `${folder}/page`, emptyOutDir: true } });
 }
 
 /**
@@ -17,7 +17,7 @@ export async function buildPackage(folder) {
 export async function buildPackageCode(folder) {
   await bundleForNode('src/cli/bin.ts', folder, 'raftarium.js');
   const options = {
-    rootDir: `${root}/src`,
+    rootDir: `${repositoryRoot}/src`,
     outDir: folder,
     composite: false,
     incremental: false,
@@ -28,8 +28,8 @@ export async function buildPackageCode(folder) {
   const { status, stdout } = spawnSync(
     process.execPath,
     [
-      `${root}/node_modules/typescript-native/bin/tsc`,
-      ...['--project', `${root}/src/raft`],
+      `${repositoryRoot}/node_modules/typescript-native/bin/tsc`,
+      ...['--project', `${repositoryRoot}/src/raft`],
       ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),
     ],
     { encoding: 'utf8' },

@@ -3,15 +3,15 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createTempFolder, scenario } from '../../cli/testing/session.ts';
-import { root } from '../setup/install.mjs';
+import { createTempFolder, scenarioText } from '../../cli/testing/session.ts';
+import { repositoryRoot } from '../setup/install.mjs';
 import { buildPackageCode } from './build.mjs';
 
 // Installs the package into a temporary project, as npm would. A stub replaces the page, which is slow to build.
 
 const project = createTempFolder();
 const packageFolder = project.path('node_modules/raftarium');
-const { bin, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+const { bin, dependencies } = JSON.parse(readFileSync(join(repositoryRoot, 'package.json'), 'utf8')) as {
   bin: { raftarium: string };
   dependencies?: object;
 };
@@ -19,7 +19,7 @@ const program = join(packageFolder, bin.raftarium);
 
 beforeAll(async () => {
   await buildPackageCode(join(packageFolder, 'package/dist'));
-  cpSync(join(root, 'package.json'), join(packageFolder, 'package.json'));
+  cpSync(join(repositoryRoot, 'package.json'), join(packageFolder, 'package.json'));
   mkdirSync(join(packageFolder, 'package/dist/page'));
   writeFileSync(join(packageFolder, 'package/dist/page/index.html'), '<title>Raftarium</title>');
 });
@@ -32,7 +32,7 @@ const runNode = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, {
     cwd: project.path(''),
     encoding: 'utf8',
-    env: { ...process.env, INIT_CWD: root },
+    env: { ...process.env, INIT_CWD: repositoryRoot },
   });
 
 test('contains only built files and has no dependencies', () => {
@@ -46,7 +46,7 @@ test('contains only built files and has no dependencies', () => {
 });
 
 test('includes a working CLI', () => {
-  project.file('own.json', scenario({ leader: 'S1' }));
+  project.writeFile('own.json', scenarioText({ leader: 'S1' }));
   expect(runNode(program, 'check', 'own.json')).toMatchObject({ status: 0, stderr: '' });
   expect(runNode(program, 'check', 'figure-9').status).toBe(2);
   expect(runNode(program, '--help').stdout).toContain('npx raftarium');
@@ -64,15 +64,15 @@ test('exports the Raft library with type declarations', () => {
     console.log(server.id, server.persistent.currentTerm);
     // @ts-expect-error: it is a number.
     server.id.length;`;
-  expect(runNode(project.file('use.mjs', usageCode))).toMatchObject({ stderr: '', stdout: '3 0\n' });
-  const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
+  expect(runNode(project.writeFile('use.mjs', usageCode))).toMatchObject({ stderr: '', stdout: '3 0\n' });
+  const compiler = join(repositoryRoot, 'node_modules/typescript-native/bin/tsc');
   const typeCheck = runNode(
     compiler,
     '--noEmit',
     '--strict',
     '--module',
     'nodenext',
-    project.file('use.mts', usageCode),
+    project.writeFile('use.mts', usageCode),
   );
   expect(typeCheck.stdout).toBe('');
 });

@@ -4,11 +4,11 @@ import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The path of the repository's root folder. */
-export const root = fileURLToPath(new URL('../../..', import.meta.url));
+export const repositoryRoot = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Exits with an error message if this version of Node is not supported. */
-export function requireNode() {
-  const { engines } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
+export function requireSupportedNode() {
+  const { engines } = JSON.parse(readFileSync(`${repositoryRoot}/package.json`, 'utf8'));
   if (satisfiesVersionRange(engines.node, process.versions.node)) return;
   console.error(
     `Raftarium does not run on Node ${process.versions.node}. ` +
@@ -42,7 +42,7 @@ const numbersOf = (text) => (text.match(/\d+/g) || []).map(Number);
  * @param {string} [folder]
  * @returns {string[]} their paths, relative to the folder
  */
-export function missingPackages(folder = root) {
+export function missingPackages(folder = repositoryRoot) {
   const lockedPackages = readPackages(`${folder}/package-lock.json`);
   // npm writes this file at the very end of an install, so an interrupted install doesn't leave one.
   const installedPackages = readPackages(`${folder}/node_modules/.package-lock.json`);
@@ -67,14 +67,14 @@ function readPackages(file) {
 }
 
 /** Runs `npm ci` if any package is missing. Exits if that fails. */
-export function install() {
+export function installMissingPackages() {
   if (missingPackages().length === 0) return;
   console.log('Installing dependencies (npm ci)...');
   // Inside an npm script, this variable has npm's path, so no shell is needed to find it.
   const npm = process.env['npm_execpath'];
   const { status } = npm
-    ? spawnSync(process.execPath, [npm, 'ci'], { cwd: root, stdio: 'inherit' })
-    : spawnSync('npm', ['ci'], { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' });
+    ? spawnSync(process.execPath, [npm, 'ci'], { cwd: repositoryRoot, stdio: 'inherit' })
+    : spawnSync('npm', ['ci'], { cwd: repositoryRoot, stdio: 'inherit', shell: process.platform === 'win32' });
   if (status === 0) return;
   console.error('Could not install the dependencies. See the npm output above, and run `npm ci` to retry.');
   process.exit(1);
@@ -85,5 +85,5 @@ export function install() {
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
 export function isDevelopmentInstall({ npm_command: command, npm_config_global: isGlobal, INIT_CWD: caller = '' }) {
-  return (command === 'ci' || command === 'install') && !isGlobal && `${caller}${sep}`.startsWith(root);
+  return (command === 'ci' || command === 'install') && !isGlobal && `${caller}${sep}`.startsWith(repositoryRoot);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { satisfiesVersionRange, isDevelopmentInstall, root } from './install.mjs';
+import { satisfiesVersionRange, isDevelopmentInstall, repositoryRoot } from './install.mjs';
 
 test.each([
   ['^20.19.0 || >=22.12.0', ['20.19.0', '20.20.2', '22.12.0', '23.0.0'], ['18.20.0', '20.18.3', '21.7.0', '22.11.0']],
@@ -29,11 +29,11 @@ test('every Node version that package.json allows is supported by all dependenci
 });
 
 test.each([
-  ['npm ci in a checkout', { npm_command: 'ci', INIT_CWD: join(root) }, true],
-  ['npm install in a subfolder', { npm_command: 'install', INIT_CWD: join(root, 'src') }, true],
-  ['npm pack', { npm_command: 'pack', INIT_CWD: join(root) }, false],
-  ['npm install of a git URL', { npm_command: 'install', INIT_CWD: join(root, '..') }, false],
-  ['npm install -g .', { npm_command: 'install', INIT_CWD: join(root), npm_config_global: 'true' }, false],
+  ['npm ci in a checkout', { npm_command: 'ci', INIT_CWD: join(repositoryRoot) }, true],
+  ['npm install in a subfolder', { npm_command: 'install', INIT_CWD: join(repositoryRoot, 'src') }, true],
+  ['npm pack', { npm_command: 'pack', INIT_CWD: join(repositoryRoot) }, false],
+  ['npm install of a git URL', { npm_command: 'install', INIT_CWD: join(repositoryRoot, '..') }, false],
+  ['npm install -g .', { npm_command: 'install', INIT_CWD: join(repositoryRoot), npm_config_global: 'true' }, false],
 ])('decides whether %s is a development install', (_, variables, expected) => {
   expect(isDevelopmentInstall(variables)).toBe(expected);
 });

@@ -1,7 +1,7 @@
 /** Parses one EDN map. Its brackets must already be known to match: the library doesn't check them. */
 import { parseEDNString } from 'edn-data';
 import type { EDNVal } from 'edn-data/dist/types.js';
-import { type FieldValue, RecordFields, NESTED } from './fields.ts';
+import { type FieldValue, RecordFields, NESTED_OBJECT } from './fields.ts';
 import { exactNumber } from './numbers.ts';
 import { BadRecordError, type SourceSpan } from './types.ts';
 
@@ -25,7 +25,7 @@ export function parseEdnRecord(source: string, span: SourceSpan): RecordFields {
   for (let i = 0; i < items.length; i += 2) {
     const [key, value] = [items[i], items[i + 1]];
     if (value === undefined || typeof key !== 'object' || key === null || !('key' in key)) {
-      throw fields.error('This is not a valid record: it must consist of keyword-value pairs.');
+      throw fields.createError('This is not a valid record: it must consist of keyword-value pairs.');
     }
     fields.add(key.key, toFieldValue(value));
   }
@@ -47,5 +47,5 @@ function toFieldValue(value: EDNVal): FieldValue {
   if (Array.isArray(value)) return value.map(toFieldValue);
   if ('key' in value) return value.key;
   // A tagged value such as #uuid "…" is identified by its content.
-  return 'tag' in value ? toFieldValue(value.val) : NESTED;
+  return 'tag' in value ? toFieldValue(value.val) : NESTED_OBJECT;
 }

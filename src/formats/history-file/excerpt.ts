@@ -1,7 +1,7 @@
 /** Selects one page of operations from a checked history, as plain data that the UI can draw. */
 import type { HistoryOperation, RegisterValue, LinearizabilityVerdict } from '../../linearizability/types.ts';
-import { REGISTER_KEY } from './jepsen.ts';
-import { positionOf, quoteSource } from './report.ts';
+import { SINGLE_REGISTER_KEY } from './jepsen.ts';
+import { sourcePositionOf, quoteSource } from './report.ts';
 import type { HistoryFile } from './types.ts';
 
 export interface ExcerptOperation {
@@ -11,7 +11,7 @@ export interface ExcerptOperation {
   /** A short description, such as "put x = 1". */
   readonly label: string;
   /** The operation's line number in the file. `source` is the text of its record. */
-  readonly position: string;
+  readonly sourcePosition: string;
   readonly source: string;
   readonly call: number;
   /** Null if the outcome is unknown. */
@@ -39,8 +39,8 @@ export interface HistoryExcerpt {
   readonly end: number;
   readonly total: number;
   /** The offsets of the previous and next pages, or null if there is no such page. */
-  readonly previous: number | null;
-  readonly next: number | null;
+  readonly previousPageStart: number | null;
+  readonly nextPageStart: number | null;
   /** Sorted in linearization order if the history is linearizable, and otherwise by call time. */
   readonly operations: readonly ExcerptOperation[];
 }
@@ -50,22 +50,21 @@ const PAGE_SIZE = 100;
 const TRAILING_OPERATIONS = 10;
 const MAX_VALUE_LENGTH = 16;
 
-export function createExcerpts(
+export function createExcerptReader(
   file: HistoryFile,
   verdict: LinearizabilityVerdict,
 ): (query: ExcerptQuery) => HistoryExcerpt {
   const { operations } = file;
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
-  const orderNumbers = numberItems(verdict.kind === 'linearizable' ? verdict.order : [], operations.length);
-  const conflictNumbers = numberItems(conflict?.operations ?? [], operations.length);
+  const orderNumbers = positionsByIndex(verdict.kind === 'linearizable' ? verdict.order : [], operations.length);
+  const conflictNumbers = positionsByIndex(conflict?.operations ?? [], operations.length);
   // `verdict.points` holds the linearization point of each operation that is in the order.
   const timeOf = (id: number): number => (orderNumbers[id]! > 0 ? verdict.points[id]! : operations[id]!.call);
   const compare = (a: number, b: number): number => timeOf(a) - timeOf(b) || orderNumbers[a]! - orderNumbers[b]!;
   const sortedIds = [...operations.keys()].sort(compare);
-  // `verdict.at` is the operation at which the checker gave up.
-  const failedOperationId = verdict.kind === 'undecided' ? verdict.at : (conflict?.operations.at(-1) ?? -1);
-  // `background` lists the writes that the observed values came from.
-  const conflictIds = new Set(conflict === null ? [] : [...conflict.operations, ...conflict.background]);
+  const failedOperationId =
+    verdict.kind === 'undecided' ? verdict.stuckOperationIndex : (conflict?.operations.at(-1) ?? -1);
+  const conflictIds = new Set(conflict === null ? [] : [...conflict.operations, ...conflict.sourceWrites]);
 
   return ({ scope, key, start: requestedStart }) => {
     const matchingIds = sortedIds.filter(
@@ -85,15 +84,15 @@ export function createExcerpts(
       start,
       end,
       total: matchingIds.length,
-      previous: start > 0 ? Math.max(0, start - PAGE_SIZE) : null,
-      next: end < matchingIds.length ? end : null,
+      previousPageStart: start > 0 ? Math.max(0, start - PAGE_SIZE) : null,
+      nextPageStart: end < matchingIds.length ? end : null,
       operations: ids.map((id): ExcerptOperation => {
         const operation = operations[id]!;
         return {
           id,
           client: String(operation.client),
           label: labelOf(operation),
-          position: positionOf(file, id),
+          sourcePosition: sourcePositionOf(file, id),
           source: quoteSource(file.text, file.spans[id]!),
           call: operation.call,
           return: operation.return ?? null,
@@ -106,7 +105,7 @@ export function createExcerpts(
 }
 
 /** Maps each index below `size` to its 1-based position in `items`, or to 0 if it is not in `items`. */
-function numberItems(items: readonly number[], size: number): Uint32Array {
+function positionsByIndex(items: readonly number[], size: number): Uint32Array {
   const numbers = new Uint32Array(size);
   for (const [i, item] of items.entries()) numbers[item] = i + 1;
   return numbers;
@@ -120,9 +119,8 @@ function showValue(value: RegisterValue): string {
 }
 
 function labelOf(operation: HistoryOperation): string {
-  // `REGISTER_KEY` stands in for the key in a history that has only one register.
-  const subject = operation.key === REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
-  const separator = operation.key === REGISTER_KEY ? ' ' : ' = ';
+  const subject = operation.key === SINGLE_REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
+  const separator = operation.key === SINGLE_REGISTER_KEY ? ' ' : ' = ';
   switch (operation.op) {
     case 'put':
       return `${subject}${separator}${showValue(operation.value)}`;

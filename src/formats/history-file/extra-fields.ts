@@ -13,7 +13,7 @@ import type { BadRecordError, WarningHandler } from './types.ts';
 export const OUTCOME_ADVICE =
   'If the outcome is unknown, leave out “return”. If the operation certainly had no effect, leave out the whole operation.';
 
-const ARGUMENTS: Readonly<Record<RegisterAction['op'], readonly string[]>> = {
+const ARGUMENT_FIELDS: Readonly<Record<RegisterAction['op'], readonly string[]>> = {
   get: [],
   put: ['value'],
   append: ['value'],
@@ -31,7 +31,7 @@ const AMOUNT_NAME = /^(value|by|delta|amount)$/;
 /** A standard field that a record is missing, and whose value an extra field could hold under another name. */
 type MissingField = 'result' | 'return';
 
-export class ExtraFields {
+export class ExtraFieldChecker {
   readonly #warn: WarningHandler;
   /** Fields that appear next to "result" or "return" somewhere in the file, and so cannot be aliases for them. */
   readonly #seenBeside: Record<MissingField, Set<string>> = { result: new Set(), return: new Set() };
@@ -46,7 +46,7 @@ export class ExtraFields {
   check(fields: RecordFields, action: RegisterAction, completed: boolean): void {
     const { op } = action;
     for (const [name, fieldValue] of fields.values) {
-      if (COMMON_FIELDS.includes(name) || ARGUMENTS[op].includes(name)) continue;
+      if (COMMON_FIELDS.includes(name) || ARGUMENT_FIELDS[op].includes(name)) continue;
       checkArgument(fields, op, name, fieldValue);
       const reportsFailure = checkOutcome(fields, action, completed, name, fieldValue);
       this.#checkReturn(fields, name, fieldValue, reportsFailure);
@@ -65,7 +65,7 @@ export class ExtraFields {
   }
 
   #checkReturn(fields: RecordFields, name: string, fieldValue: FieldValue, reportsFailure: boolean): void {
-    if (fields.raw('return') != null) this.#seenBeside.return.add(name);
+    if (fields.rawValue('return') != null) this.#seenBeside.return.add(name);
     else if (isPlaceholder(fieldValue) || fieldValue === 0 || reportsFailure || name === 'timeout') return;
     else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamedFieldError(fields, name, 'return');
     else if (!HISTORY_FIELDS.includes(name) && isScalar(fieldValue) && isNumeral(String(fieldValue)))
@@ -80,7 +80,7 @@ export class ExtraFields {
     fieldValue: FieldValue,
   ): void {
     if (op === 'put' || op === 'append' || (op === 'increment' && isAmountOfOne(name, fieldValue))) return;
-    const result = fields.raw('result');
+    const result = fields.rawValue('result');
     if (result !== undefined) this.#seenBeside.result.add(name);
     const isMissing = completed && result === undefined;
     // A program that always writes every field leaves a placeholder in "result" if it stores the value elsewhere, and a
@@ -98,7 +98,7 @@ export class ExtraFields {
 
 function misnamedFieldError(fields: RecordFields, name: string, missingField: MissingField): BadRecordError {
   const content = missingField === 'result' ? 'what the operation returned' : 'the time of the response';
-  return fields.error(
+  return fields.createError(
     `This operation has ${quoteName(name)} but no “${missingField}”. If ${quoteName(name)} is ${content}, rename it to “${missingField}”. Otherwise, remove it.`,
   );
 }
@@ -112,14 +112,14 @@ function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: str
     op === 'increment' &&
     AMOUNT_NAME.test(name) &&
     !isAmountOfOne(name, fieldValue) &&
-    fieldValue !== fields.raw('result')
+    fieldValue !== fields.rawValue('result')
   ) {
-    throw fields.error(
+    throw fields.createError(
       `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(fieldValue)}. The new value belongs in “result”.`,
     );
   }
   if ((op === 'put' || op === 'delete') && CONDITION_NAME.test(name)) {
-    throw fields.error(
+    throw fields.createError(
       `A ${op} does not take ${quoteName(name)}. For a conditional write, use "op":"cas". Otherwise, remove the field.`,
     );
   }
@@ -136,14 +136,14 @@ function checkOutcome(
   const outcome = outcomeOfField(name, fieldValue);
   if (outcome === undefined) return false;
   const description = `${quoteName(name)} is ${formatFieldValue(fieldValue)}`;
-  if (outcome === 'success' && fields.raw('return') == null && !RETURN_NAME.test(name)) {
-    throw fields.error(
+  if (outcome === 'success' && fields.rawValue('return') == null && !RETURN_NAME.test(name)) {
+    throw fields.createError(
       `${description}, but “return” is missing. A completed operation needs the time of its response.`,
     );
   }
   const repeatsResult = action.op === 'cas' && action.result === false && fieldValue === false;
   if (outcome !== 'success' && completed && !repeatsResult) {
-    throw fields.error(`${description}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
+    throw fields.createError(`${description}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
   }
   return outcome !== 'success';
 }

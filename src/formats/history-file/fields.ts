@@ -5,10 +5,10 @@ import { isNumeral } from './numbers.ts';
 import { BadRecordError, type SourceSpan } from './types.ts';
 
 /** A placeholder for a nested object, map or set. These are never valid values, so their content is not kept. */
-export const NESTED: unique symbol = Symbol('nested');
+export const NESTED_OBJECT: unique symbol = Symbol('nested');
 
 /** EDN keywords and symbols are strings without the colon. Numbers that a double would round are strings too. */
-export type FieldValue = string | number | boolean | null | typeof NESTED | readonly FieldValue[];
+export type FieldValue = string | number | boolean | null | typeof NESTED_OBJECT | readonly FieldValue[];
 
 const MAX_QUOTED_LENGTH = 40;
 
@@ -25,7 +25,7 @@ export class RecordFields {
     const name = writtenName.trim().toLowerCase();
     const earlierValue = this.values.get(name);
     if (earlierValue !== undefined && earlierValue !== value) {
-      throw this.error(
+      throw this.createError(
         `${quoteName(name)} appears twice, as ${formatFieldValue(earlierValue)} and as ${formatFieldValue(value)}.`,
       );
     }
@@ -33,50 +33,54 @@ export class RecordFields {
   }
 
   /** Returns undefined if the record has no such field. */
-  raw(name: string): FieldValue | undefined {
+  rawValue(name: string): FieldValue | undefined {
     return this.values.get(name);
   }
 
-  text(name: string, expected = 'a string or a number', datum: FieldValue | undefined = this.raw(name)): string {
+  readText(
+    name: string,
+    expected = 'a string or a number',
+    datum: FieldValue | undefined = this.rawValue(name),
+  ): string {
     if (isScalar(datum)) return String(datum);
-    throw this.wrongType(name, expected, datum);
+    throw this.wrongTypeError(name, expected, datum);
   }
 
   /** Reads a register value. Pass `datum` to read an item of a list instead of the whole field. */
-  value(name: string, datum: FieldValue | undefined = this.raw(name)): RegisterValue {
-    return datum === null ? null : this.text(name, 'a string, a number or null', datum);
+  readRegisterValue(name: string, datum: FieldValue | undefined = this.rawValue(name)): RegisterValue {
+    return datum === null ? null : this.readText(name, 'a string, a number or null', datum);
   }
 
   /** Looks up the field's value in `meanings`, ignoring case. */
-  choice<Meaning>(name: string, meanings: ReadonlyMap<string, Meaning>): Meaning {
-    const datum = this.raw(name);
+  readChoice<Meaning>(name: string, meanings: ReadonlyMap<string, Meaning>): Meaning {
+    const datum = this.rawValue(name);
     const meaning = isScalar(datum) ? meanings.get(String(datum).trim().toLowerCase().replace(/^:/, '')) : undefined;
-    if (meaning === undefined) throw this.wrongType(name, formatList([...meanings.keys()], 'or'));
+    if (meaning === undefined) throw this.wrongTypeError(name, formatList([...meanings.keys()], 'or'));
     return meaning;
   }
 
   /**
    * Reads a number as text, to keep all its digits. Quotes are allowed, because many programs quote 64-bit numbers.
    */
-  numeral(name: string): string {
-    const text = this.text(name, 'a number').trim();
-    if (!isNumeral(text)) throw this.wrongType(name, 'a number');
+  readNumeral(name: string): string {
+    const text = this.readText(name, 'a number').trim();
+    if (!isNumeral(text)) throw this.wrongTypeError(name, 'a number');
     return text;
   }
 
   /** Reads a client or process id. Numeric ids are not converted to strings. */
-  label(name: string): number | string {
-    const datum = this.raw(name);
-    return typeof datum === 'number' ? datum : this.text(name);
+  readClientId(name: string): number | string {
+    const datum = this.rawValue(name);
+    return typeof datum === 'number' ? datum : this.readText(name);
   }
 
-  error(problem: string): BadRecordError {
+  createError(problem: string): BadRecordError {
     return new BadRecordError(this.span, problem);
   }
 
-  wrongType(name: string, expected: string, datum: FieldValue | undefined = this.raw(name)): BadRecordError {
-    if (datum === undefined) return this.error(`“${name}” is missing. It must be ${expected}.`);
-    return this.error(`“${name}” must be ${expected}, not ${formatFieldValue(datum)}.`);
+  wrongTypeError(name: string, expected: string, datum: FieldValue | undefined = this.rawValue(name)): BadRecordError {
+    if (datum === undefined) return this.createError(`“${name}” is missing. It must be ${expected}.`);
+    return this.createError(`“${name}” must be ${expected}, not ${formatFieldValue(datum)}.`);
   }
 }
 
@@ -91,7 +95,7 @@ const shorten = (text: string): string =>
 export const quoteName = (name: string): string => `“${shorten(name)}”`;
 
 export function formatFieldValue(datum: FieldValue): string {
-  if (datum === NESTED) return 'an object';
+  if (datum === NESTED_OBJECT) return 'an object';
   if (isList(datum)) return 'a list';
   return typeof datum === 'string' ? JSON.stringify(shorten(datum)) : String(datum);
 }

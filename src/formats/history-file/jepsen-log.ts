@@ -2,14 +2,14 @@
 import { parseEdnRecord } from './edn.ts';
 import { RecordFields, isList } from './fields.ts';
 import { findRecordEnd } from './records.ts';
-import { LOG_EVENT } from './syntax.ts';
+import { JEPSEN_LOG_EVENT } from './syntax.ts';
 import { BadRecordError, type SourceSpan, type WarningHandler } from './types.ts';
 
 /**
  * Matches a line that looks like a malformed event. Such a line is an error, because skipping it could hide an
  * operation.
  */
-const PART_OF_EVENT = /(?:^|jepsen\.(?:util|print)[\s:-]+)\d+\s+:|:(?:invoke|ok|fail|info)\W+:(?:read|write|cas)\b/;
+const MALFORMED_EVENT = /(?:^|jepsen\.(?:util|print)[\s:-]+)\d+\s+:|:(?:invoke|ok|fail|info)\W+:(?:read|write|cas)\b/;
 
 export function* readLogEvents(text: string, warn: WarningHandler): Generator<RecordFields> {
   let start = 0;
@@ -18,9 +18,9 @@ export function* readLogEvents(text: string, warn: WarningHandler): Generator<Re
     start = span.end + 1;
     const content = line.trim();
     if (content === '' || /^(;|#|\/\/)/.test(content)) continue;
-    const event = LOG_EVENT.exec(content);
+    const event = JEPSEN_LOG_EVENT.exec(content);
     if (event !== null) yield readEvent(event, span);
-    else if (PART_OF_EVENT.test(content)) {
+    else if (MALFORMED_EVENT.test(content)) {
       throw new BadRecordError(
         span,
         'Expected a process number, then :invoke, :ok, :fail or :info, then a function and a value.',
@@ -35,12 +35,13 @@ function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, s
   fields.add('type', type);
   fields.add('f', f);
   // Only a client's :invoke and :ok lines have a value. Other lines end in free text, such as an error message.
-  if (rest === undefined || fields.raw('process') === 'nemesis' || (type !== 'invoke' && type !== 'ok')) return fields;
+  if (rest === undefined || fields.rawValue('process') === 'nemesis' || (type !== 'invoke' && type !== 'ok'))
+    return fields;
   // An error message may follow the value, after a tab.
   const source = `{:value [${rest.split('\t', 1)[0]}\n]}`;
   const isBalanced = findRecordEnd(source, 0, 'edn', span) === source.length;
-  const values = isBalanced ? parseEdnRecord(source, span).raw('value') : null;
-  if (!isList(values) || values.length !== 1) throw fields.error(`Expected exactly one value after :${f}.`);
+  const values = isBalanced ? parseEdnRecord(source, span).rawValue('value') : null;
+  if (!isList(values) || values.length !== 1) throw fields.createError(`Expected exactly one value after :${f}.`);
   fields.add('value', values[0]!);
   return fields;
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { readHistory } from './reader.ts';
-import { readValid } from './testing/read-valid.ts';
+import { readValidHistory } from './testing/read-valid.ts';
 
 /** Builds a text log from events that are separated by semicolons. */
 const log = (events: string): string => events.replaceAll('; ', '\n');
-const verdictOf = (events: string): string => checkHistory(readValid(log(events)).operations).kind;
+const verdictOf = (events: string): string => checkHistory(readValidHistory(log(events)).operations).kind;
 
 describe('syntax', () => {
   const EVENTS = [
@@ -47,7 +47,7 @@ describe('syntax', () => {
     ],
     ['JSON', JSON.stringify(EVENTS.map(([process, type, f], i) => ({ process, type, f, value: JSON_VALUES[i] })))],
   ])('reads %s', (_, text) =>
-    expect(readValid(text).operations).toEqual([
+    expect(readValidHistory(text).operations).toEqual([
       { client: 0, key: '', op: 'put', value: '1', call: 0, return: 3 },
       { client: 1, key: '', op: 'cas', from: '1', to: '2', call: 2 },
       { client: 0, key: '', op: 'get', result: '2', call: 4, return: 6 },
@@ -55,7 +55,7 @@ describe('syntax', () => {
   );
 
   test.each(['9007199254740993', '9007199254740993N', '#uuid "9007199254740993"'])('keeps every digit of %s', (value) =>
-    expect(readValid(`{:process 0 :type :invoke :f :write :value ${value}}`).operations).toMatchObject([
+    expect(readValidHistory(`{:process 0 :type :invoke :f :write :value ${value}}`).operations).toMatchObject([
       { value: '9007199254740993' },
     ]),
   );
@@ -96,12 +96,12 @@ describe('semantics', () => {
     ];
     for (const firstIndex of events.keys()) {
       const rotate = <T>(items: readonly T[]): T[] => [...items.slice(firstIndex), ...items.slice(0, firstIndex)];
-      expect(readValid(log(rotate(events).join('; '))).operations).toMatchObject(rotate(expected));
+      expect(readValidHistory(log(rotate(events).join('; '))).operations).toMatchObject(rotate(expected));
     }
   });
 
   test('reads the key from the :key field', () =>
-    expect(readValid('{:process 0, :type :invoke, :f :append, :key "a", :value "b"}').operations).toMatchObject([
+    expect(readValidHistory('{:process 0, :type :invoke, :f :append, :key "a", :value "b"}').operations).toMatchObject([
       { op: 'append', key: 'a', value: 'b' },
     ]));
 });

@@ -4,15 +4,15 @@ import { closestMatch } from '../scenario/values/suggestions.ts';
 import { type FieldValue, type RecordFields, isList, quoteName, formatFieldValue } from './fields.ts';
 import { OPERATION_NAMES } from './operations.ts';
 import { isStatusWord, outcomeOfField } from './outcomes.ts';
-import { BadRecordError, type SourcedOperation, type WarningHandler } from './types.ts';
+import { BadRecordError, type OperationWithSpan, type WarningHandler } from './types.ts';
 import { createMayBeStored, type MayBeStored } from './written-values.ts';
 
 /** The key of a history that has only one register. */
-export const REGISTER_KEY = '';
+export const SINGLE_REGISTER_KEY = '';
 
-const TYPES: ReadonlyMap<string, string> = new Map(['invoke', 'ok', 'fail', 'info'].map((type) => [type, type]));
+const EVENT_TYPES: ReadonlyMap<string, string> = new Map(['invoke', 'ok', 'fail', 'info'].map((type) => [type, type]));
 /** Jepsen tests have no common convention for the values of deletes and increments. */
-const FUNCTIONS = new Map([...OPERATION_NAMES].filter(([, op]) => op !== 'delete' && op !== 'increment'));
+const OPERATION_BY_FUNCTION = new Map([...OPERATION_NAMES].filter(([, op]) => op !== 'delete' && op !== 'increment'));
 const KNOWN_FIELDS: readonly string[] = ['process', 'type', 'f', 'value', 'key', 'index', 'time', 'error', 'exception'];
 
 /** Where a history keeps its keys: nowhere, in `:key`, or in `[key value]` tuples as `jepsen.independent` does. */
@@ -27,15 +27,16 @@ interface Invocation {
 }
 
 export const isJepsenEvent = (fields: RecordFields): boolean =>
-  fields.raw('op') === undefined && (fields.raw('f') !== undefined || fields.raw('process') !== undefined);
+  fields.rawValue('op') === undefined &&
+  (fields.rawValue('f') !== undefined || fields.rawValue('process') !== undefined);
 
 export function readJepsenEvents(
   events: Iterable<RecordFields>,
   initialValue: RegisterValue,
   warn: WarningHandler,
-): SourcedOperation[] {
+): OperationWithSpan[] {
   const pendingInvocations = new Map<string, Invocation>();
-  const operations: SourcedOperation[] = [];
+  const operations: OperationWithSpan[] = [];
   const requests: RegisterAction[] = [];
   const addWithUnknownOutcome = ({ client, key, request, call, fields }: Invocation): number =>
     operations.push({ operation: { client, key, call, ...request }, span: fields.span });
@@ -45,16 +46,16 @@ export function readJepsenEvents(
   for (const fields of events) {
     time++;
     lastIndex = checkIndex(fields, lastIndex);
-    const client = fields.label('process');
+    const client = fields.readClientId('process');
     if (client === 'nemesis' || client === ':nemesis') continue;
-    const type = fields.choice('type', TYPES);
-    const op = fields.choice('f', FUNCTIONS);
+    const type = fields.readChoice('type', EVENT_TYPES);
+    const op = fields.readChoice('f', OPERATION_BY_FUNCTION);
     const invocation = pendingInvocations.get(String(client));
     checkExtraFields(fields, type, warn);
     if (type === 'invoke') {
       if (invocation !== undefined) {
         const { line } = invocation.fields.span;
-        throw fields.error(
+        throw fields.createError(
           `Process ${client} invokes an operation, but its operation on line ${line} has not completed.`,
         );
       }
@@ -65,11 +66,13 @@ export function readJepsenEvents(
       pendingInvocations.set(String(client), { fields, client, key, request, call: time });
       continue;
     }
-    if (invocation === undefined) throw fields.error(`This :${type} has no earlier :invoke by process ${client}.`);
-    if (op !== invocation.request.op) throw mismatch(fields, invocation, 'function');
+    if (invocation === undefined)
+      throw fields.createError(`This :${type} has no earlier :invoke by process ${client}.`);
+    if (op !== invocation.request.op) throw completionMismatchError(fields, invocation, 'function');
     pendingInvocations.delete(String(client));
     // A :fail certainly had no effect, so it is left out. An :info may still take effect at any later time.
-    if (type === 'ok') operations.push({ operation: complete(invocation, fields, keyStyle!, time), span: fields.span });
+    if (type === 'ok')
+      operations.push({ operation: completeOperation(invocation, fields, keyStyle!, time), span: fields.span });
     if (type === 'info') addWithUnknownOutcome(invocation);
   }
   for (const invocation of pendingInvocations.values()) {
@@ -86,22 +89,24 @@ export function readJepsenEvents(
 
 /** Returns the latest `:index`. A file that was sorted, or joined from several runs, has events out of order. */
 function checkIndex(fields: RecordFields, lastIndex: number): number {
-  const index = fields.raw('index');
+  const index = fields.rawValue('index');
   if (typeof index !== 'number' || index < 0) return lastIndex;
   if (index > lastIndex) return index;
-  throw fields.error(`:index ${index} comes after :index ${lastIndex}. The events must be in their original order.`);
+  throw fields.createError(
+    `:index ${index} comes after :index ${lastIndex}. The events must be in their original order.`,
+  );
 }
 
 function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandler): void {
   for (const [name, datum] of fields.values) {
     if (KNOWN_FIELDS.includes(name)) continue;
-    if (fields.raw('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
-      throw fields.error(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise, remove it.`);
+    if (fields.rawValue('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
+      throw fields.createError(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise, remove it.`);
     }
-    const isResult = name === 'result' && datum !== null && datum !== fields.raw('value');
+    const isResult = name === 'result' && datum !== null && datum !== fields.rawValue('value');
     const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
     if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
-      throw fields.error(
+      throw fields.createError(
         `${quoteName(name)} is ${formatFieldValue(datum)}, but only the “type” and “value” fields determine the outcome of an operation. Record the outcome in those two fields, and remove this field.`,
       );
     }
@@ -114,47 +119,60 @@ const isPair = (datum: FieldValue | undefined): datum is readonly [FieldValue, F
 
 /** Infers the key style from the first invocation. Every other event must use the same style. */
 function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
-  if (fields.raw('key') !== undefined) return 'field';
-  const value = fields.raw('value');
+  if (fields.rawValue('key') !== undefined) return 'field';
+  const value = fields.rawValue('value');
   return isPair(value) && (op !== 'cas' || isList(value[1])) ? 'tuple' : 'none';
 }
 
 function splitKey(fields: RecordFields, keyStyle: KeyStyle): { key: string; argument: FieldValue | undefined } {
-  const value = fields.raw('value');
-  if (keyStyle === 'field') return { key: fields.text('key'), argument: value };
-  if (fields.raw('key') !== undefined)
-    throw fields.error('This operation has a “key”, but the first operation has none.');
-  if (keyStyle === 'none') return { key: REGISTER_KEY, argument: value };
-  if (!isPair(value)) throw fields.wrongType('value', 'a [key value] pair, as in the first operation');
-  return { key: fields.text('value', 'a pair whose key is a string or a number', value[0]), argument: value[1] };
+  const value = fields.rawValue('value');
+  if (keyStyle === 'field') return { key: fields.readText('key'), argument: value };
+  if (fields.rawValue('key') !== undefined)
+    throw fields.createError('This operation has a “key”, but the first operation has none.');
+  if (keyStyle === 'none') return { key: SINGLE_REGISTER_KEY, argument: value };
+  if (!isPair(value)) throw fields.wrongTypeError('value', 'a [key value] pair, as in the first operation');
+  return { key: fields.readText('value', 'a pair whose key is a string or a number', value[0]), argument: value[1] };
 }
 
 function readRequest(fields: RecordFields, op: RegisterAction['op'], argument: FieldValue | undefined): RegisterAction {
-  if (op === 'put') return { op, value: fields.value('value', argument) };
-  if (op === 'append') return { op, value: fields.text('value', undefined, argument) };
+  if (op === 'put') return { op, value: fields.readRegisterValue('value', argument) };
+  if (op === 'append') return { op, value: fields.readText('value', undefined, argument) };
   if (op !== 'cas') return { op };
-  if (!isPair(argument)) throw fields.wrongType('value', 'an [old new] pair', argument);
-  return { op, from: fields.value('value', argument[0]), to: fields.value('value', argument[1]) };
+  if (!isPair(argument)) throw fields.wrongTypeError('value', 'an [old new] pair', argument);
+  return {
+    op,
+    from: fields.readRegisterValue('value', argument[0]),
+    to: fields.readRegisterValue('value', argument[1]),
+  };
 }
 
-function complete(invocation: Invocation, fields: RecordFields, keyStyle: KeyStyle, time: number): HistoryOperation {
+function completeOperation(
+  invocation: Invocation,
+  fields: RecordFields,
+  keyStyle: KeyStyle,
+  time: number,
+): HistoryOperation {
   const { client, key, request, call } = invocation;
   const commonFields = { client, key, call, return: time };
   // The completion of a write only repeats its invocation.
-  if (request.op === 'get' || fields.raw('value') !== undefined) {
+  if (request.op === 'get' || fields.rawValue('value') !== undefined) {
     const completion = splitKey(fields, keyStyle);
-    if (completion.key !== key) throw mismatch(fields, invocation, 'key');
-    if (request.op === 'get') return { ...commonFields, op: 'get', result: fields.value('value', completion.argument) };
+    if (completion.key !== key) throw completionMismatchError(fields, invocation, 'key');
+    if (request.op === 'get')
+      return { ...commonFields, op: 'get', result: fields.readRegisterValue('value', completion.argument) };
     const repeatedRequest = readRequest(fields, request.op, completion.argument);
-    if (JSON.stringify(repeatedRequest) !== JSON.stringify(request)) throw mismatch(fields, invocation, 'value');
+    if (JSON.stringify(repeatedRequest) !== JSON.stringify(request))
+      throw completionMismatchError(fields, invocation, 'value');
   }
   return request.op === 'cas' ? { ...commonFields, ...request, result: true } : { ...commonFields, ...request };
 }
 
-const mismatch = (fields: RecordFields, invocation: Invocation, part: string): BadRecordError =>
-  fields.error(`This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`);
+const completionMismatchError = (fields: RecordFields, invocation: Invocation, part: string): BadRecordError =>
+  fields.createError(
+    `This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`,
+  );
 
-function checkReads(operations: readonly SourcedOperation[], mayBeStored: MayBeStored): void {
+function checkReads(operations: readonly OperationWithSpan[], mayBeStored: MayBeStored): void {
   for (const { operation, span } of operations) {
     if (operation.op !== 'get' || operation.result == null) continue;
     if (isStatusWord(operation.result) && !mayBeStored(operation.result)) {

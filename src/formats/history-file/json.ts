@@ -1,6 +1,6 @@
 /** Parses one JSON object, with comments and trailing commas. */
 import { visit } from 'jsonc-parser';
-import { type FieldValue, RecordFields, NESTED } from './fields.ts';
+import { type FieldValue, RecordFields, NESTED_OBJECT } from './fields.ts';
 import { exactNumber } from './numbers.ts';
 import type { SourceSpan } from './types.ts';
 
@@ -19,7 +19,7 @@ export function parseJsonRecord(source: string, span: SourceSpan): RecordFields 
     {
       onObjectBegin: () => void openContainers.push(null),
       onArrayBegin: () => void openContainers.push([]),
-      onObjectEnd: () => add(openContainers.pop() ?? NESTED),
+      onObjectEnd: () => add(openContainers.pop() ?? NESTED_OBJECT),
       onArrayEnd: () => add(openContainers.pop()!),
       onObjectProperty(property) {
         if (openContainers.length === 1) name = property;
@@ -30,7 +30,7 @@ export function parseJsonRecord(source: string, span: SourceSpan): RecordFields 
         const nearbyText = source.slice(offset, offset + 20).split('\n', 1)[0];
         const location =
           line === 0 ? `column ${span.column + column}` : `line ${span.line + line}, column ${column + 1}`;
-        throw fields.error(`This is not valid JSON at ${location}, near “${nearbyText}”.`);
+        throw fields.createError(`This is not valid JSON at ${location}, near “${nearbyText}”.`);
       },
     },
     { allowTrailingComma: true },

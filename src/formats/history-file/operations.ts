@@ -1,11 +1,11 @@
 /** Reads Raftarium's own format: one record per operation, with its call and return times. */
 import { NOT_A_NUMBER } from '../../linearizability/model.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
-import { ExtraFields, OUTCOME_ADVICE } from './extra-fields.ts';
+import { ExtraFieldChecker, OUTCOME_ADVICE } from './extra-fields.ts';
 import { type RecordFields, isScalar, formatFieldValue } from './fields.ts';
 import { createTimestampConverter, compareNumerals } from './numbers.ts';
 import { isPlaceholder, isStatusWord, outcomeOfWord } from './outcomes.ts';
-import type { SourcedOperation, WarningHandler } from './types.ts';
+import type { OperationWithSpan, WarningHandler } from './types.ts';
 import { createMayBeStored, type MayBeStored } from './written-values.ts';
 
 export const OPERATION_NAMES: ReadonlyMap<string, RegisterAction['op']> = new Map([
@@ -30,22 +30,31 @@ export function readOperations(
   records: Iterable<RecordFields>,
   initialValue: RegisterValue,
   warn: WarningHandler,
-): SourcedOperation[] {
+): OperationWithSpan[] {
   const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initialValue);
-  const extraFields = new ExtraFields(warn);
+  const extraFieldChecker = new ExtraFieldChecker(warn);
   const times: string[] = [];
   const rows = Array.from(records, (fields) => {
     const request = readRequest(fields);
-    const call = fields.numeral('call');
-    const { action, end } = readResponse(fields, request, mayBeStored, warn);
-    if (end !== null && compareNumerals(end, call) < 0) {
-      throw fields.error(`“return” (${end}) is before “call” (${call}). Leave it out if there was no response.`);
+    const call = fields.readNumeral('call');
+    const { action, returnTime } = readResponse(fields, request, mayBeStored, warn);
+    if (returnTime !== null && compareNumerals(returnTime, call) < 0) {
+      throw fields.createError(
+        `“return” (${returnTime}) is before “call” (${call}). Leave it out if there was no response.`,
+      );
     }
-    extraFields.check(fields, action, end !== null);
-    times.push(call, end ?? call);
-    return { client: fields.label('client'), key: fields.text('key'), action, call, end, span: fields.span };
+    extraFieldChecker.check(fields, action, returnTime !== null);
+    times.push(call, returnTime ?? call);
+    return {
+      client: fields.readClientId('client'),
+      key: fields.readText('key'),
+      action,
+      call,
+      end: returnTime,
+      span: fields.span,
+    };
   });
-  extraFields.finish();
+  extraFieldChecker.finish();
   const timeOf = createTimestampConverter(times);
   return rows.map(({ client, key, action, call, end, span }) => {
     const operation: HistoryOperation =
@@ -57,16 +66,16 @@ export function readOperations(
 }
 
 function readRequest(fields: RecordFields): RegisterAction {
-  const op = fields.choice('op', OPERATION_NAMES);
-  if (op === 'put') return { op, value: fields.value('value') };
-  if (op === 'append') return { op, value: fields.text('value') };
-  return op === 'cas' ? { op, from: fields.value('from'), to: fields.value('to') } : { op };
+  const op = fields.readChoice('op', OPERATION_NAMES);
+  if (op === 'put') return { op, value: fields.readRegisterValue('value') };
+  if (op === 'append') return { op, value: fields.readText('value') };
+  return op === 'cas' ? { op, from: fields.readRegisterValue('from'), to: fields.readRegisterValue('to') } : { op };
 }
 
 interface Response {
   readonly action: RegisterAction;
   /** The return time as it was written; null if the outcome is unknown. */
-  readonly end: string | null;
+  readonly returnTime: string | null;
 }
 
 function readResponse(
@@ -75,8 +84,8 @@ function readResponse(
   mayBeStored: MayBeStored,
   warn: WarningHandler,
 ): Response {
-  const end = fields.raw('return') == null ? null : fields.numeral('return');
-  const result = fields.raw('result');
+  const returnTime = fields.rawValue('return') == null ? null : fields.readNumeral('return');
+  const result = fields.rawValue('result');
   const { line } = fields.span;
   const outcome = outcomeOfWord(result);
   const returnsValue = request.op === 'get' || request.op === 'delete';
@@ -86,21 +95,21 @@ function readResponse(
       `A “result” of ${word} means that the outcome is unknown: the operation may or may not have taken effect.`,
       line,
     );
-    return { action: request, end: null };
+    return { action: request, returnTime: null };
   }
-  if (end !== null) {
+  if (returnTime !== null) {
     const action = withResult(fields, request, mayBeStored, warn);
     if (request.op === 'get' && result === undefined)
       warn('A “get” operation that has no “result” field is not checked.', line);
-    return { action, end };
+    return { action, returnTime };
   }
   if (!isPlaceholder(result) && (outcome !== 'failure' || (returnsValue && mayBeStored(String(result))))) {
-    throw fields.error(
+    throw fields.createError(
       'This operation has a “result” but no “return”. Add the time of the response, or remove “result” if there was no response.',
     );
   }
   if (result != null) warn('A “result” without “return” is ignored.', line);
-  return { action: request, end };
+  return { action: request, returnTime };
 }
 
 /** Adds the result of a completed operation to its request. */
@@ -110,15 +119,15 @@ function withResult(
   mayBeStored: MayBeStored,
   warn: WarningHandler,
 ): RegisterAction {
-  const result = fields.raw('result');
+  const result = fields.rawValue('result');
   if (result === undefined) return request;
   switch (request.op) {
     case 'get':
     case 'delete': {
-      const value = fields.value('result');
+      const value = fields.readRegisterValue('result');
       const isCount = request.op === 'delete' && (result === 0 || result === 1);
       if (value !== null && (isCount || isStatusWord(value)) && !mayBeStored(value)) {
-        throw fields.error(
+        throw fields.createError(
           `“result” is ${formatFieldValue(result)}, but no operation writes that value. The result of a ${request.op} is the key's value, or null if it had none. ${OUTCOME_ADVICE}`,
         );
       }
@@ -138,17 +147,17 @@ function withResult(
         );
         return request;
       }
-      throw fields.error(
+      throw fields.createError(
         `“result” is ${formatFieldValue(result)}, so it is unclear whether this write took effect. If it did, leave out “result”. ${OUTCOME_ADVICE}`,
       );
     }
     case 'cas':
-      return result === null ? request : { ...request, result: fields.choice('result', BOOLEANS) };
+      return result === null ? request : { ...request, result: fields.readChoice('result', BOOLEANS) };
     case 'increment': {
       if (result === null) return request;
       const expected = `a whole number or "${NOT_A_NUMBER}"`;
-      const text = fields.text('result', expected);
-      if (text !== NOT_A_NUMBER && !/^-?\d+$/.test(text)) throw fields.wrongType('result', expected);
+      const text = fields.readText('result', expected);
+      if (text !== NOT_A_NUMBER && !/^-?\d+$/.test(text)) throw fields.wrongTypeError('result', expected);
       return { op: 'increment', result: text };
     }
   }

@@ -17,11 +17,11 @@ const OUTCOMES: ReadonlyMap<string, RecordedOutcome> = new Map([
 
 const NO_VALUE = /^(null|nil|none|undefined|missing|absent|(err|key)?(notfound|nokey|novalue))$/;
 const ERROR_MESSAGE = /^err|error|exception|timed? ?out|deadline|refused|not found|unavailable/i;
-const LONGEST_WORD = 30;
+const MAX_WORD_LENGTH = 30;
 
 /** Normalizes case and punctuation, so that "Timed out", ":timed-out" and "TIMED_OUT" compare equal. */
 const normalize = (datum: FieldValue | undefined): string =>
-  isScalar(datum) && typeof datum !== 'number' && String(datum).length <= LONGEST_WORD
+  isScalar(datum) && typeof datum !== 'number' && String(datum).length <= MAX_WORD_LENGTH
     ? String(datum)
         .toLowerCase()
         .replace(/[\s_:<>()+-]/g, '')
@@ -51,8 +51,8 @@ export function outcomeOfField(name: string, datum: FieldValue): RecordedOutcome
   const word = outcomeOfWord(datum);
   if (SUCCESS_FLAG.test(name)) return word ?? (datum === 0 ? 'failure' : 'success');
   if (FAILURE_FLAG.test(name)) {
-    const isClear = datum === false || datum === 0 || meansNoValue(datum);
-    return isClear || normalize(datum) === 'ok' ? undefined : 'failure';
+    const reportsNoError = datum === false || datum === 0 || meansNoValue(datum);
+    return reportsNoError || normalize(datum) === 'ok' ? undefined : 'failure';
   }
   // A number in "timeout" is the client's time limit.
   if (name === 'timeout') return datum === true ? 'unknown' : undefined;

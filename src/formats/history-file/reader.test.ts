@@ -3,7 +3,7 @@ import { OPERATION_MIXES, generateHistory, seededRandomInt } from '../../lineari
 import { serializeHistory } from '../../linearizability/serialization.ts';
 import { readHistory } from './reader.ts';
 import { looksLikeHistory } from './syntax.ts';
-import { readValid } from './testing/read-valid.ts';
+import { readValidHistory } from './testing/read-valid.ts';
 
 const DEFAULTS = { client: '0', op: '"get"', key: '"x"', call: '1' };
 
@@ -20,14 +20,14 @@ test.each(Object.entries(OPERATION_MIXES))('reads back the output of serializeHi
     { mix, operations: 100, clients: 5, keys: 2, unansweredPercent: 20 },
     seededRandomInt(1),
   );
-  const file = readValid(serializeHistory(operations));
+  const file = readValidHistory(serializeHistory(operations));
   expect(file.operations).toEqual(operations);
   expect(file.warnings.size).toBe(0);
 });
 
 describe('syntax', () => {
   const [putRecord, getRecord] = [put('"return":2'), recordLine('"result":"} // ]","return":3')];
-  const { operations } = readValid(`${putRecord}\n${getRecord}`);
+  const { operations } = readValidHistory(`${putRecord}\n${getRecord}`);
 
   test.each([
     ['comments', `// {\n${putRecord} /* "\n } */\n# note\n${getRecord} // end`, [2, 5]],
@@ -47,7 +47,7 @@ describe('syntax', () => {
       [1, 2],
     ],
   ])('accepts %s', (_, text, lines) => {
-    const file = readValid(text);
+    const file = readValidHistory(text);
     expect(file.operations).toEqual(operations);
     expect(file.spans.map((span) => span.line)).toEqual(lines);
   });
@@ -88,14 +88,14 @@ describe('fields', () => {
     ['"op":"increment","value":1,"result":7,"return":2', { op: 'increment', result: '7', return: 2 }],
     ['"value":"","from":null,"result":"a","return":2', { result: 'a', return: 2 }],
   ])('reads %s', (fields, expected) =>
-    expect(readValid(recordLine(fields)).operations).toEqual([
+    expect(readValidHistory(recordLine(fields)).operations).toEqual([
       { client: 0, op: 'get', key: 'x', call: 1, ...expected },
     ]),
   );
 
   test.each(['170000000000000000', '1700000000.00000000'])('keeps the order of times that start with %s', (digits) => {
     const text = `${recordLine(`"call":${digits}2,"return":${digits}3`)}\n${recordLine(`"call":${digits}1,"return":${digits}2e0`)}`;
-    expect(readValid(text).operations).toMatchObject([
+    expect(readValidHistory(text).operations).toMatchObject([
       { call: 1, return: 2 },
       { call: 0, return: 1 },
     ]);
@@ -105,8 +105,8 @@ describe('fields', () => {
     'a result that reports a timeout makes the outcome unknown (%#)',
     (operation) => {
       for (const word of ['timeout', 'Timed out', 'UNKNOWN', ':info']) {
-        const file = readValid(operation(`"return":2,"result":"${word}"`));
-        expect(file.operations).toEqual(readValid(operation('"return":null')).operations);
+        const file = readValidHistory(operation(`"return":2,"result":"${word}"`));
+        expect(file.operations).toEqual(readValidHistory(operation('"return":null')).operations);
         expect([...file.warnings.keys()]).toEqual([expect.stringContaining('outcome is unknown')]);
       }
     },
@@ -115,7 +115,7 @@ describe('fields', () => {
   test('treats a status word as an ordinary value if it is written in the history or is the initial value', () => {
     const get = (word: string): string => recordLine(`"return":2,"result":"${word}"`);
     const append = recordLine('"op":"append","value":"k"');
-    const { operations } = readValid(
+    const { operations } = readValidHistory(
       [get('timeout'), get('ok'), recordLine('"op":"put","value":"timeout"'), append].join('\n'),
     );
     expect(operations.slice(0, 2)).toMatchObject([{ result: 'timeout' }, { result: 'ok' }]);
@@ -123,7 +123,9 @@ describe('fields', () => {
   });
 
   test('a put may return the previous value, with a warning', () => {
-    const file = readValid(`${put('"return":2')}\n${recordLine('"op":"put","value":"w","result":"v","return":3')}`);
+    const file = readValidHistory(
+      `${put('"return":2')}\n${recordLine('"op":"put","value":"w","result":"v","return":3')}`,
+    );
     expect(file.operations[1]).toMatchObject({ value: 'w', return: 3 });
     expect([...file.warnings]).toEqual([[expect.stringContaining('not a status'), 2]]);
   });
@@ -190,8 +192,8 @@ describe('fields', () => {
       [recordLine('"result":"v","return":2'), put('"return":null'), recordLine('"op":"delete","return":2')]
         .map((text) => text.replace(/}$/, `${note}}`))
         .join('\n');
-    const file = readValid(lines(',"node":3,"error":null,"timeout":500,"level":"info"'));
-    expect(file.operations).toEqual(readValid(lines('')).operations);
+    const file = readValidHistory(lines(',"node":3,"error":null,"timeout":500,"level":"info"'));
+    expect(file.operations).toEqual(readValidHistory(lines('')).operations);
     expect(file.warnings.get('The field “node” is ignored.')).toBe(1);
   });
 
@@ -202,7 +204,7 @@ describe('fields', () => {
     [recordLine('"result":""'), 'without “return” is ignored'],
     [recordLine('"return":2'), 'is not checked'],
   ])('warns once about %s', (text, warning) =>
-    expect([...readValid(`${text}\n${text}`).warnings]).toEqual([[expect.stringContaining(warning), 1]]),
+    expect([...readValidHistory(`${text}\n${text}`).warnings]).toEqual([[expect.stringContaining(warning), 1]]),
   );
 });
 

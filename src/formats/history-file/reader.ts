@@ -25,14 +25,14 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
     const records = readRecords(text, warn);
     const [firstRecord] = records;
     const format = firstRecord !== undefined && isJepsenEvent(firstRecord) ? 'jepsen' : 'operations';
-    const sourcedOperations = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
+    const operationsWithSpans = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
     return {
       ok: true,
       format,
       text,
-      operations: sourcedOperations.map(({ operation }) => operation),
-      spans: sourcedOperations.map(({ span }) => span),
-      sharesLines: new Set(sourcedOperations.map(({ span }) => span.line)).size < sourcedOperations.length,
+      operations: operationsWithSpans.map(({ operation }) => operation),
+      spans: operationsWithSpans.map(({ span }) => span),
+      hasSharedLines: new Set(operationsWithSpans.map(({ span }) => span.line)).size < operationsWithSpans.length,
       warnings,
     };
   } catch (error) {

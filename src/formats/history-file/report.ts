@@ -18,9 +18,9 @@ export function quoteSource(text: string, { start, end }: SourceSpan): string {
 }
 
 /** An operation's line number, such as "3". It is "3:17", with the column, if operations share lines. */
-export function positionOf({ spans, sharesLines }: HistoryFile, index: number): string {
+export function sourcePositionOf({ spans, hasSharedLines }: HistoryFile, index: number): string {
   const { line, column } = spans[index]!;
-  return sharesLines ? `${line}:${column}` : String(line);
+  return hasSharedLines ? `${line}:${column}` : String(line);
 }
 
 /** Returns text such as "4 operations on 1 key". */
@@ -32,7 +32,7 @@ export function describeSize({ operations }: HistoryFile): string {
 /** Returns zero or more sentences that explain the conflict. */
 export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
-  if (!conflict.minimal)
+  if (!conflict.isMinimal)
     sentences.push(
       'A smaller set of operations may show the same conflict, but the checker ran out of steps while looking for one.',
     );
@@ -49,14 +49,14 @@ export function explainConflict(file: HistoryFile, conflict: HistoryConflict): s
 }
 
 function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, { kind: 'other' }>): string {
-  // `conflict.read`, `conflict.write` and `conflict.earlier` are indexes of operations.
-  const line = (index: number): string => `line ${positionOf(file, index)}`;
+  // `conflict.read`, `conflict.write` and `conflict.earlierRead` are indexes of operations.
+  const line = (index: number): string => `line ${sourcePositionOf(file, index)}`;
   const read = `the ${file.operations[conflict.read]!.op === 'get' ? 'read' : 'operation'} on ${line(conflict.read)}`;
   switch (conflict.kind) {
     case 'staleRead':
       return `Stale read: the write on ${line(conflict.write)} completed before ${read} started, but the read returned an older value.`;
     case 'backInTime':
-      return `Non-monotonic reads: the read on ${line(conflict.earlier)} completed before ${read} started, but the later read returned an older value.`;
+      return `Non-monotonic reads: the read on ${line(conflict.earlierRead)} completed before ${read} started, but the later read returned an older value.`;
     case 'executedTwice':
       return `The result of ${read} would be correct if the write on ${line(conflict.write)} had been executed twice.`;
     case 'neverWritten':
@@ -68,7 +68,7 @@ function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, {
  * Returns the likely initial value, "" or "0", if a read returned it although no operation wrote it. Otherwise returns
  * null.
  */
-export function suggestInitial({ operations }: HistoryFile, conflict: HistoryConflict): RegisterValue {
+export function suggestInitialValue({ operations }: HistoryFile, conflict: HistoryConflict): RegisterValue {
   if (conflict.kind !== 'neverWritten') return null;
   const read = operations[conflict.read]!;
   if (read.op === 'cas') return read.from === '' || read.from === '0' ? read.from : null;

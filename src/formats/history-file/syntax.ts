@@ -3,7 +3,8 @@
 export type HistorySyntax = 'json' | 'edn' | 'log';
 
 /** One event of a Jepsen text log, after any logger prefix: process, type, function, and the rest of the line. */
-export const LOG_EVENT = /(?:^|[ \t])(\d+|:?nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:?([^\s,]+)(?:[ \t]+(.*))?$/m;
+export const JEPSEN_LOG_EVENT =
+  /(?:^|[ \t])(\d+|:?nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:?([^\s,]+)(?:[ \t]+(.*))?$/m;
 
 /** A comment in either syntax, or a line that starts with "# ". */
 export const COMMENT = /\/\/.*|\/\*[^]*?\*\/|;.*|#(?=\s).*/;
@@ -21,7 +22,7 @@ function skipPreamble(text: string, from: number): number {
 export function syntaxOf(text: string): HistorySyntax {
   const recordStart = skipPreamble(text, 0);
   if (text[recordStart] === '{') return text[skipPreamble(text, recordStart + 1)] === ':' ? 'edn' : 'json';
-  return LOG_EVENT.test(text) ? 'log' : 'json';
+  return JEPSEN_LOG_EVENT.test(text) ? 'log' : 'json';
 }
 
 /** Distinguishes a history file from a scenario file. `head` is the beginning of the file's text. */

@@ -19,7 +19,7 @@ export interface HistoryFile {
   /** The record of each operation. For Jepsen, this is the `:ok` record if there is one, otherwise the `:invoke`. */
   readonly spans: readonly SourceSpan[];
   /** Whether several operations are on one line, so that only the column tells them apart. */
-  readonly sharesLines: boolean;
+  readonly hasSharedLines: boolean;
   /** Each warning, with the first line that it applies to. */
   readonly warnings: ReadonlyMap<string, number>;
 }
@@ -35,7 +35,7 @@ export interface HistoryProblem {
 export type ReadHistoryResult = ({ readonly ok: true } & HistoryFile) | ({ readonly ok: false } & HistoryProblem);
 
 /** An operation with the record that it came from. */
-export interface SourcedOperation {
+export interface OperationWithSpan {
   readonly operation: HistoryOperation;
   readonly span: SourceSpan;
 }

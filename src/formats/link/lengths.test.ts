@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { defaultRun } from '../../sim/index.ts';
 import { readLink, writeRunLink } from './index.ts';
-import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
+import { randomBranchedRun, randomUserHistory, toSharedRun } from './testing/random-sessions.ts';
 
 // Links must stay short: a chat message holds 2,000 characters, and a projected QR code about 1,000.
-const VIEW_STATE = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2 } as const;
+const VIEW_STATE = { view: 'space-time', tab: 'rules', selection: 'S3', viewAsServer: 2 } as const;
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 test.each([
@@ -13,10 +13,10 @@ test.each([
   [200, 1500],
 ])('a link with %i commands and a view state fits in %i characters', async (commandCount, maxLength) => {
   for (const seed of SEEDS) {
-    const sharedRun = toSharedRun(randomSession(seed, commandCount), VIEW_STATE, 'Monday, group 2');
+    const sharedRun = toSharedRun(randomUserHistory(seed, commandCount), VIEW_STATE, 'Monday, group 2');
     const hash = await writeRunLink(sharedRun);
     expect(hash.length).toBeLessThanOrEqual(maxLength);
-    expect(await readLink(hash)).toEqual({ kind: 'run', shared: sharedRun });
+    expect(await readLink(hash)).toEqual({ kind: 'run', sharedRun });
   }
 });
 
@@ -25,15 +25,15 @@ test('a link with 20 commands, custom settings and nine servers fits in 300 char
     const run = defaultRun(seed * 0x10001001, 9);
     // `dials` holds the settings. Loss is in parts per thousand, and latency is in microseconds.
     const options = { ...run.options, noop: false, dials: { ...run.options.dials, loss: 100, diskLatency: 2000 } };
-    const sharedRun = toSharedRun(randomSession(seed, 20, { ...run, options }));
+    const sharedRun = toSharedRun(randomUserHistory(seed, 20, { ...run, options }));
     expect((await writeRunLink(sharedRun)).length).toBeLessThanOrEqual(300);
   }
 });
 
 test('four branches add at most 160 characters, because shared commands are stored once', async () => {
   for (const seed of SEEDS) {
-    const unbranchedLink = await writeRunLink(toSharedRun(randomSession(seed, 20)));
-    const branchedLink = await writeRunLink(branchedSession(seed, 20, 4));
+    const unbranchedLink = await writeRunLink(toSharedRun(randomUserHistory(seed, 20)));
+    const branchedLink = await writeRunLink(randomBranchedRun(seed, 20, 4));
     expect(branchedLink.length - unbranchedLink.length).toBeLessThanOrEqual(160);
   }
 });

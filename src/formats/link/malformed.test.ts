@@ -6,25 +6,25 @@ import { fromBase64url } from './payload/base64url.ts';
 import { type ParsedLink, readLink, writeRunLink, writeScenarioLink } from './index.ts';
 import { encodePayload } from './payload/encoder.ts';
 import { wrapPayload, wrapBytes } from './payload/envelope.ts';
-import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { randomBranchedRun, randomUserHistory, toSharedRun } from './testing/random-sessions.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
-const LINK_COUNT = cases(2000);
+const LINK_COUNT = scaledCaseCount(2000);
 
 const SHARED_RUNS = [
-  toSharedRun(randomSession(1, 0)),
-  toSharedRun(randomSession(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
-  branchedSession(3, 10, 3),
+  toSharedRun(randomUserHistory(1, 0)),
+  toSharedRun(randomUserHistory(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
+  randomBranchedRun(3, 10, 3),
 ];
 const PAYLOADS = SHARED_RUNS.map(encodePayload);
 const LINKS = await Promise.all(SHARED_RUNS.map(writeRunLink));
-// `taken` counts the events at the time `at`, and `as` is the server whose point of view is shown.
+// `taken` counts the events at the time `at`.
 const READABLE_LINKS = [
-  writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', as: 2 }),
+  writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', viewAsServer: 2 }),
   '#cluster?seed=7&servers=9',
 ];
 
-const FRAGMENTS = [
+const HOSTILE_FRAGMENTS = [
   ...['%', '%25', '%ff', '&amp;', '#', '?', '=', '~', '..', '-1', '1e99', '<script>', '\u0000', '\u202e', '\ud800'],
   ...['null', '[]', '{}', '""', '9007199254740993', ',', ']', '"__proto__"', 'true', '[[[[', '𝒳', ' ', '\n'],
 ];
@@ -37,7 +37,7 @@ function corruptText(text: string, random: RandomSource): string {
     const end = Math.min(result.length, start + random(6));
     const replacement = [
       '',
-      FRAGMENTS[random(FRAGMENTS.length - 1)]!,
+      HOSTILE_FRAGMENTS[random(HOSTILE_FRAGMENTS.length - 1)]!,
       String.fromCharCode(random(1) === 0 ? random(127) : random(0xffff)),
       String(random(1 << random(30)) - random(1) * 5),
       result.slice(start, end).repeat(1 + random(2)),
@@ -90,7 +90,7 @@ function findDefect(hash: string, parsedLink: ParsedLink): string {
       if (parsedLink.text !== hash) return 'the text is not kept';
       return /^[A-Z].{20,700}\.$/su.test(parsedLink.problem) ? '' : `malformed message: ${parsedLink.problem}`;
     case 'run': {
-      const { run, moment, end, title, branches } = parsedLink.shared;
+      const { run, moment, end, title, branches } = parsedLink.sharedRun;
       const { simulatorVersion } = run;
       const parsed = parseRun({ ...run, simulatorVersion: Math.min(simulatorVersion, SIMULATOR_VERSION) });
       if (!parsed.ok) return parsed.problem;

@@ -13,9 +13,9 @@ export const linkMessages = {
   corrupted: `This link is corrupted: its checksum does not match its contents. ${ASK_SENDER}`,
   wrongLength: (length: number) =>
     `This link is corrupted: its header gives an impossible length of ${length} characters. Links are case-sensitive, so check that the capitalization has not changed. ${ASK_SENDER}`,
-  tooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
-  tooLong: 'This link cannot be opened, because it exceeds the length limit.',
-  newer: (feature: string) =>
+  payloadTooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
+  linkTooLong: 'This link cannot be opened, because it exceeds the length limit.',
+  needsNewerVersion: (feature: string) =>
     `This link was created with a newer version of Raftarium and uses ${feature}. Reload the page to update, or ask the sender for the scenario file.`,
   unknownFormat: 'an unknown format',
   unknownCommand: 'an unknown action',
@@ -29,8 +29,8 @@ export const linkMessages = {
   optionsUnreadable: 'Its options are malformed.',
   numberExpected: 'One of its fields should contain a number but does not.',
   textExpected: 'One of its fields should contain text but does not.',
-  answersMissing: 'It contains a question with fewer than two answer choices.',
-  endsTooEarly: 'The time in the link is later than the end of the run.',
+  tooFewAnswers: 'It contains a question with fewer than two answer choices.',
+  timeAfterEnd: 'The time in the link is later than the end of the run.',
   invalidTime: 'It points to an invalid time.',
   tooManyBranches: (max: number) => `It has more than ${max} branches.`,
 

@@ -17,21 +17,23 @@ export async function readLink(hash: string): Promise<ParsedLink> {
 }
 
 async function parseHash(hash: string): Promise<ParsedLink | { problem: string }> {
-  if (hash.length > MAX_HASH_LENGTH) return { problem: linkMessages.tooLong };
+  if (hash.length > MAX_HASH_LENGTH) return { problem: linkMessages.linkTooLong };
   const text = cleanUpHash(hash);
   if (text === '') return { kind: 'none' };
   const version = text.charAt(0);
   if (version === LINK_VERSION) return readRun(text.slice(1));
-  return /[2-9]/.test(version) ? { problem: linkMessages.newer(linkMessages.unknownFormat) } : parseReadableLink(text);
+  return /[2-9]/.test(version)
+    ? { problem: linkMessages.needsNewerVersion(linkMessages.unknownFormat) }
+    : parseReadableLink(text);
 }
 
 async function readRun(envelope: string): Promise<ParsedLink | { problem: string }> {
   const payload = await unwrapPayload(envelope);
   if ('problem' in payload) return payload;
   try {
-    return { kind: 'run', shared: decodePayload(payload.text) };
+    return { kind: 'run', sharedRun: decodePayload(payload.text) };
   } catch (error) {
-    if (error instanceof NewerLinkError) return { problem: linkMessages.newer(error.message) };
+    if (error instanceof NewerLinkError) return { problem: linkMessages.needsNewerVersion(error.message) };
     if (error instanceof InvalidLinkError) return { problem: linkMessages.cannotOpen(error.message) };
     throw error;
   }

@@ -7,7 +7,7 @@ import { type ParsedLink, readLink, writeRunLink } from './index.ts';
 
 const ONE_VOTE_RUN = {
   kind: 'run',
-  shared: {
+  sharedRun: {
     run: {
       simulatorVersion: 1,
       seed: 1523,
@@ -34,7 +34,7 @@ const ONE_VOTE_RUN = {
     branches: null,
     moment: { events: 5, now: 0 },
     end: { events: 5, now: 0 },
-    look: {},
+    viewState: {},
     title: 'One vote',
     story: [
       {
@@ -46,14 +46,14 @@ const ONE_VOTE_RUN = {
   },
 } as const satisfies ParsedLink;
 
-// `dials` holds the settings and `look` the view state. `after` and `taken` count earlier events at the same time.
+// `dials` holds the settings. `after` and `taken` count earlier events at the same time.
 // In a branch, `acted` means that a command created it, and `shared` counts the commands inherited from its parent.
 const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 7,
@@ -80,7 +80,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         branches: null,
         moment: { events: 0, now: 0 },
         end: { events: 0, now: 0 },
-        look: {},
+        viewState: {},
         title: '',
       },
     },
@@ -89,7 +89,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     '#1AAE9UeAULY69UsNADIRfxaOGRiaS7k5nu8STDoaCMnZhHAcM8Q_-CQkFT8Ob8GLMAbuldj_tjtFKalP1kjp0jPRvYEdE1LCoGOuuK64l071I4tW5R-Yz36ZBmTn47FMVnwyHBj3zOfn-igrgAjAqinfhntzfrWV5MfaV5Whsx7Ix1m1G7JXCD_UDCxGOBt9iwQ_CsAGnWHCOmVOPC6FXZ41Zc_nl4eVqWw9d1y7zzSUf1n65PxnAHYuxyJIkIWO8Kir5AKcSdzCPVd3ES9s1gDCtx2YGhAfOLKAg5HcxQ4mwPTXTJQr0qt9D-QM',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 4294967295,
@@ -143,7 +143,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         branches: null,
         moment: { events: 1234, now: 1288000 },
         end: { events: 5000, now: 62000000 },
-        look: { view: 'space-time', tab: 'rules', selection: 'S1:4', as: 2, rule: 'CM-1' },
+        viewState: { view: 'space-time', tab: 'rules', selection: 'S1:4', viewAsServer: 2, rule: 'CM-1' },
         title: 'Every command',
       },
     },
@@ -152,7 +152,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     '#1AACsxEglPYvLCsJAEAT_Zc91mMlmN_FqTn7DMAfRCEIeYCLRvxc3It3QRUGb0hJRLHE7D0tP_m2Dog0WLvM43tfl-O7m57QGwjBv_WPpij5N1_4V3LEWFREOCLpXqQStihdB459q0g6JqmymEcdMyd8_Sk12LFIT3RFMKHH_AA',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 8,
@@ -184,7 +184,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         branches: null,
         moment: { events: 0, now: 0 },
         end: { events: 0, now: 0 },
-        look: {},
+        viewState: {},
         title: '',
       },
     },
@@ -193,7 +193,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     '#1AAB8wlaPTYxBCoBADAO_Ij0HaVyK-AofsPSwB2HPIqi_l6roJjkEMiQTIwz6OXNS0DQEi4T82RIMmQ2dVDG8sEJ4Ny1JPGCZt7qs3V5OAdEe878GIX3lQYq7Xw',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 7,
@@ -250,19 +250,19 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         },
         moment: { events: 190, now: 1500000 },
         end: { events: 240, now: 2000000 },
-        look: {},
+        viewState: {},
         title: '',
       },
     },
   ],
-  ['#figure-8', { kind: 'scenario', name: 'figure-8', place: null, look: {} }],
+  ['#figure-8', { kind: 'scenario', name: 'figure-8', position: null, viewState: {} }],
   [
     '#figure-8?at=1.288.2&view=space-time&tab=rules&select=S3&as=2',
     {
       kind: 'scenario',
       name: 'figure-8',
-      place: { at: 1288000, taken: 2 },
-      look: { view: 'space-time', tab: 'rules', selection: 'S3', as: 2 },
+      position: { at: 1288000, taken: 2 },
+      viewState: { view: 'space-time', tab: 'rules', selection: 'S3', viewAsServer: 2 },
     },
   ],
   [
@@ -270,8 +270,8 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     {
       kind: 'scenario',
       name: 'figure-8',
-      place: { at: 61234567, taken: 12 },
-      look: { selection: 'S1:4', rule: 'CM-1' },
+      position: { at: 61234567, taken: 12 },
+      viewState: { selection: 'S1:4', rule: 'CM-1' },
     },
   ],
   ['#cluster?seed=7&servers=9', { kind: 'cluster', seed: 7, servers: 9 }],
@@ -288,7 +288,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     '#1AACkOPuYLYyxCoNAEER_Ra6eYnfPQy1jYlJaGALhuOIECYJYBBXy9-H2nOY9BmY8g8WWcCB4qbB99wlSn2yUAd4SmGAZjgIIpqGUC7dSg9WvLFnu8rDZbs8-S_fO3F8Ek84I7LRJY4iq_g5b_M3rp4hHnJc4LpMJfw',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 1234,
@@ -329,7 +329,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         branches: null,
         moment: { events: 300, now: 1500000 },
         end: { events: 400, now: 1700000 },
-        look: {},
+        viewState: {},
         title: 'Staying available',
       },
     },
@@ -338,7 +338,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
     '#1AACyBrydJY0xC8IwFIT_imQ-JC8vaXG1i4pQ0TFkqPK0HWIhjf9fktxy3x0H5wlk2IKh4blHTj8B9fDqNU_fj2xHea9JhjXGJasQoKGhDrrotD9PxBWvjqrfjK1-oZZHtg3ubB1MxYd1A7iDVfCsNcjVGl3hNik3asyzpF2U-JS0qfAH',
     {
       kind: 'run',
-      shared: {
+      sharedRun: {
         run: {
           simulatorVersion: 1,
           seed: 1234,
@@ -376,7 +376,7 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
         branches: null,
         moment: { events: 300, now: 1500000 },
         end: { events: 900, now: 2700000 },
-        look: {},
+        viewState: {},
         title: 'Other members',
       },
     },
@@ -393,8 +393,10 @@ test.each(RELEASED_LINKS.map(([hash, expected]) => [hash.slice(0, 40), hash, exp
 
 // New features get their own codes, so a run that doesn't use them must produce the same link as before. Older links
 // that end with `-` or `_` are the exception.
-const RUNS = RELEASED_LINKS.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(([hash]) => hash);
-test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))('writes %s unchanged', async (_, hash) => {
+const REPRODUCIBLE_RUN_LINKS = RELEASED_LINKS.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(
+  ([hash]) => hash,
+);
+test.each(REPRODUCIBLE_RUN_LINKS.map((hash) => [hash.slice(0, 40), hash]))('writes %s unchanged', async (_, hash) => {
   const parsed = await readLink(hash);
-  expect(parsed.kind === 'run' && (await writeRunLink(parsed.shared))).toBe(hash);
+  expect(parsed.kind === 'run' && (await writeRunLink(parsed.sharedRun))).toBe(hash);
 });

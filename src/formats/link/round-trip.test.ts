@@ -4,17 +4,23 @@ import { COMMANDS, createWorld, defaultRun, parseRun, type Run, type RunCommand 
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { readLink, writeRunLink } from './index.ts';
-import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
+import { randomBranchedRun, randomUserHistory, toSharedRun } from './testing/random-sessions.ts';
 import type { SharedRun } from './types.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
 const START = { events: 0, now: 0 };
-/** Shares a run at its first moment. `look` is the view state. */
-const atStart = (run: Run): SharedRun => ({ run, branches: null, moment: START, end: START, look: {}, title: '' });
+const shareAtStart = (run: Run): SharedRun => ({
+  run,
+  branches: null,
+  moment: START,
+  end: START,
+  viewState: {},
+  title: '',
+});
 
 async function roundTrip(shared: SharedRun): Promise<unknown> {
   const parsed = await readLink(await writeRunLink(shared));
-  return parsed.kind === 'run' ? parsed.shared : parsed;
+  return parsed.kind === 'run' ? parsed.sharedRun : parsed;
 }
 
 /** Generates well-formed commands, whether or not they would have any effect in the run. */
@@ -34,11 +40,11 @@ function randomCommands(seed: number, servers: number): readonly RunCommand[] {
 
 describe('writing and then reading a link preserves', () => {
   test('random commands in clusters of any size', async () => {
-    for (let seed = 1; seed <= cases(100); seed++) {
+    for (let seed = 1; seed <= scaledCaseCount(100); seed++) {
       const run = { ...defaultRun(seed * 7_654_321, 1 + (seed % 51)), commands: randomCommands(seed, 1 + (seed % 51)) };
       // Skip invalid runs, such as those with a minimum timeout above the maximum, or a partition of a single server.
       const parsed = parseRun(run);
-      if (parsed.ok) expect(await roundTrip(atStart(parsed.run))).toEqual(atStart(parsed.run));
+      if (parsed.ok) expect(await roundTrip(shareAtStart(parsed.run))).toEqual(shareAtStart(parsed.run));
     }
   });
 
@@ -50,7 +56,7 @@ describe('writing and then reading a link preserves', () => {
       { id: 1, currentTerm: 6, votedFor: 0, log: [1, 1, 4, 6] },
       { id: 3, currentTerm: 4, votedFor: 3, log: [] },
     ];
-    const shared = atStart({
+    const shared = shareAtStart({
       ...run,
       clock: 'manual',
       initial,
@@ -71,7 +77,7 @@ describe('writing and then reading a link preserves', () => {
         const value = writtenValue.length > 16 ? '' : writtenValue;
         const args = { op: 'set', key: 'x', value, target: 0 };
         const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args } as const] };
-        const shared = { ...atStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
+        const shared = { ...shareAtStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
         expect(await roundTrip(shared)).toEqual(shared);
       }),
     );
@@ -79,16 +85,15 @@ describe('writing and then reading a link preserves', () => {
 
   test('branches, the current moment, the end and the view state', async () => {
     for (let seed = 1; seed <= 10; seed++) {
-      const shared = branchedSession(seed, 20, seed % 6);
-      // `as` is the server whose point of view is shown.
-      const viewState = { view: 'logs', tab: 'inspect', selection: 'S1:4', as: 5, rule: 'RV-3' } as const;
-      const sharedRun = { ...shared, moment: { events: 17, now: 123_456 }, look: viewState, title: 'Two branches' };
+      const shared = randomBranchedRun(seed, 20, seed % 6);
+      const viewState = { view: 'logs', tab: 'inspect', selection: 'S1:4', viewAsServer: 5, rule: 'RV-3' } as const;
+      const sharedRun = { ...shared, moment: { events: 17, now: 123_456 }, viewState, title: 'Two branches' };
       expect(await roundTrip(sharedRun)).toEqual(sharedRun);
     }
   });
 
   test('the story: the name of a library scenario, or steps with notes and questions', async () => {
-    const libraryRun = { ...atStart(defaultRun(1)), story: 'figure-8' };
+    const libraryRun = { ...shareAtStart(defaultRun(1)), story: 'figure-8' };
     expect(await roundTrip(libraryRun)).toEqual(libraryRun);
     const answers = [
       { text: 'Yes', right: false, because: 'Two of five is not a majority.' },
@@ -105,24 +110,24 @@ describe('writing and then reading a link preserves', () => {
         question: { text: 'Now?', answers: withoutSolution, until: '' },
       },
     ] as const;
-    const shared = { ...atStart(defaultRun(1)), story };
+    const shared = { ...shareAtStart(defaultRun(1)), story };
     expect(await roundTrip(shared)).toEqual(shared);
   });
 
   test('joined emoji in a title, but not text direction overrides', async () => {
-    const runWithTitle = (title: string) => ({ ...atStart(defaultRun(1)), title });
+    const runWithTitle = (title: string) => ({ ...shareAtStart(defaultRun(1)), title });
     expect(await roundTrip(runWithTitle('👩‍🏫 Raft'))).toEqual(runWithTitle('👩‍🏫 Raft'));
     expect(await roundTrip(runWithTitle('a\u202eb'))).toEqual(runWithTitle('a b'));
   });
 
   test('a run of 5,000 commands', async () => {
-    const shared = toSharedRun(randomSession(1, 5000));
+    const shared = toSharedRun(randomUserHistory(1, 5000));
     expect(await roundTrip(shared)).toEqual(shared);
   });
 
   test('the simulator version, even if it is newer than this one', async () => {
     for (const simulatorVersion of [1, 2, 77]) {
-      const shared = atStart({ ...defaultRun(1), simulatorVersion });
+      const shared = shareAtStart({ ...defaultRun(1), simulatorVersion });
       expect(await roundTrip(shared)).toEqual(shared);
     }
   });

@@ -7,16 +7,13 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 export type ParsedLink =
   | { readonly kind: 'none' }
   /** `#1<payload>`: a complete run, encoded in the link. */
-  | { readonly kind: 'run'; readonly shared: SharedRun }
-  /**
-   * `#figure-8?at=1.288.2&view=space-time`: a library scenario. `place` is the position to open, and `look` is the view
-   * state.
-   */
+  | { readonly kind: 'run'; readonly sharedRun: SharedRun }
+  /** `#figure-8?at=1.288.2&view=space-time`: a library scenario. */
   | {
       readonly kind: 'scenario';
       readonly name: string;
-      readonly place: LinkPosition | null;
-      readonly look: LinkViewState;
+      readonly position: LinkPosition | null;
+      readonly viewState: LinkViewState;
     }
   /**
    * `#lesson/losing-a-leader/acked`: a lesson id and a step id. If `step` is '', the lesson resumes where the student
@@ -55,8 +52,7 @@ export interface SharedRun {
   readonly moment: Moment;
   /** How far the current branch has been simulated. */
   readonly end: Moment;
-  /** The view state to restore. */
-  readonly look: LinkViewState;
+  readonly viewState: LinkViewState;
   /** The title that the sender entered, or '' if there is none. */
   readonly title: string;
   /** The run's notes and questions, if any: the name of a library scenario, or a list of steps. */
@@ -78,6 +74,6 @@ export interface LinkViewState {
   /** A server ("S3"), message ("m7"), network link ("S1-S2"), log entry ("S1:4") or event ("e120"). */
   readonly selection?: string;
   /** The id of the server whose point of view is shown. */
-  readonly as?: number;
+  readonly viewAsServer?: number;
   readonly rule?: RuleId;
 }

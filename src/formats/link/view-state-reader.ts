@@ -6,41 +6,41 @@ import type { LinkViewState } from './types.ts';
 
 interface FieldReader {
   /** Describes the valid values, for an error message. */
-  readonly allowed: string;
+  readonly allowedValuesText: string;
   /** The values that mean the same as omitting the parameter. */
-  readonly defaults?: readonly string[];
+  readonly defaultValues?: readonly string[];
   /** Returns undefined for an invalid value. */
   read(text: string): LinkViewState[keyof LinkViewState] | undefined;
 }
 
-const matching = (pattern: RegExp) => (text: string) => (pattern.test(text) ? text : undefined);
-const matchingLowercase = (pattern: RegExp) => (text: string) => matching(pattern)(text.toLowerCase());
+const acceptIfMatches = (pattern: RegExp) => (text: string) => (pattern.test(text) ? text : undefined);
+const acceptIfLowercaseMatches = (pattern: RegExp) => (text: string) => acceptIfMatches(pattern)(text.toLowerCase());
 
 export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReader>> = {
   view: {
-    allowed: 'cluster, space-time or logs',
+    allowedValuesText: 'cluster, space-time or logs',
     // `stage` is the former name of `cluster`.
-    defaults: ['cluster', 'stage'],
-    read: matchingLowercase(/^(space-time|logs)$/),
+    defaultValues: ['cluster', 'stage'],
+    read: acceptIfLowercaseMatches(/^(space-time|logs)$/),
   },
   tab: {
-    allowed: 'the name of a tab, such as rules',
-    read: matchingLowercase(/^[a-z][a-z-]{1,19}$/),
+    allowedValuesText: 'the name of a tab, such as rules',
+    read: acceptIfLowercaseMatches(/^[a-z][a-z-]{1,19}$/),
   },
   selection: {
-    allowed: 'a server (S3), a message (m7), a network link (S1-S2), an entry (S1:4), an event (e120) or a client (C1)',
-    read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
+    allowedValuesText:
+      'a server (S3), a message (m7), a network link (S1-S2), an entry (S1:4), an event (e120) or a client (C1)',
+    read: acceptIfMatches(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
-  // The server whose point of view is shown.
-  as: {
-    allowed: `a server number from 1 to ${MAX_SERVER_ID}, such as 2`,
+  viewAsServer: {
+    allowedValuesText: `a server number from 1 to ${MAX_SERVER_ID}, such as 2`,
     read(text) {
       const number = text.replace(/^S/i, '');
       return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;
     },
   },
   rule: {
-    allowed: 'a rule id, such as RV-3',
+    allowedValuesText: 'a rule id, such as RV-3',
     read(text) {
       const id = text.toUpperCase();
       return Object.hasOwn(RULES, id) ? (id as RuleId) : undefined;

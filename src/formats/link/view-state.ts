@@ -5,17 +5,13 @@ import type { LinkViewState } from './types.ts';
 
 const MAX_TITLE_LENGTH = 80;
 
-/**
- * A field's index is its position in a link's payload, so this list is append-only. `name` is its parameter in a
- * readable link.
- */
-export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; readonly name: string }[] = [
-  { key: 'view', name: 'view' },
-  { key: 'tab', name: 'tab' },
-  { key: 'selection', name: 'select' },
-  // The server whose point of view is shown.
-  { key: 'as', name: 'as' },
-  { key: 'rule', name: 'rule' },
+/** A field's index is its position in a link's payload, so this list is append-only. */
+export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; readonly parameterName: string }[] = [
+  { key: 'view', parameterName: 'view' },
+  { key: 'tab', parameterName: 'tab' },
+  { key: 'selection', parameterName: 'select' },
+  { key: 'viewAsServer', parameterName: 'as' },
+  { key: 'rule', parameterName: 'rule' },
 ];
 
 /** Returns the fields by position, with 0 for an omitted field. */

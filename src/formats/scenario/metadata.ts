@@ -9,8 +9,7 @@ export interface ScenarioMetadata {
   readonly correction: string;
   /** Tasks for the student, one line each. */
   readonly tasks: readonly string[];
-  /** Notes for the teacher. */
-  readonly teacher: string;
+  readonly instructorNotes: string;
   readonly minutes: number;
   /** The relevant sections of the paper or dissertation, such as "§5.4.2". */
   readonly sections: readonly string[];
@@ -18,17 +17,21 @@ export interface ScenarioMetadata {
   readonly shows: 'timeline' | 'logs';
 }
 
-/** In a file, only the title is required. */
-export type FileMetadata = Pick<ScenarioMetadata, 'title'> & Partial<ScenarioMetadata>;
+/** In a file, only the title is required, and the instructor notes are called `teacher`. */
+export interface FileMetadata extends Partial<Omit<ScenarioMetadata, 'instructorNotes'>> {
+  readonly title: string;
+  readonly teacher?: string;
+}
 
-export const readMetadata = (file: FileMetadata): ScenarioMetadata => ({
-  title: file.title,
-  goal: file.goal ?? '',
-  misconception: file.misconception ?? '',
-  correction: file.correction ?? '',
-  tasks: file.tasks ?? [],
-  teacher: file.teacher ?? '',
-  minutes: file.minutes ?? 0,
-  sections: file.sections ?? [],
-  shows: file.shows === 'logs' ? 'logs' : 'timeline',
+/** Extracts the metadata from a file or from a parsed scenario, and fills in the defaults. */
+export const readMetadata = (source: FileMetadata | ScenarioMetadata): ScenarioMetadata => ({
+  title: source.title,
+  goal: source.goal ?? '',
+  misconception: source.misconception ?? '',
+  correction: source.correction ?? '',
+  tasks: source.tasks ?? [],
+  instructorNotes: 'instructorNotes' in source ? source.instructorNotes : (source.teacher ?? ''),
+  minutes: source.minutes ?? 0,
+  sections: source.sections ?? [],
+  shows: source.shows === 'logs' ? 'logs' : 'timeline',
 });

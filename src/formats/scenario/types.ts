@@ -11,7 +11,7 @@ import type { ExpectationName } from './expectations/index.ts';
 
 export interface Scenario extends ScenarioMetadata {
   /** The initial run, which has no commands. */
-  readonly start: Run;
+  readonly initialRun: Run;
   readonly steps: readonly ScenarioStep[];
   /** The expectations that must hold after the last step. */
   readonly expect: readonly ScenarioExpectation[];
@@ -33,10 +33,10 @@ export interface ScenarioStep {
 export type StepWait =
   /** Waits until the time `at`, and then for `after` events at exactly that time. */
   | { readonly kind: 'at'; readonly at: Micros; readonly after: number }
-  /** Waits for the duration `by` after the previous step. */
-  | { readonly kind: 'later'; readonly by: Micros }
-  /** Waits until a condition from `sim/conditions` holds. The step fails if that takes longer than `within`. */
-  | { readonly kind: 'until'; readonly condition: string; readonly args: CommandArgs; readonly within: Micros };
+  /** Waits for `duration` after the previous step. */
+  | { readonly kind: 'delay'; readonly duration: Micros }
+  /** Waits until a condition from `sim/conditions` holds. The step fails if that takes longer than `timeLimit`. */
+  | { readonly kind: 'until'; readonly condition: string; readonly args: CommandArgs; readonly timeLimit: Micros };
 
 /** A command from `sim/commands`, or a verb from `verbs/` that expands to several commands. */
 export interface StepAction {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
-import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { advance, createHistory, type History, issueCommand } from '../../history/index.ts';
 import { toArray } from '../../sim/index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
@@ -18,18 +18,18 @@ test.each([3, 4, 5])(
     const history = randomClientHistory(seed);
     const lines = linesOf(history);
     const { clients, nodes } = history.end;
-    // `clients.closed` holds the finished operations, and `t` is the time of a trace line.
+    // `t` is the time of a trace line.
     const completions = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
     expect(completions.length).toBeGreaterThan(5);
     expect(completions).toMatchObject(
-      toArray(clients.closed).map(({ id, client, returnedAt, outcome, result }) => ({
+      toArray(clients.finishedOperations).map(({ id, client, returnedAt, outcome, result }) => ({
         t: returnedAt,
         operation: { id, client, outcome, ...(outcome === 'done' && { result }) },
       })),
     );
-    for (const { id, server, clock, stalled } of nodes) {
+    for (const { id, server, clock, isPausedWithClockRunning } of nodes) {
       // `round` is the leader's latest heartbeat round. A line's `serving` is the server's state for serving reads.
-      const { round, leaseUntil } = roundsOf(server);
+      const { round, leaseUntil } = heartbeatRoundsOf(server);
       const readState = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
       expect(readState ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
         reads: waitingReadsOf(server),
@@ -37,8 +37,11 @@ test.each([3, 4, 5])(
         leaseUntil,
       });
       const tracedServer = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
-      // `stalled` means that the server is paused while its clock keeps running.
-      expect([tracedServer.clockRate ?? 100, tracedServer.stalled ?? false]).toEqual([clock.rate, stalled]);
+      // In a trace, `stalled` means that the server is paused while its clock keeps running.
+      expect([tracedServer.clockRate ?? 100, tracedServer.stalled ?? false]).toEqual([
+        clock.ratePercent,
+        isPausedWithClockRunning,
+      ]);
     }
   },
 );

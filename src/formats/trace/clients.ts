@@ -1,11 +1,11 @@
 /** Builds the client-related fields of a trace: commands, operations, and a server's state for serving reads. */
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
-import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
 import type { Command, Server } from '../../raft/core/types.ts';
 import { clientCommandText, type SimEvent, type SimOperation } from '../../sim/index.ts';
 import { deepEqual } from '../../sim/util/append-only-list.ts';
-import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
+import type { TraceCommand, TraceLine, TraceOperation, TraceReadState } from './types.ts';
 
 export function toTraceCommand(command: Command): TraceCommand {
   // The session id and the sequence number, or null if the command was sent without a session.
@@ -19,12 +19,11 @@ export function toTraceCommand(command: Command): TraceCommand {
 }
 
 export function clientFields({ id, operation, before, after }: SimEvent): Pick<TraceLine, 'operation' | 'serving'> {
-  // `askedBy` and `returnedBy` are the ids of the events that started and ended the operation.
-  const startsOrEndsOperation = operation?.askedBy === id || operation?.returnedBy === id;
-  const readState = after && servingOf(after);
+  const startsOrEndsOperation = operation?.lastRequestEventId === id || operation?.returnEventId === id;
+  const readState = after && readStateOf(after);
   return {
     ...(startsOrEndsOperation && { operation: operationOf(operation) }),
-    ...(before !== null && readState !== null && !deepEqual(servingOf(before), readState) && { serving: readState }),
+    ...(before !== null && readState !== null && !deepEqual(readStateOf(before), readState) && { serving: readState }),
   };
 }
 
@@ -32,7 +31,7 @@ function operationOf({
   id,
   client,
   command,
-  way: readMode,
+  readMode,
   attempts,
   retries,
   outcome,
@@ -56,8 +55,8 @@ function operationOf({
   };
 }
 
-function servingOf(server: Server): TraceServing {
+function readStateOf(server: Server): TraceReadState {
   // `round` is the leader's latest heartbeat round, and `leaseUntil` is the end of its lease.
-  const { round, leaseUntil } = roundsOf(server);
+  const { round, leaseUntil } = heartbeatRoundsOf(server);
   return { reads: waitingReadsOf(server), round, leaseUntil };
 }

@@ -7,7 +7,7 @@ import type { TraceHeader } from './types.ts';
 export const looksLikeTrace = (text: string): boolean => /^\s*\{\s*"raftarium"\s*:\s*"trace"/.test(text);
 
 /** Parses the first line of a trace. */
-export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }> {
+export function readTraceHeader(line: string): ParseResult<{ header: TraceHeader }> {
   let raw: Partial<Record<keyof TraceHeader, unknown>> | null;
   try {
     raw = JSON.parse(line) as typeof raw;
@@ -23,11 +23,11 @@ export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }
     return failure(
       'Line 1: “end” must give the number of events and the end time in microseconds (at most one year), such as {"events": 120, "now": 1500000}.',
     );
-  return { ok: true, head: { raftarium: 'trace', version: 1, run: parsed.run, end } };
+  return { ok: true, header: { raftarium: 'trace', version: 1, run: parsed.run, end } };
 }
 
 /** Replays the run of a trace up to the end of the trace. */
-export function playTrace({ run, end }: { readonly run: Run; readonly end: Moment }): History {
+export function replayTrace({ run, end }: { readonly run: Run; readonly end: Moment }): History {
   const history = createHistory(run);
   // The callback says that there is no time budget to run out of.
   catchUp(history, end, () => false);

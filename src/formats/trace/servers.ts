@@ -6,22 +6,30 @@ import { ACCURATE_CLOCK } from '../../sim/state/node.ts';
 import { toTraceCommand } from './clients.ts';
 import type { TraceServer, TraceSnapshot } from './types.ts';
 
-type State = Pick<SimNode, 'server' | 'status' | 'stalled' | 'clock'>;
+type TracedNodeState = Pick<SimNode, 'server' | 'status' | 'isPausedWithClockRunning' | 'clock'>;
 
 /**
  * Captures the state of all servers for `changedServers`. A shallow copy is enough, because server state is immutable.
  */
-export const serverStatesOf = (world: World): readonly State[] =>
-  world.nodes.map(({ server, status, stalled, clock }) => ({ server, status, stalled, clock }));
+export const serverStatesOf = (world: World): readonly TracedNodeState[] =>
+  world.nodes.map(({ server, status, isPausedWithClockRunning, clock }) => ({
+    server,
+    status,
+    isPausedWithClockRunning,
+    clock,
+  }));
 
 /** Returns the servers that changed or were added since `before`, or all servers if `before` is null. */
-export function changedServers(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
+export function changedServers(
+  before: readonly TracedNodeState[] | null,
+  world: World,
+): Readonly<Record<string, TraceServer>> {
   const changedNodes = world.nodes.filter((node, i) => differs(before?.[i], node));
   return Object.fromEntries(changedNodes.map((node) => [`S${node.id}`, toTraceServer(node)]));
 }
 
-function differs(a: State | undefined, b: State): boolean {
-  if (a?.status !== b.status || a.clock.rate !== b.clock.rate) return true;
+function differs(a: TracedNodeState | undefined, b: TracedNodeState): boolean {
+  if (a?.status !== b.status || a.clock.ratePercent !== b.clock.ratePercent) return true;
   if (a.server === b.server) return false;
   const [previous, current] = [a.server, b.server];
   return (
@@ -32,15 +40,14 @@ function differs(a: State | undefined, b: State): boolean {
   );
 }
 
-function toTraceServer({ server, status, stalled, clock }: State): TraceServer {
+function toTraceServer({ server, status, isPausedWithClockRunning, clock }: TracedNodeState): TraceServer {
   const { currentTerm, votedFor, log } = server.persistent;
   const { role, commitIndex, lastApplied } = server.volatile;
   return {
     up: status !== 'down',
     paused: status === 'paused',
-    // `stalled` means that the server is paused while its clock keeps running.
-    ...(stalled && { stalled }),
-    ...(clock.rate !== ACCURATE_CLOCK.rate && { clockRate: clock.rate }),
+    ...(isPausedWithClockRunning && { stalled: isPausedWithClockRunning }),
+    ...(clock.ratePercent !== ACCURATE_CLOCK.ratePercent && { clockRate: clock.ratePercent }),
     role: role.name,
     currentTerm,
     votedFor,

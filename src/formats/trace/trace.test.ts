@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/index.ts';
 import { advance, createHistory, type History, issueCommand, currentMoment, seekTime } from '../../history/index.ts';
 import { defaultRun, stateHash } from '../../sim/index.ts';
-import { busyHistory } from '../../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../../history/testing/random-histories.ts';
 import { MS } from '../../sim/util/time.ts';
-import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
+import { looksLikeTrace, replayTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
 import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
 
 const allLines = (history: History) => [...traceLines(history)];
@@ -16,19 +16,19 @@ const parsedLines = (history: History) =>
 function headerOf(line: string): TraceHeader {
   const result = readTraceHeader(line);
   if (!result.ok) throw new Error(result.problem);
-  return result.head;
+  return result.header;
 }
 
 test('the whole trace can be regenerated from its first line', () => {
   for (let seed = 1; seed <= 10; seed++) {
-    const lines = allLines(busyHistory(seed));
-    expect(allLines(playTrace(headerOf(lines[0]!)))).toEqual(lines);
+    const lines = allLines(randomCommandHistory(seed));
+    expect(allLines(replayTrace(headerOf(lines[0]!)))).toEqual(lines);
   }
 });
 
 test('applying the changes of every line in order gives the final server states', () => {
   for (let seed = 1; seed <= 5; seed++) {
-    const history = busyHistory(seed);
+    const history = randomCommandHistory(seed);
     const state: Record<string, TraceServer> = {};
     for (const { changed } of parsedLines(history)) Object.assign(state, changed);
     for (const { id, status, server } of history.end.nodes) {
@@ -45,7 +45,7 @@ test('applying the changes of every line in order gives the final server states'
 });
 
 test('a trace has a start line with all servers, and then one line per event, numbered from 1', () => {
-  const history = busyHistory(1);
+  const history = randomCommandHistory(1);
   const [start, ...events] = parsedLines(history);
   // `n` is the event number, and `t` is the time.
   expect(start).toMatchObject({ n: 0, t: 0, kind: 'start', server: '', rules: [] });
@@ -100,7 +100,7 @@ test("a server's key-value store can be rebuilt from the snapshot and the entrie
   advance(history, 3000 * MS);
   const state: Record<string, TraceServer> = {};
   for (const { changed } of parsedLines(history)) Object.assign(state, changed);
-  for (const { id, server, machine } of history.end.nodes) {
+  for (const { id, server, stateMachine } of history.end.nodes) {
     const { snapshot, log, lastApplied } = state[`S${id}`]!;
     expect(log[0]!.index).toBe(snapshot!.lastIncludedIndex + 1);
     expect(log.at(-1)!.index).toBe(lastIndex(server.persistent.log));
@@ -109,7 +109,7 @@ test("a server's key-value store can be rebuilt from the snapshot and the entrie
       const [key = '', value = ''] = command.split('=');
       if (index <= lastApplied && command !== '') rebuiltStore.set(key, value);
     }
-    expect([...rebuiltStore].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
+    expect([...rebuiltStore].sort()).toEqual(stateMachine.keys.map((key, i) => [key, stateMachine.values[i]]));
   }
   expect(parsedLines(history)).toContainEqual(
     expect.objectContaining({
@@ -139,11 +139,11 @@ test('a new server first appears in the line that adds it, and entries and snaps
   const state: Record<string, TraceServer> = {};
   for (const { changed } of lines) Object.assign(state, changed);
   expect(state['S1']!.snapshot).toMatchObject({ lastConfig: [1, 2, 3], members });
-  expect(allLines(playTrace(headerOf(allLines(history)[0]!)))).toEqual(allLines(history));
+  expect(allLines(replayTrace(headerOf(allLines(history)[0]!)))).toEqual(allLines(history));
 });
 
 test('slices of any size add up to the whole trace, and do not move the current position', () => {
-  const history = busyHistory(2);
+  const history = randomCommandHistory(2);
   const wholeTrace = allLines(history)
     .map((line) => `${line}\n`)
     .join('');
@@ -185,6 +185,6 @@ test.each([
 });
 
 test('looksLikeTrace distinguishes a trace from a scenario file', () => {
-  expect(looksLikeTrace(allLines(busyHistory(1)).join('\n'))).toBe(true);
+  expect(looksLikeTrace(allLines(randomCommandHistory(1)).join('\n'))).toBe(true);
   expect(looksLikeTrace('{ "raftarium": 1, "title": "trace" }')).toBe(false);
 });

@@ -31,7 +31,7 @@ export interface TraceLine {
   /** The client operation that this event starts or ends. */
   readonly operation?: TraceOperation;
   /** The state that `server` keeps for serving reads, if the event changed it. */
-  readonly serving?: TraceServing;
+  readonly serving?: TraceReadState;
   /** The ids of the rules that fired, including those that rejected something. */
   readonly rules: readonly string[];
   /**
@@ -95,7 +95,7 @@ export interface TraceOperation
   readonly way?: ReadModeId;
 }
 
-export interface TraceServing {
+export interface TraceReadState {
   readonly reads: readonly WaitingRead[];
   /**
    * The number of the leader's latest heartbeat round, or 0. `leaseUntil` is the end of its lease in microseconds of

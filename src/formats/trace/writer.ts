@@ -16,12 +16,12 @@ export function* traceLines(history: History, from = 0): Generator<string> {
   // Replay in a separate copy of the world, so that the history's current position doesn't move. Event 0 is on line 2,
   // so subtracting 3 gives the id of the event just before the first one to write.
   const world = worldAt(history, momentAfter(history, firstEventLine - 3));
-  if (from <= 1) yield JSON.stringify(startOf(world));
+  if (from <= 1) yield JSON.stringify(initialStateLine(world));
   while (world.events < history.end.events) {
     const before = serverStatesOf(world);
     const event = takeEvent(world);
     if (event === null) return;
-    yield JSON.stringify(lineOf(event, changedServers(before, world)));
+    yield JSON.stringify(eventLine(event, changedServers(before, world)));
   }
 }
 
@@ -51,23 +51,12 @@ function headerOf(history: History): TraceHeader {
   return { raftarium: 'trace', version: 1, run: history.end.run, end: endMoment(history) };
 }
 
-function startOf(world: World): TraceLine {
+function initialStateLine(world: World): TraceLine {
   return { n: 0, t: 0, kind: 'start', server: '', rules: [], changed: changedServers(null, world) };
 }
 
-function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
-  const {
-    id,
-    at,
-    kind,
-    server,
-    operation,
-    envelope,
-    lost: lossReason,
-    command,
-    refusal: rejection,
-    fired: firedRules,
-  } = event;
+function eventLine(event: SimEvent, changed: TraceLine['changed']): TraceLine {
+  const { id, at, kind, server, operation, envelope, lossReason, command, rejection, firedRules } = event;
   const rejectionField = rejection === null ? {} : { refused: rejection.reason };
   return {
     // Traces number events from 1, but event ids start at 0.

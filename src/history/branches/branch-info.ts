@@ -11,25 +11,26 @@ import type { BranchInfo } from './types.ts';
  * `end` of the shown branch may be out of date.
  */
 export function branchInfos(branches: Branches): readonly BranchInfo[] {
-  const { list, shown: shownId, infoCache } = branches;
-  if (infoCache !== null && infoCache.list === list && infoCache.shown === shownId) {
+  const { list, shownId, infoCache } = branches;
+  if (infoCache !== null && infoCache.list === list && infoCache.shownId === shownId) {
     const position = list.findIndex(({ id }) => id === shownId);
     // The cache is also out of date if the shown branch has since elected its first leader.
-    if ((infoCache.infos[position]!.leader === null) === (leaderOf(list[position]!) === null)) return infoCache.infos;
+    if ((infoCache.infos[position]!.firstLeader === null) === (leaderOf(list[position]!) === null))
+      return infoCache.infos;
   }
   const infos = list.map(infoOf);
-  branches.infoCache = { list, shown: shownId, infos };
+  branches.infoCache = { list, shownId, infos };
   return infos;
 }
 
 function infoOf(branch: Branch): BranchInfo {
   const { id, name, parent, fork, firstCommand, history } = branch;
   const message = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
-  return { id, name, parent, fork, firstCommand, ...message, end: endMoment(history), leader: leaderOf(branch) };
+  return { id, name, parent, fork, firstCommand, ...message, end: endMoment(history), firstLeader: leaderOf(branch) };
 }
 
 /** Returns the first leader elected after the fork, or null if there is none. */
-function leaderOf({ history, fork }: Branch): BranchInfo['leader'] {
+function leaderOf({ history, fork }: Branch): BranchInfo['firstLeader'] {
   const { timeline } = history;
   const { items: leaderMarks } = timeline.marks.leader;
   const electionMark = leaderMarks[countWhile(leaderMarks, ({ event }) => event < fork.events)];

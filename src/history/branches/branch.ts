@@ -22,27 +22,27 @@ export interface Branch {
 
 export interface BranchReplay {
   /** The rule, option or read mode that the replay turned on; null for a counterexample from the model checker. */
-  readonly turnedOn: WhatIfSwitch | null;
+  readonly enabledSwitch: WhatIfSwitch | null;
   /** The branch that was shown before the replay, and the position in it. Undo returns there. */
-  readonly from: BranchId;
-  readonly at: Moment;
+  readonly previousBranchId: BranchId;
+  readonly previousMoment: Moment;
   /** The number of commands that belong to the replay. Commands that the user issued later come after them. */
-  readonly commands: number;
+  readonly commandCount: number;
 }
 
 export interface Branches {
   /** The branches that the user sees, sorted by id. */
   list: readonly Branch[];
-  shown: BranchId;
+  shownId: BranchId;
   nextId: BranchId;
   /** The redo stack, with the next entry last. A new command clears it. */
-  undone: readonly RedoEntry[];
+  redoStack: readonly RedoEntry[];
   /** The branches removed since the last command. `undo` restores the most recent removal first. */
-  removed: readonly RemovedBranch[];
+  removedBranches: readonly RemovedBranch[];
   /** The last result of `branchInfos`, and the state it was computed from. */
   infoCache: {
     readonly list: readonly Branch[];
-    readonly shown: BranchId;
+    readonly shownId: BranchId;
     readonly infos: readonly BranchInfo[];
   } | null;
 }
@@ -52,7 +52,7 @@ export type RedoEntry =
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | {
       readonly kind: 'replay';
-      readonly turnedOn: BranchReplay['turnedOn'];
+      readonly enabledSwitch: BranchReplay['enabledSwitch'];
       readonly undoneBranch: Branch;
       /** The position in the undone branch at the time of the undo. */
       readonly at: Moment;
@@ -62,7 +62,7 @@ export type RedoEntry =
       readonly command: RunCommand;
       /** The branch that was shown, and the moment just after the command. */
       readonly shown: BranchId;
-      readonly after: Moment;
+      readonly momentAfterCommand: Moment;
       /**
        * The branch that contains the command. If nothing happened after the command, it is not listed and may have no
        * id.
@@ -71,11 +71,11 @@ export type RedoEntry =
       /**
        * The branch that kept its id and continues without the command; NO_BRANCH if the command had created its branch.
        */
-      readonly continuedAs: BranchId;
+      readonly branchWithoutCommand: BranchId;
       /**
        * A listed branch that already continued without the command and was merged by the undo; null if there was none.
        */
-      readonly replaced: Branch | null;
+      readonly mergedSibling: Branch | null;
     };
 
 interface RemovedBranch {
@@ -83,19 +83,19 @@ interface RemovedBranch {
   /** The removed branch and its descendants. */
   readonly subtree: readonly Branch[];
   readonly shown: BranchId;
-  readonly undone: readonly RedoEntry[];
+  readonly redoStack: readonly RedoEntry[];
 }
 
 export function createBranches(history: History): Branches {
   const fork = { events: 0, now: 0 };
   const rootBranch: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, firstCommand: null, history };
-  return { list: [rootBranch], shown: 1, nextId: 2, undone: [], removed: [], infoCache: null };
+  return { list: [rootBranch], shownId: 1, nextId: 2, redoStack: [], removedBranches: [], infoCache: null };
 }
 
 export const branchById = ({ list }: Branches, id: BranchId): Branch | undefined =>
   list.find((branch) => branch.id === id);
 
-export const shownBranch = (branches: Branches): Branch => branchById(branches, branches.shown)!;
+export const shownBranch = (branches: Branches): Branch => branchById(branches, branches.shownId)!;
 
 export const shownHistory = (branches: Branches): History => shownBranch(branches).history;
 
@@ -144,8 +144,8 @@ export function openBranch(branches: Branches, fields: Omit<Branch, 'id' | 'name
     parent: owningBranch(branches, currentBranch, fields.fork).id,
     ...fields,
   };
-  branches.undone = [];
-  branches.removed = [];
+  branches.redoStack = [];
+  branches.removedBranches = [];
   branches.list = [...branches.list, child];
-  branches.shown = child.id;
+  branches.shownId = child.id;
 }

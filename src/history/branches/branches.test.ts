@@ -25,7 +25,7 @@ import {
   undo,
 } from '../index.ts';
 import { advanceTo, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 import { compareBranches } from './comparison.ts';
 
 // With `target: 0`, the client chooses the server.
@@ -138,7 +138,6 @@ describe('issuing a command', () => {
   test('advances the manual clock by 1 ms, even in the past', () => {
     const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
     for (const server of [1, 2]) issueOnBranch(branches, 'timeout', { server });
-    // The 'key' filter keeps only important events, such as elections.
     const [firstKeyEvent] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
     expect(firstKeyEvent!.at).toBe(2 * MS);
     seek(shownHistory(branches), { events: firstKeyEvent!.id, now: 0 });
@@ -207,12 +206,12 @@ describe('undo and redo', () => {
     crash(branches, 1);
     const after = state(branches);
     undo(branches);
-    expect([branches.shown, branchTree(branches), state(branches)]).toEqual([1, [[1, 0, '']], before]);
+    expect([branches.shownId, branchTree(branches), state(branches)]).toEqual([1, [[1, 0, '']], before]);
     redo(branches);
-    expect([branches.shown, state(branches)]).toEqual([2, after]);
+    expect([branches.shownId, state(branches)]).toEqual([2, after]);
     runFor(branches, 500);
     undo(branches);
-    expect([branches.shown, branchTree(branches).length, state(branches)]).toEqual([1, 2, before]);
+    expect([branches.shownId, branchTree(branches).length, state(branches)]).toEqual([1, 2, before]);
   });
 
   test('undo in the past reverts the preceding command, and later branches move with that command', () => {
@@ -225,7 +224,7 @@ describe('undo and redo', () => {
     seekTime(shownHistory(branches), 1200 * MS);
     const before = branchTree(branches);
     undo(branches);
-    expect(branches.shown).toBe(1);
+    expect(branches.shownId).toBe(1);
     expect(shownHistory(branches).world.nodes.every(({ status }) => status === 'up')).toBe(true);
     expect(branchTree(branches)).toEqual([
       [1, 0, ''],
@@ -253,7 +252,7 @@ describe('undo and redo', () => {
     }
     expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'command']);
     removeBranch(branches, 2);
-    branches.removed = [];
+    branches.removedBranches = [];
     expect([undo(branches), branchInfos(branches).length]).toEqual([true, MAX_BRANCHES]);
   });
 
@@ -269,7 +268,7 @@ describe('undo and redo', () => {
   });
 
   test.each([1, 2, 3])('undoing every command of a random run restores each earlier state (seed %i)', (seed) => {
-    const branches = createBranches(busyHistory(seed, 25));
+    const branches = createBranches(randomCommandHistory(seed, 25));
     const { commands } = shownHistory(branches).world.run;
     const end = state(branches);
     for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
@@ -286,7 +285,7 @@ describe('undo and redo', () => {
       const { world } = shownHistory(branches);
       expect(world.events).toBe(replayedWorld.events);
       // With the manual clock, undo also reverts the time that the command took, so the hashes differ.
-      if (!world.manual) expect(stateHash(world)).toBe(stateHash(replayedWorld));
+      if (!world.isClockManual) expect(stateHash(world)).toBe(stateHash(replayedWorld));
     }
     expect(shownHistory(branches).world.run.commands).toEqual([]);
     while (redo(branches));
@@ -317,9 +316,9 @@ describe('branches', () => {
       [3, 2, 'crash'],
     ]);
     const infos = branchInfos(branches);
-    expect(infos[0]!.leader!.server).toBe(
-      listEvents(shownHistory(branches), { filter: 'key', limit: 1e6 }).rows.findLast(({ happenings }) =>
-        happenings.some(({ what }) => what === 'becomesLeader'),
+    expect(infos[0]!.firstLeader!.server).toBe(
+      listEvents(shownHistory(branches), { filter: 'key', limit: 1e6 }).rows.findLast(({ outcomes }) =>
+        outcomes.some(({ what }) => what === 'becomesLeader'),
       )!.server,
     );
     runFor(branches, 10);
@@ -341,7 +340,7 @@ describe('branches', () => {
     expect(currentMoment(shownHistory(branches)).now).toBeLessThan(now);
     seekTime(shownHistory(branches), 1300 * MS);
     showBranch(branches, 3);
-    expect([branches.shown, currentMoment(shownHistory(branches)).now]).toEqual([3, 1300 * MS]);
+    expect([branches.shownId, currentMoment(shownHistory(branches)).now]).toEqual([3, 1300 * MS]);
   });
 
   test('are removed together with their descendants, and restored by undo', () => {
@@ -349,7 +348,7 @@ describe('branches', () => {
     renameBranch(branches, 3, 'late');
     const before = [branchTree(branches), state(branches)];
     expect(removeBranch(branches, 2)).toBe(true);
-    expect([branches.shown, branchTree(branches)]).toEqual([1, [[1, 0, '']]]);
+    expect([branches.shownId, branchTree(branches)]).toEqual([1, [[1, 0, '']]]);
     expect(canUndo(branches)).toEqual({ kind: 'removal', branch: 2 });
     undo(branches);
     expect([branchTree(branches), state(branches), branchById(branches, 3)!.name]).toEqual([...before, 'late']);
@@ -374,7 +373,7 @@ describe('branches', () => {
     });
     expect(comparison.differences).toContainEqual(expect.objectContaining({ what: 'status', servers: [1, 2] }));
     // Each of the 12 compared fields is reported as either equal or different.
-    expect(comparison.same.length + new Set(comparison.differences.map(({ what }) => what)).size).toBe(12);
+    expect(comparison.equalFields.length + new Set(comparison.differences.map(({ what }) => what)).size).toBe(12);
     expect(compareBranches(branches, 2)).toMatchObject({ divergesAt: 1600 * MS, bEndsAt: null });
     expect([compareBranches(branches, 3), compareBranches(branches, 9)]).toEqual([null, null]);
     expect(state(branches)).toEqual(before);
@@ -394,10 +393,10 @@ describe('branches', () => {
   test('report their first leader even after the oldest points of its track were dropped', () => {
     const branches = threeBranches();
     const { history } = branches.list[0]!;
-    const before = branchInfos(branches)[0]!.leader!;
+    const before = branchInfos(branches)[0]!.firstLeader!;
     history.timeline.tracks[before.server - 1]!.items = [];
     branches.infoCache = null;
-    expect(branchInfos(branches)[0]!.leader).toEqual(before);
+    expect(branchInfos(branches)[0]!.firstLeader).toEqual(before);
   });
 
   test('differ only in messages after a link is cut and immediately healed', () => {

@@ -40,11 +40,11 @@ export function compareBranches(branches: Branches, otherId: BranchId): BranchCo
     b: b.id,
     at,
     differences,
-    same: COMPARED_FIELDS.filter((what) => differences.every((difference) => difference.what !== what)),
+    equalFields: COMPARED_FIELDS.filter((what) => differences.every((difference) => difference.what !== what)),
     divergesAt: divergence?.now ?? 0,
     // The shown branch never ends before its own current time.
     aEndsAt: null,
     bEndsAt: otherEndTime < at ? otherEndTime : null,
-    atEnds: diffWorlds(a.history.end, b.history.end),
+    finalDifferences: diffWorlds(a.history.end, b.history.end),
   };
 }

@@ -39,7 +39,7 @@ test('opens a branch at the present that ends in the same state as issuing the c
   const branches = runningBranches();
   const { events } = shownHistory(branches).world;
   openCounterexample(branches, commands, end);
-  expect([branches.shown, shownHistory(branches).world.events]).toEqual([2, events]);
+  expect([branches.shownId, shownHistory(branches).world.events]).toEqual([2, events]);
   expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(referenceBranches).end));
   // The callback says that the time budget for the replay is never used up.
   const restoreResult = restoreBranches(defaultRun(1, 3), serializeBranches(branches), () => false)!;
@@ -51,12 +51,11 @@ test('is reverted by a single undo and restored by a single redo', () => {
   const hashBefore = stateHash(shownHistory(branches).world);
   openCounterexample(branches, commands, end);
   seek(shownHistory(branches), endMoment(shownHistory(branches)));
-  // `turnedOn` is the rule that a what-if replay turned on, so it is null for a counterexample.
-  expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: null });
+  expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: null });
   undo(branches);
   expect([branches.list.length, stateHash(shownHistory(branches).world)]).toEqual([1, hashBefore]);
   redo(branches);
-  expect(shownHistory(branches).world.nextCommand).toBe(COMMANDS.length);
+  expect(shownHistory(branches).world.nextCommandIndex).toBe(COMMANDS.length);
 });
 
 test('fails when the branch limit is reached', () => {

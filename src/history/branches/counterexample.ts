@@ -18,8 +18,12 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   // The callback says whether the time budget is used up. This replay has no limit.
   catchUp(history, end, () => false);
   seek(history, fork);
-  // Undo returns to branch `from` at moment `at`. Unlike a what-if replay, a counterexample turns no rule on.
-  const replay = { turnedOn: null, from: currentBranch.id, at: fork, commands: history.end.run.commands.length };
+  const replay = {
+    enabledSwitch: null,
+    previousBranchId: currentBranch.id,
+    previousMoment: fork,
+    commandCount: history.end.run.commands.length,
+  };
   openBranch(branches, { fork, firstCommand: commands[0] ?? null, history, replay });
   return true;
 }

@@ -14,8 +14,7 @@ function twoWorlds(): { a: World; b: World; leader: number; others: number[] } {
 
 test('counts each violated safety property once, however often it is violated', () => {
   const { a, b } = twoWorlds();
-  // `against` is the earlier event that a violation conflicts with; -1 means none.
-  const violation = { against: -1, servers: [1], term: 2, facts: {} } as const;
+  const violation = { conflictingEvent: -1, servers: [1], term: 2, facts: {} } as const;
   const violations = [
     { ...violation, check: 'leaderCompleteness', event: 8, index: 1 },
     { ...violation, check: 'stateMachineSafety', event: 8, index: 1 },

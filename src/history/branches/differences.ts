@@ -27,8 +27,11 @@ const SERVER_FIELDS: readonly {
   { what: 'votes', volatile: true, value: votesFor },
   { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
   { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
-  // `stalled` marks a pause that stops the process but not its clock.
-  { what: 'status', volatile: false, value: ({ status, stalled }) => (stalled ? 'stalled' : status) },
+  {
+    what: 'status',
+    volatile: false,
+    value: ({ status, isPausedWithClockRunning }) => (isPausedWithClockRunning ? 'stalled' : status),
+  },
   { what: 'log', volatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
   { what: 'commitIndex', volatile: true, value: ({ server }) => server.volatile.commitIndex },
   { what: 'lastApplied', volatile: true, value: ({ server }) => server.volatile.lastApplied },
@@ -64,16 +67,21 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
  */
 function diffResponses(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
-  // `way` is the read mode, which is null for a write.
-  const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
+  const isPlain = ({ client, readMode, retries }: SimOperation) =>
+    client === FIRST_CLIENT && readMode === null && retries === 0;
   if (inA.every(isPlain) && inB.every(isPlain)) return [];
   const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];
   const [onlyA, onlyB] = [subtractItems(textsA, textsB), subtractItems(textsB, textsA)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
-  return [{ what: 'answers', servers: [], a: abbreviateList(onlyA.reverse()), b: abbreviateList(onlyB.reverse()) }];
+  return [
+    { what: 'clientResponses', servers: [], a: abbreviateList(onlyA.reverse()), b: abbreviateList(onlyB.reverse()) },
+  ];
 }
 
-const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients.closed), ...clients.open];
+const operationsOf = ({ clients }: World): SimOperation[] => [
+  ...toArray(clients.finishedOperations),
+  ...clients.pendingOperations,
+];
 
 /** Formats an operation and its outcome, such as "C2 get x: 1". */
 function responseText({ client, command, outcome, result, remark }: SimOperation): string {
@@ -166,7 +174,7 @@ const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(vi
 function diffCuts(a: World, b: World): BranchDifference[] {
   const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
   const isSameInBoth = (from: ServerId, to: ServerId) =>
-    a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
+    a.cutLinks[linkIndex(a, from, to)] === b.cutLinks[linkIndex(b, from, to)];
   if (ids.every((from) => ids.every((to) => isSameInBoth(from, to)))) return [];
   const [sidesA, sidesB] = [sidesText(a), sidesText(b)];
   const [cutA, cutB] =

@@ -27,10 +27,10 @@ export function issueOnBranch<Name extends CommandName>(
   const fork = currentMoment(branch.history);
   const history = extendsBranch ? branch.history : forkHistory(branch.history);
   bootServers(history);
-  if (history.world.manual) advance(history, history.world.now + MANUAL_STEP_TIME);
+  if (history.world.isClockManual) advance(history, history.world.now + MANUAL_STEP_TIME);
   const event = issueCommand(history, name, args);
-  branches.undone = [];
-  branches.removed = [];
+  branches.redoStack = [];
+  branches.removedBranches = [];
   if (!extendsBranch) openBranch(branches, { fork, firstCommand: event.command, history });
   return { ok: true, event };
 }

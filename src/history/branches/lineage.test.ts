@@ -29,13 +29,13 @@ import { defaultRun, randomChoice } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
 const branchTree = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
 
 function expectConsistentLineage(branches: Branches): void {
   const infos = branchInfos(branches);
-  expect(infos.map(({ id }) => id)).toContain(branches.shown);
+  expect(infos.map(({ id }) => id)).toContain(branches.shownId);
   for (const { id, parent, fork } of infos) {
     const { history } = branchById(branches, id)!;
     expect(isBefore(endMoment(history), fork)).toBe(false);
@@ -55,7 +55,7 @@ function applyRandomOperation(branches: Branches, random: RandomSource): void {
   const { world } = history;
   const anyId = 1 + random(branches.nextId - 1);
   const definition = randomCommand(random);
-  const choice = world.manual ? randomChoice(world) : null;
+  const choice = world.isClockManual ? randomChoice(world) : null;
   const operations = [
     () => undo(branches),
     () => undo(branches),
@@ -76,7 +76,7 @@ function applyRandomOperation(branches: Branches, random: RandomSource): void {
   operations[random(operations.length - 1)]!();
 }
 
-test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
+test.each(Array.from({ length: scaledCaseCount(4) }, (_, i) => 1 + i))(
   'branches stay consistent under random operations, and redo reverses undo (seed %i)',
   (seed) => {
     const random = createRandomSource(seed * 7919);
@@ -85,7 +85,7 @@ test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
     for (let i = 0; i < 300; i++) {
       applyRandomOperation(branches, random);
       const before = branchTree(branches);
-      if (random(5) === 0 && branches.removed.length === 0 && undo(branches)) {
+      if (random(5) === 0 && branches.removedBranches.length === 0 && undo(branches)) {
         redo(branches);
         expect(branchTree(branches)).toEqual(before);
       }
@@ -163,7 +163,7 @@ describe('parents, ids and names of branches', () => {
     expect([redo(branches), redo(branches)]).toEqual([true, false]);
     undo(branches);
     expect([redo(branches), undo(branches)]).toEqual([true, true]);
-    expect(branches.undone).toHaveLength(2);
+    expect(branches.redoStack).toHaveLength(2);
   });
 });
 
@@ -173,5 +173,5 @@ test('with the manual clock, undoing a command at the very start returns to time
   seek(shownHistory(branches), { events: 0, now: 0 });
   issueOnBranch(branches, 'timeout', { server: 2 });
   undo(branches);
-  expect([branches.shown, currentMoment(shownHistory(branches)).now]).toEqual([1, 0]);
+  expect([branches.shownId, currentMoment(shownHistory(branches)).now]).toEqual([1, 0]);
 });

@@ -42,11 +42,11 @@ export function removeBranch(branches: Branches, id: BranchId): boolean {
   const subtree = branches.list.filter(isInSubtree);
   if (branch === undefined || subtree.length === branches.list.length) return false;
   const currentBranch = shownBranch(branches);
-  const { undone: redoStack } = branches;
+  const { redoStack } = branches;
   if (subtree.includes(currentBranch)) show(branches, currentBranch, branchById(branches, branch.parent)!);
   branches.list = branches.list.filter((other) => !subtree.includes(other));
-  branches.removed = [...branches.removed, { branch: id, subtree, shown: currentBranch.id, undone: redoStack }];
-  branches.undone = [];
+  branches.removedBranches = [...branches.removedBranches, { branch: id, subtree, shown: currentBranch.id, redoStack }];
+  branches.redoStack = [];
   return true;
 }
 
@@ -57,5 +57,5 @@ function show(branches: Branches, from: Branch, to: Branch): void {
   if (divergence === null || isBefore(divergence, moment)) seekTime(to.history, moment.now);
   else seek(to.history, moment);
   releaseBranch(branches, from);
-  branches.shown = to.id;
+  branches.shownId = to.id;
 }

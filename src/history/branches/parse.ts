@@ -11,7 +11,7 @@ import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from
 
 interface ParsedBranches {
   /** The valid branches; null if the shown branch is not among them. */
-  readonly kept: StoredBranches | null;
+  readonly validBranches: StoredBranches | null;
   /** One message for each problem found. */
   readonly problems: readonly string[];
 }
@@ -21,7 +21,7 @@ const MAX_BRANCH_ID = 1_000_000_000;
 /** `run` supplies the seed and options that the commands are validated against. Its own commands are ignored. */
 export function parseBranches(raw: unknown, run: Run): ParsedBranches {
   if (!isRecord(raw) || !Array.isArray(raw['list']))
-    return { kept: null, problems: ['The saved branches must be a list.'] };
+    return { validBranches: null, problems: ['The saved branches must be a list.'] };
   const problems: string[] = [];
   const parsedBranches: StoredBranch[] = [];
   for (const item of raw['list'] as readonly unknown[]) {
@@ -38,10 +38,14 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
   });
   const shownId = list.find(({ id }) => id === raw['shown'])?.id;
   if (shownId === undefined)
-    return { kept: null, problems: [...problems, 'The selected branch is missing from the saved branches.'] };
+    return { validBranches: null, problems: [...problems, 'The selected branch is missing from the saved branches.'] };
   const minNextId = list.reduce((max, { id }) => Math.max(max, id), 0) + 1;
   return {
-    kept: { list, shown: shownId, next: isInteger(raw['next'], minNextId, MAX_BRANCH_ID) ? raw['next'] : minNextId },
+    validBranches: {
+      list,
+      shown: shownId,
+      next: isInteger(raw['next'], minNextId, MAX_BRANCH_ID) ? raw['next'] : minNextId,
+    },
     problems,
   };
 }

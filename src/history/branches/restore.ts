@@ -11,9 +11,9 @@ import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from
 export interface RestoredBranches {
   readonly branches: Branches;
   /** The branches that could not be restored because the replay did not reach their fork point. */
-  readonly lost: readonly BranchId[];
-  /** The branches that end earlier than before because the time budget (`exhausted`) ran out. */
-  readonly shortened: readonly BranchId[];
+  readonly lostIds: readonly BranchId[];
+  /** The branches that end earlier than before because the time budget (`isOutOfTime`) ran out. */
+  readonly shortenedIds: readonly BranchId[];
 }
 
 /**
@@ -24,7 +24,7 @@ export interface RestoredBranches {
 export function restoreBranches(
   run: Run,
   { list: storedBranches, shown: shownId, next: nextId }: StoredBranches,
-  exhausted: () => boolean,
+  isOutOfTime: () => boolean,
   options: HistoryOptions = {},
 ): RestoredBranches | null {
   const restoredById = new Map<BranchId, Branch>();
@@ -37,7 +37,7 @@ export function restoreBranches(
       continue;
     }
     const { id, name, parent, fork, commands } = branch;
-    if (!catchUp(history, branch.end, exhausted)) shortenedIds.push(id);
+    if (!catchUp(history, branch.end, isOutOfTime)) shortenedIds.push(id);
     if (id !== shownId) dropCaches(history);
     // `acted` says whether the branch's first command created the branch.
     restoredById.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
@@ -45,8 +45,8 @@ export function restoreBranches(
   if (!restoredById.has(shownId)) return null;
   const list = sortById([...restoredById.values()]);
   thinSharedCheckpoints(list.map(({ history }) => history));
-  const branches: Branches = { list, shown: shownId, nextId, undone: [], removed: [], infoCache: null };
-  return { branches, lost: lostIds, shortened: shortenedIds };
+  const branches: Branches = { list, shownId, nextId, redoStack: [], removedBranches: [], infoCache: null };
+  return { branches, lostIds, shortenedIds };
 }
 
 /** Sorts parents before their children, with the shown branch and its ancestors first. */
@@ -77,7 +77,7 @@ function historyAtFork(
   if (parent === undefined || endMoment(parent.history).events < fork.events) return null;
   const history = forkHistory(parent.history, fork);
   const { world } = history;
-  if (world.nextCommand !== sharedCommandCount) return null;
+  if (world.nextCommandIndex !== sharedCommandCount) return null;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
   return history;
 }

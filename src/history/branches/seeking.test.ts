@@ -22,7 +22,7 @@ import {
 } from '../index.ts';
 import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type World } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
 /** Returns everything that the UI displays of a world, as named parts. */
 function partsOf(world: World): Record<string, unknown> {
@@ -33,7 +33,7 @@ function partsOf(world: World): Record<string, unknown> {
       durable,
       status,
       statusChangedAt: since,
-      machine,
+      stateMachine,
       lastEventId: previous,
     }) => [
       `S${id}`,
@@ -44,23 +44,23 @@ function partsOf(world: World): Record<string, unknown> {
         durable: durable.log.length,
         volatile,
         status: [status, since],
-        machine: [machine.applied, previous],
+        machine: [stateMachine.lastApplied, previous],
       },
     ],
   );
-  const { open, closed } = world.clients;
+  const { pendingOperations, finishedOperations } = world.clients;
   return {
     stateHash: stateHash(world),
     ...Object.fromEntries(servers),
     // Commands are left out, because on the first visit to this moment the later commands had not been issued yet.
-    nextEventTime: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommand: 0 }),
+    nextEventTime: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommandIndex: 0 }),
     messages: messagesInFlight(world).map(({ id, deliverAt, fate, body }) => [id, deliverAt, fate, body.type]),
-    clients: [open, closed.length],
+    clients: [pendingOperations, finishedOperations.length],
     violations: toArray(world.violations),
-    committedCount: world.ghost!.ledger.length,
-    cutLinks: [...world.cut],
-    settings: world.dials,
-    isClockManual: world.manual,
+    committedCount: world.ghostState!.committedRecords.length,
+    cutLinks: [...world.cutLinks],
+    settings: world.settings,
+    isClockManual: world.isClockManual,
   };
 }
 
@@ -82,8 +82,8 @@ function differences(world: World, earlierFingerprint: string): Record<string, u
  * Identifies a position by its event count, its time and the commands executed so far, which together determine the
  * world.
  */
-function positionOf({ events, now, run, nextCommand }: World): string {
-  return `${events} ${now} ${hash(JSON.stringify(run.commands.slice(0, nextCommand)))}`;
+function positionOf({ events, now, run, nextCommandIndex }: World): string {
+  return `${events} ${now} ${hash(JSON.stringify(run.commands.slice(0, nextCommandIndex)))}`;
 }
 
 function hash(text: string): number {
@@ -112,7 +112,7 @@ function issueRandomCommand(branches: Branches, random: RandomSource): void {
 }
 
 describe('revisiting a moment gives the same state as the first visit', () => {
-  const seeds = Array.from({ length: cases(2) }, (_, i) => 1 + i);
+  const seeds = Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i);
   test.each(seeds)('across seeks, steps, commands in the past, undo, redo and branch switches (seed %i)', (seed) => {
     const [events, moveCount] = seed % 2 === 1 ? [2000, 1500] : [1000, 1500];
     const random = createRandomSource(seed);
@@ -170,7 +170,7 @@ describe('revisiting a moment gives the same state as the first visit', () => {
       const infos = branchInfos(branches);
       maxBranches = Math.max(maxBranches, infos.length);
       const ids = infos.map(({ id }) => id);
-      expect(ids).toContain(branches.shown);
+      expect(ids).toContain(branches.shownId);
       for (const { id, parent } of infos) expect(id === 1 ? [0] : ids).toContain(parent);
       expect(currentMoment(shownHistory(branches)).events).toBeLessThanOrEqual(
         endMoment(shownHistory(branches)).events,

@@ -27,20 +27,20 @@ import { serializeBranches } from './serialization.ts';
 import { parseBranches } from './parse.ts';
 import { restoreBranches } from './restore.ts';
 
-const neverExhausted = () => false;
+const neverOutOfTime = () => false;
 const runOf = (branches: Branches): Run => ({ ...shownHistory(branches).end.run, commands: [] });
 /** Serializes through JSON, as the browser's storage does. */
 const toStoredJson = (branches: Branches): unknown => JSON.parse(JSON.stringify(serializeBranches(branches)));
 
-function saveAndRestore(branches: Branches, exhausted = neverExhausted) {
+function saveAndRestore(branches: Branches, isOutOfTime = neverOutOfTime) {
   const run = runOf(branches);
-  const { kept: validBranches, problems } = parseBranches(toStoredJson(branches), run);
+  const { validBranches, problems } = parseBranches(toStoredJson(branches), run);
   expect(problems).toEqual([]);
-  return restoreBranches(run, validBranches!, exhausted)!;
+  return restoreBranches(run, validBranches!, isOutOfTime)!;
 }
 
 /** Returns a tree of branches built by random commands, seeks, undos and redos. */
-function busyBranches(seed: number): Branches {
+function randomBranches(seed: number): Branches {
   const random = createRandomSource(seed);
   const run = runWith({ loss: 10, jitter: 2 * MS, diskLatency: random(1) * 3 * MS }, 3 + random(2), seed);
   const branches = createBranches(createHistory({ ...run, clock: seed % 4 === 0 ? 'manual' : 'auto' }));
@@ -56,7 +56,7 @@ function busyBranches(seed: number): Branches {
     else if (move === 8) showBranch(branches, 1 + random(branches.nextId - 1));
     else for (let steps = random(20); steps > 0; steps--) stepEvent(history);
   }
-  branches.removed = [];
+  branches.removedBranches = [];
   return branches;
 }
 
@@ -64,10 +64,10 @@ describe('saving and restoring branches', () => {
   test.each(Array.from({ length: 24 }, (_, seed) => seed))(
     'preserves every branch, its final state and the result of each undo (seed %i)',
     (seed) => {
-      const before = busyBranches(seed);
-      const { branches: after, lost: lostIds, shortened: shortenedIds } = saveAndRestore(before);
+      const before = randomBranches(seed);
+      const { branches: after, lostIds, shortenedIds } = saveAndRestore(before);
       expect([lostIds, shortenedIds]).toEqual([[], []]);
-      expect(after).toMatchObject({ shown: before.shown, nextId: before.nextId });
+      expect(after).toMatchObject({ shownId: before.shownId, nextId: before.nextId });
       expect(branchInfos(after)).toEqual(branchInfos(before));
       expect(branchInfos(after).length).toBeGreaterThan(1);
       for (const { id } of branchInfos(before)) {
@@ -98,7 +98,7 @@ describe('saving and restoring branches', () => {
     issueOnBranch(before, 'crash', { server: 1 });
     advance(shownHistory(before), 60_000 * MS);
     issueOnBranch(before, 'crash', { server: 2 });
-    const { branches: after, shortened: shortenedIds } = saveAndRestore(before, () => true);
+    const { branches: after, shortenedIds } = saveAndRestore(before, () => true);
     expect(shortenedIds).toEqual([1, 2]);
     expect(endMoment(shownHistory(after)).now).toBeLessThan(60_000 * MS);
     expect(shownHistory(after).world.run.commands).toHaveLength(2);
@@ -115,10 +115,10 @@ describe('saving and restoring branches', () => {
     seekTime(shownHistory(before), 55_000 * MS);
     issueOnBranch(before, 'crash', { server: 2 });
     showBranch(before, 1);
-    const { branches: after, lost: lostIds } = saveAndRestore(before, () => true);
+    const { branches: after, lostIds } = saveAndRestore(before, () => true);
     expect([lostIds, branchInfos(after).map(({ id }) => id), after.nextId]).toEqual([[2, 3], [1], 4]);
     showBranch(before, 3);
-    const { kept: validBranches } = parseBranches(toStoredJson(before), runOf(before));
+    const { validBranches } = parseBranches(toStoredJson(before), runOf(before));
     expect(restoreBranches(runOf(before), validBranches!, () => true)).toBeNull();
   });
 });
@@ -154,7 +154,7 @@ describe('invalid stored branches', () => {
     ],
     [{ commands: [{ at: 0, after: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: Unknown command'],
   ])('%j drops only that branch, with a message', (changes, problem) => {
-    const { kept: validBranches, problems } = parseBranches(withChangedBranch(changes), defaultRun(1));
+    const { validBranches, problems } = parseBranches(withChangedBranch(changes), defaultRun(1));
     expect(validBranches?.list.map(({ id }) => id)).toEqual([1]);
     expect(problems).toHaveLength(1);
     expect(problems[0]).toMatch(problem);
@@ -163,7 +163,7 @@ describe('invalid stored branches', () => {
   test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...twoBranches(), shown: 3 }])(
     'rejects %j, which has no branch to show',
     (raw) => {
-      const { kept: validBranches, problems } = parseBranches(raw, defaultRun(1));
+      const { validBranches, problems } = parseBranches(raw, defaultRun(1));
       expect(validBranches).toBeNull();
       expect(problems.length).toBeGreaterThan(0);
       for (const problem of problems) expect(problem).toMatch(/^[A-Z].*\.$/);
@@ -172,7 +172,7 @@ describe('invalid stored branches', () => {
 
   test('a branch whose shared commands do not match its parent is reported as lost', () => {
     const run = defaultRun(1);
-    const { kept: validBranches } = parseBranches(withChangedBranch({ shared: 3 }), run);
-    expect(restoreBranches(run, validBranches!, neverExhausted)!.lost).toEqual([2]);
+    const { validBranches } = parseBranches(withChangedBranch({ shared: 3 }), run);
+    expect(restoreBranches(run, validBranches!, neverOutOfTime)!.lostIds).toEqual([2]);
   });
 });

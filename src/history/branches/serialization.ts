@@ -5,8 +5,8 @@ import type { Branch, Branches } from './branch.ts';
 import { type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
 /** The redo stack and removed branches are not saved. */
-export function serializeBranches({ list, shown, nextId }: Branches): StoredBranches {
-  return { list: list.map(serializeBranch), shown, next: nextId };
+export function serializeBranches({ list, shownId, nextId }: Branches): StoredBranches {
+  return { list: list.map(serializeBranch), shown: shownId, next: nextId };
 }
 
 function serializeBranch({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {

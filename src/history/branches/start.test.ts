@@ -27,6 +27,6 @@ test.each([0, 3, 5])(
     expect(currentMoment(shownHistory(branches))).toEqual({ events: 6, now: 0 });
     expect(listChoices(shownHistory(branches).world)).toHaveLength(5);
     expect(undo(branches)).toBe(true);
-    expect(shownHistory(branches).world.manual).toBe(false);
+    expect(shownHistory(branches).world.isClockManual).toBe(false);
   },
 );

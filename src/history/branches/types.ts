@@ -31,7 +31,7 @@ export interface BranchInfo {
   /** The latest recorded moment. */
   readonly end: Moment;
   /** The first leader elected after the fork; null if there is none. */
-  readonly leader: { readonly server: ServerId; readonly term: Term; readonly at: Micros } | null;
+  readonly firstLeader: { readonly server: ServerId; readonly term: Term; readonly at: Micros } | null;
 }
 
 /** A branch in stored form. Its parent's history up to the fork and its own commands fully determine it. */
@@ -57,7 +57,7 @@ export interface StoredBranches {
 
 /**
  * One difference between two branches at the same time. Server fields are named as in Figure 2. `members` is the
- * configuration, and `answers` is the responses that clients received.
+ * configuration.
  */
 export interface BranchDifference {
   readonly what:
@@ -74,7 +74,7 @@ export interface BranchDifference {
     | 'members'
     | 'messages'
     | 'cuts'
-    | 'answers'
+    | 'clientResponses'
     | 'violations';
   /** The servers that differ in this way; empty for members, messages, cuts, answers and violations. */
   readonly servers: readonly ServerId[];
@@ -90,12 +90,12 @@ export interface BranchComparisonResult {
   readonly at: Micros;
   readonly differences: readonly BranchDifference[];
   /** The fields that are equal in both branches on every server. */
-  readonly same: readonly BranchDifference['what'][];
+  readonly equalFields: readonly BranchDifference['what'][];
   /** The time at which the branches diverge. */
   readonly divergesAt: Micros;
   /** The end time of the branch if it ends before `at`; otherwise null. */
   readonly aEndsAt: Micros | null;
   readonly bEndsAt: Micros | null;
   /** The differences between the final states of the two branches. */
-  readonly atEnds: readonly BranchDifference[];
+  readonly finalDifferences: readonly BranchDifference[];
 }

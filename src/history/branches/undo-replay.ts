@@ -17,19 +17,22 @@ import {
  */
 export function undoableReplay(branches: Branches): BranchReplay | null {
   const { replay, history } = shownBranch(branches);
-  if (replay === undefined || history.world.nextCommand > replay.commands) return null;
-  return branchById(branches, replay.from) === undefined ? null : replay;
+  if (replay === undefined || history.world.nextCommandIndex > replay.commandCount) return null;
+  return branchById(branches, replay.previousBranchId) === undefined ? null : replay;
 }
 
 /** Returns to the position before the replay. The replay's branch is removed unless it has children. */
-export function undoReplay(branches: Branches, { turnedOn, from, at }: BranchReplay): void {
+export function undoReplay(
+  branches: Branches,
+  { enabledSwitch, previousBranchId, previousMoment }: BranchReplay,
+): void {
   const undoneBranch = shownBranch(branches);
-  const redoEntry: RedoEntry = { kind: 'replay', turnedOn, undoneBranch, at: currentMoment(undoneBranch.history) };
+  const redoEntry: RedoEntry = { kind: 'replay', enabledSwitch, undoneBranch, at: currentMoment(undoneBranch.history) };
   if (branches.list.every(({ parent }) => parent !== undoneBranch.id))
     branches.list = branches.list.filter(({ id }) => id !== undoneBranch.id);
   dropCaches(undoneBranch.history);
-  show(branches, branchById(branches, from)!, at);
-  branches.undone = [...branches.undone, redoEntry];
+  show(branches, branchById(branches, previousBranchId)!, previousMoment);
+  branches.redoStack = [...branches.redoStack, redoEntry];
 }
 
 export function redoReplay(branches: Branches, { undoneBranch, at }: Extract<RedoEntry, { kind: 'replay' }>): void {
@@ -41,6 +44,6 @@ export function redoReplay(branches: Branches, { undoneBranch, at }: Extract<Red
 /** Shows the branch at `at`, or at its end if the branch has become shorter since. */
 function show(branches: Branches, { id, history }: Branch, at: Moment): void {
   const end = endMoment(history);
-  branches.shown = id;
+  branches.shownId = id;
   seek(history, isBefore(end, at) ? end : at);
 }

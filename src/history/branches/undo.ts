@@ -19,23 +19,27 @@ import { redoReplay, undoableReplay, undoReplay } from './undo-replay.ts';
 export type Undoable =
   | { readonly kind: 'command'; readonly command: RunCommand; readonly message?: MessageSummary }
   | { readonly kind: 'removal'; readonly branch: BranchId }
-  | { readonly kind: 'replay'; readonly turnedOn: WhatIfSwitch | null };
+  | { readonly kind: 'replay'; readonly enabledSwitch: WhatIfSwitch | null };
 type UndoneCommand = Extract<RedoEntry, { kind: 'command' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
-  const lastRemoval = branches.removed.at(-1);
+  const lastRemoval = branches.removedBranches.at(-1);
   if (lastRemoval !== undefined) return { kind: 'removal', branch: lastRemoval.branch };
   const replay = undoableReplay(branches);
-  if (replay !== null) return { kind: 'replay', turnedOn: replay.turnedOn };
+  if (replay !== null) return { kind: 'replay', enabledSwitch: replay.enabledSwitch };
   const { world, commandEvents, timeline } = shownBranch(branches).history;
-  const command = world.run.commands[world.nextCommand - 1];
+  const command = world.run.commands[world.nextCommandIndex - 1];
   if (command === undefined) return null;
-  return { kind: 'command', command, ...messageOfCommand(timeline, command, commandEvents[world.nextCommand - 1]!) };
+  return {
+    kind: 'command',
+    command,
+    ...messageOfCommand(timeline, command, commandEvents[world.nextCommandIndex - 1]!),
+  };
 }
 
-export function canRedo({ undone: redoStack }: Branches): Undoable | null {
+export function canRedo({ redoStack }: Branches): Undoable | null {
   const redoEntry = redoStack.at(-1);
-  if (redoEntry?.kind === 'replay') return { kind: 'replay', turnedOn: redoEntry.turnedOn };
+  if (redoEntry?.kind === 'replay') return { kind: 'replay', enabledSwitch: redoEntry.enabledSwitch };
   if (redoEntry?.kind !== 'command') return redoEntry ?? null;
   const { command, undoneBranch } = redoEntry;
   return {
@@ -58,59 +62,68 @@ export function undo(branches: Branches): boolean {
   }
   const currentBranch = shownBranch(branches);
   const { world, commandEvents } = currentBranch.history;
-  const command = world.run.commands[world.nextCommand - 1];
+  const command = world.run.commands[world.nextCommandIndex - 1];
   if (command === undefined) return false;
-  const id = commandEvents[world.nextCommand - 1]!;
+  const id = commandEvents[world.nextCommandIndex - 1]!;
   const owner = branchOfEvent(branches, currentBranch, id);
   const after = momentAfterCommand(owner.history, id);
-  const entry = { kind: 'command', command, shown: currentBranch.id, after } as const;
+  const entry = { kind: 'command', command, shown: currentBranch.id, momentAfterCommand: after } as const;
   const undoneCommand =
     owner.firstCommand === command
-      ? returnToParent(branches, owner, { ...entry, undoneBranch: owner, continuedAs: NO_BRANCH, replaced: null })
+      ? returnToParent(branches, owner, {
+          ...entry,
+          undoneBranch: owner,
+          branchWithoutCommand: NO_BRANCH,
+          mergedSibling: null,
+        })
       : splitOffCommand(branches, owner, entry, id);
   if (undoneCommand === null) return false;
-  branches.undone = [...branches.undone, undoneCommand];
+  branches.redoStack = [...branches.redoStack, undoneCommand];
   return true;
 }
 
 /** Reverses the last undo. Returns false if there is nothing to redo or the branch limit would be exceeded. */
 export function redo(branches: Branches): boolean {
-  const redoEntry = branches.undone.at(-1);
+  const redoEntry = branches.redoStack.at(-1);
   if (redoEntry === undefined) return false;
   if (redoEntry.kind === 'command' && !hasRoomToRedo(branches, redoEntry)) return false;
-  if (redoEntry.kind === 'replay' && isFull(branches) && branchById(branches, redoEntry.undoneBranch.id) === undefined)
+  if (
+    redoEntry.kind === 'replay' &&
+    isAtBranchLimit(branches) &&
+    branchById(branches, redoEntry.undoneBranch.id) === undefined
+  )
     return false;
-  branches.undone = branches.undone.slice(0, -1);
+  branches.redoStack = branches.redoStack.slice(0, -1);
   // The remaining redo entries may refer to the removed branches, so `removeBranch` saves and restores them together.
   if (redoEntry.kind === 'removal') return removeBranch(branches, redoEntry.branch);
   if (redoEntry.kind === 'replay') {
     redoReplay(branches, redoEntry);
     return true;
   }
-  if (redoEntry.continuedAs === NO_BRANCH) addToList(branches, redoEntry.undoneBranch);
+  if (redoEntry.branchWithoutCommand === NO_BRANCH) addToList(branches, redoEntry.undoneBranch);
   else rejoinCommand(branches, redoEntry);
-  branches.shown = (branchById(branches, redoEntry.shown) ?? shownBranch(branches)).id;
-  seek(shownBranch(branches).history, redoEntry.after);
+  branches.shownId = (branchById(branches, redoEntry.shown) ?? shownBranch(branches)).id;
+  seek(shownBranch(branches).history, redoEntry.momentAfterCommand);
   return true;
 }
 
 /** Restores the branches that were removed last. Returns false if none were removed since the last command. */
 function undoRemoval(branches: Branches): boolean {
-  const lastRemoval = branches.removed.at(-1);
+  const lastRemoval = branches.removedBranches.at(-1);
   if (lastRemoval === undefined) return false;
-  branches.removed = branches.removed.slice(0, -1);
+  branches.removedBranches = branches.removedBranches.slice(0, -1);
   branches.list = sortById([...branches.list, ...lastRemoval.subtree]);
-  if (lastRemoval.subtree.some(({ id }) => id === lastRemoval.shown)) branches.shown = lastRemoval.shown;
-  branches.undone = [...lastRemoval.undone, { kind: 'removal', branch: lastRemoval.branch }];
+  if (lastRemoval.subtree.some(({ id }) => id === lastRemoval.shown)) branches.shownId = lastRemoval.shown;
+  branches.redoStack = [...lastRemoval.redoStack, { kind: 'removal', branch: lastRemoval.branch }];
   return true;
 }
 
 /** Undoes a command that created its branch, by returning to the fork point in the parent. */
 function returnToParent(branches: Branches, branch: Branch, undoneCommand: UndoneCommand): UndoneCommand {
-  if (!isWorthKeeping(branches, branch, undoneCommand.after, branch.fork))
+  if (!isWorthKeeping(branches, branch, undoneCommand.momentAfterCommand, branch.fork))
     branches.list = branches.list.filter(({ id }) => id !== branch.id);
   dropCaches(branch.history);
-  branches.shown = branch.parent;
+  branches.shownId = branch.parent;
   seek(shownBranch(branches).history, branch.fork);
   return undoneCommand;
 }
@@ -122,15 +135,15 @@ function returnToParent(branches: Branches, branch: Branch, undoneCommand: Undon
 function splitOffCommand(
   branches: Branches,
   branch: Branch,
-  entry: Omit<UndoneCommand, 'undoneBranch' | 'continuedAs' | 'replaced'>,
+  entry: Omit<UndoneCommand, 'undoneBranch' | 'branchWithoutCommand' | 'mergedSibling'>,
   id: EventId,
 ): UndoneCommand | null {
   const before = momentBeforeCommand(branch.history, id);
   const siblingBranch = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
-  const isListed = isWorthKeeping(branches, branch, entry.after, before);
-  if (isListed && siblingBranch === undefined && isFull(branches)) return null;
+  const isListed = isWorthKeeping(branches, branch, entry.momentAfterCommand, before);
+  if (isListed && siblingBranch === undefined && isAtBranchLimit(branches)) return null;
   const history = siblingBranch?.history ?? forkWithoutCommand(branch.history, id);
   const undoneBranch: Branch = {
     id: isListed ? branches.nextId++ : NO_BRANCH,
@@ -142,35 +155,38 @@ function splitOffCommand(
   };
   if (isListed) reparentChildren(branches, branch.id, undoneBranch.id, before);
   if (siblingBranch !== undefined) mergeBranch(branches, siblingBranch.id, branch.id);
-  replace(branches, { ...branch, history });
+  replaceBranch(branches, { ...branch, history });
   dropCaches(undoneBranch.history);
   if (isListed) addToList(branches, undoneBranch);
-  branches.shown = branch.id;
+  branches.shownId = branch.id;
   seek(history, before);
-  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: siblingBranch ?? null };
+  return { ...entry, undoneBranch, branchWithoutCommand: branch.id, mergedSibling: siblingBranch ?? null };
 }
 
 /**
  * Reverses `splitOffCommand`. Events that were recorded without the command in the meantime stay as a child branch.
  */
-function rejoinCommand(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneCommand): void {
-  const branch = branchById(branches, continuedAs)!;
+function rejoinCommand(branches: Branches, { undoneBranch, branchWithoutCommand, mergedSibling }: UndoneCommand): void {
+  const branch = branchById(branches, branchWithoutCommand)!;
   const { history } = branch;
   if (isWorthKeeping(branches, branch, undoneBranch.fork)) {
-    const { id, name } = replaced ?? { id: branches.nextId++, name: '' };
+    const { id, name } = mergedSibling ?? { id: branches.nextId++, name: '' };
     reparentChildren(branches, branch.id, id, undoneBranch.fork);
     addToList(branches, { ...undoneBranch, id, name, parent: branch.id, firstCommand: null, history });
   }
   if (undoneBranch.id !== NO_BRANCH) mergeBranch(branches, undoneBranch.id, branch.id);
-  replace(branches, { ...branch, history: undoneBranch.history });
+  replaceBranch(branches, { ...branch, history: undoneBranch.history });
   dropCaches(history);
 }
 
-const isFull = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
+const isAtBranchLimit = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
 
-function hasRoomToRedo(branches: Branches, { undoneBranch, continuedAs }: UndoneCommand): boolean {
-  if (!isFull(branches) || branchById(branches, undoneBranch.id) !== undefined) return true;
-  return continuedAs !== NO_BRANCH && !isWorthKeeping(branches, branchById(branches, continuedAs)!, undoneBranch.fork);
+function hasRoomToRedo(branches: Branches, { undoneBranch, branchWithoutCommand }: UndoneCommand): boolean {
+  if (!isAtBranchLimit(branches) || branchById(branches, undoneBranch.id) !== undefined) return true;
+  return (
+    branchWithoutCommand !== NO_BRANCH &&
+    !isWorthKeeping(branches, branchById(branches, branchWithoutCommand)!, undoneBranch.fork)
+  );
 }
 
 /** Moves the children of `from` that fork after `moment` to the parent `to`. */
@@ -187,7 +203,7 @@ function mergeBranch(branches: Branches, id: BranchId, into: BranchId): void {
     .map((branch) => (branch.parent === id ? { ...branch, parent: into } : branch));
 }
 
-function replace(branches: Branches, branch: Branch): void {
+function replaceBranch(branches: Branches, branch: Branch): void {
   branches.list = branches.list.map((other) => (other.id === branch.id ? branch : other));
 }
 
@@ -204,8 +220,8 @@ function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch 
 /** The manual clock advances only for commands, so undoing a command also reverts that time step. */
 function momentBeforeCommand(history: History, id: EventId): Moment {
   // With `now: 0`, the moment is directly after the previous event.
-  const { manual, now } = worldAt(history, { events: id, now: 0 });
-  return { events: id, now: manual ? now : eventById(history, id)!.at };
+  const { isClockManual, now } = worldAt(history, { events: id, now: 0 });
+  return { events: id, now: isClockManual ? now : eventById(history, id)!.at };
 }
 
 /**
@@ -221,7 +237,7 @@ function momentAfterCommand(history: History, id: EventId): Moment {
   const { at } = eventById(history, id)!;
   let events = id + 1;
   for (const event of eventsFrom(history, id + 1)) {
-    if (event.at !== at || event.cause !== id || event.lost !== 'cut') break;
+    if (event.at !== at || event.cause !== id || event.lossReason !== 'cut') break;
     events++;
   }
   return { events, now: at };
@@ -233,6 +249,6 @@ function momentAfterCommand(history: History, id: EventId): Moment {
  */
 function isWorthKeeping({ list }: Branches, { id, history }: Branch, moment: Moment, before = moment): boolean {
   const { end } = history;
-  const hasLaterContent = end.events > moment.events || end.nextCommand < end.run.commands.length;
+  const hasLaterContent = end.events > moment.events || end.nextCommandIndex < end.run.commands.length;
   return hasLaterContent || list.some(({ parent, fork }) => parent === id && isBefore(before, fork));
 }

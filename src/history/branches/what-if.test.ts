@@ -23,11 +23,11 @@ import { defaultRun, messagesInFlight, type Run, stateHash } from '../../sim/ind
 import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';
 
-const neverExhausted = () => false;
+const neverOutOfTime = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
-const brokenRulesRun: Run = {
+const disabledRulesRun: Run = {
   ...manualRun,
-  // `unsafe` lists the Raft rules that are broken on purpose.
+  // `unsafe` lists the disabled rules.
   options: { ...manualRun.options, unsafe: ['votesTwice', 'commitsByCount'] },
 };
 
@@ -67,14 +67,14 @@ const commandSummaries = (history: History) =>
     ({ name, args, at, after }) => `${name} ${Object.values(args).join(' ')} ${at}.${after}`,
   );
 
-test('turns on a rule that was off from the start, repeats the same commands and avoids the violation', () => {
-  const history = twoLeaders(brokenRulesRun);
+test('enables a rule that was disabled from the start, repeats the same commands and avoids the violation', () => {
+  const history = twoLeaders(disabledRulesRun);
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
   seekTime(history, 2 * MS);
-  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: true });
+  expect(replayWith(branches, 'votesTwice', neverOutOfTime)).toEqual({ ok: true });
   const replayedHistory = shownHistory(branches);
-  expect(replayedHistory.world.unsafe).toEqual(['commitsByCount']);
+  expect(replayedHistory.world.disabledRules).toEqual(['commitsByCount']);
   expect(replayedHistory.end.violations.length).toBe(0);
   expect(replayedHistory.world.now).toBe(2 * MS);
   expect(endMoment(replayedHistory).now).toBe(endMoment(history).now);
@@ -90,7 +90,7 @@ test('turns on a rule that was off from the start, repeats the same commands and
   });
 });
 
-test('forks where the rule was turned off, and omits that command', () => {
+test('forks where the rule was disabled, and omits that command', () => {
   const history = twoLeaders(manualRun, (issue, target) => {
     issue(target, 'setRule', { rule: 'votesTwice', state: 'off' });
     // These commands have the same timestamp as setRule.
@@ -99,7 +99,7 @@ test('forks where the rule was turned off, and omits that command', () => {
   });
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
-  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: true });
+  expect(replayWith(branches, 'votesTwice', neverOutOfTime)).toEqual({ ok: true });
   const replayedHistory = shownHistory(branches);
   expect(replayedHistory.end.violations.length).toBe(0);
   expect(commandSummaries(replayedHistory)).toEqual(
@@ -133,13 +133,13 @@ test('replays with an option on, from the start or from where the option was tur
   const history = isolateAndHeal([]);
   expect(Math.min(...termsAtEnd(history))).toBeGreaterThan(5);
   const branches = createBranches(history);
-  expect(replayWith(branches, 'preVote', neverExhausted)).toEqual({ ok: true });
+  expect(replayWith(branches, 'preVote', neverOutOfTime)).toEqual({ ok: true });
   expect(termsAtEnd(shownHistory(branches))).toEqual([1, 1, 1]);
   expect(branchInfos(branches)[1]!.firstCommand).toMatchObject({
     name: 'setOption',
     args: { option: 'preVote', state: 'on' },
   });
-  expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'preVote' });
+  expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'preVote' });
 
   const laterOffBranches = createBranches(
     isolateAndHeal([
@@ -147,23 +147,23 @@ test('replays with an option on, from the start or from where the option was tur
       [300, 'off'],
     ]),
   );
-  expect(replayWith(laterOffBranches, 'preVote', neverExhausted)).toEqual({ ok: true });
+  expect(replayWith(laterOffBranches, 'preVote', neverOutOfTime)).toEqual({ ok: true });
   expect(branchInfos(laterOffBranches)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
   expect(termsAtEnd(shownHistory(laterOffBranches))).toEqual([1, 1, 1]);
-  expect(replayWith(laterOffBranches, 'preVote', neverExhausted)).toEqual({ ok: false, problem: 'isOn' });
+  expect(replayWith(laterOffBranches, 'preVote', neverOutOfTime)).toEqual({ ok: false, problem: 'alreadyEnabled' });
 });
 
 test('a replayed branch can be saved and restored', () => {
-  const branches = createBranches(twoLeaders(brokenRulesRun));
-  replayWith(branches, 'votesTwice', neverExhausted);
-  const restoredBranches = restoreBranches(brokenRulesRun, serializeBranches(branches), neverExhausted)!.branches;
+  const branches = createBranches(twoLeaders(disabledRulesRun));
+  replayWith(branches, 'votesTwice', neverOutOfTime);
+  const restoredBranches = restoreBranches(disabledRulesRun, serializeBranches(branches), neverOutOfTime)!.branches;
   expect(stateHash(shownHistory(restoredBranches).end)).toBe(stateHash(shownHistory(branches).end));
 });
 
 test.each(['manual', 'auto'] as const)(
   'a single undo reverts the whole replay, and redo restores it (%s clock)',
   (clock) => {
-    const history = clock === 'manual' ? twoLeaders(brokenRulesRun) : createHistory({ ...brokenRulesRun, clock });
+    const history = clock === 'manual' ? twoLeaders(disabledRulesRun) : createHistory({ ...disabledRulesRun, clock });
     if (clock === 'auto') {
       advance(history, 900 * MS);
       issueCommand(history, 'crash', { server: 2 });
@@ -173,24 +173,24 @@ test.each(['manual', 'auto'] as const)(
     seekTime(history, clock === 'manual' ? 3 * MS : 1000 * MS);
     const snapshot = () => [
       stateHash(shownHistory(branches).world),
-      branches.shown,
+      branches.shownId,
       branchInfos(branches).map(({ id }) => id),
     ];
     const stateBefore = snapshot();
-    replayWith(branches, 'votesTwice', neverExhausted);
+    replayWith(branches, 'votesTwice', neverOutOfTime);
     seekTime(shownHistory(branches), 2 * MS);
     const replayedState = snapshot();
-    expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
+    expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
     expect([undo(branches), snapshot()]).toEqual([true, stateBefore]);
-    expect(canRedo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
+    expect(canRedo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
     expect([redo(branches), snapshot()]).toEqual([true, replayedState]);
     expect(canRedo(branches)).toBe(null);
   },
 );
 
 test('undo reverts later commands before the replay itself, and keeps a replay that has children', () => {
-  const branches = createBranches(twoLeaders(brokenRulesRun));
-  replayWith(branches, 'votesTwice', neverExhausted);
+  const branches = createBranches(twoLeaders(disabledRulesRun));
+  replayWith(branches, 'votesTwice', neverOutOfTime);
   issueOnBranch(branches, 'crash', { server: 2 });
   expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
   undo(branches);
@@ -201,7 +201,7 @@ test('undo reverts later commands before the replay itself, and keeps a replay t
   undo(branches);
   showBranch(branches, 2);
   undo(branches);
-  expect(branches.shown).toBe(1);
+  expect(branches.shownId).toBe(1);
   expect(branchInfos(branches).map(({ id, parent }) => [id, parent])).toEqual([
     [1, 0],
     [2, 1],
@@ -211,8 +211,8 @@ test('undo reverts later commands before the replay itself, and keeps a replay t
 
 test('fails if the rule is already on or the branch limit is reached', () => {
   const branches = createBranches(twoLeaders(manualRun, () => undefined));
-  expect(replayWith(branches, 'votesTwice', neverExhausted)).toEqual({ ok: false, problem: 'isOn' });
-  const fullBranches = createBranches(twoLeaders(brokenRulesRun));
+  expect(replayWith(branches, 'votesTwice', neverOutOfTime)).toEqual({ ok: false, problem: 'alreadyEnabled' });
+  const fullBranches = createBranches(twoLeaders(disabledRulesRun));
   fullBranches.list = Array.from({ length: MAX_BRANCHES }, (_, i) => ({ ...fullBranches.list[0]!, id: i + 1 }));
-  expect(replayWith(fullBranches, 'votesTwice', neverExhausted)).toEqual({ ok: false, problem: 'tooManyBranches' });
+  expect(replayWith(fullBranches, 'votesTwice', neverOutOfTime)).toEqual({ ok: false, problem: 'tooManyBranches' });
 });

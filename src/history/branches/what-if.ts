@@ -14,29 +14,36 @@ import { type Branches, openBranch, shownBranch } from './branch.ts';
 import { renameBranch } from './management.ts';
 import type { WhatIfSwitch } from './types.ts';
 
-export type ReplayResult = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
+export type ReplayResult =
+  | { readonly ok: true }
+  | { readonly ok: false; readonly problem: 'tooManyBranches' | 'alreadyEnabled' };
 
 /**
- * Replays the shown branch as a new branch, up to its end or until `exhausted`, and shows the result at the current
+ * Replays the shown branch as a new branch, up to its end or until `isOutOfTime`, and shows the result at the current
  * time. If the switch was off from the start, the new branch begins by turning it on. Otherwise it forks where the
  * switch was turned off, and omits that command.
  */
-export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () => boolean): ReplayResult {
+export function replayWith(branches: Branches, id: WhatIfSwitch, isOutOfTime: () => boolean): ReplayResult {
   if (branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const currentBranch = shownBranch(branches);
   const { history } = currentBranch;
-  const at = currentMoment(history);
+  const previousMoment = currentMoment(history);
   const whatIf = forkWithSwitch(history, id);
-  if (whatIf === null) return { ok: false, problem: 'isOn' };
+  if (whatIf === null) return { ok: false, problem: 'alreadyEnabled' };
   const { fork, firstCommand, history: forkedHistory } = whatIf;
-  catchUp(forkedHistory, { events: Infinity, now: endMoment(history).now }, exhausted);
+  catchUp(forkedHistory, { events: Infinity, now: endMoment(history).now }, isOutOfTime);
   seekTime(forkedHistory, history.world.now);
-  const replay = { turnedOn: id, from: currentBranch.id, at, commands: forkedHistory.end.run.commands.length };
+  const replay = {
+    enabledSwitch: id,
+    previousBranchId: currentBranch.id,
+    previousMoment,
+    commandCount: forkedHistory.end.run.commands.length,
+  };
   openBranch(branches, { fork, firstCommand, history: forkedHistory, replay });
   // A branch without a first command would get a default label that does not mention the read mode.
-  const { name, args } = switchOn(id);
+  const { name, args } = commandThatEnables(id);
   if (firstCommand === null && isReadModeId(id))
-    renameBranch(branches, branches.shown, commandDefinition(name).summary(args, ''));
+    renameBranch(branches, branches.shownId, commandDefinition(name).summary(args, ''));
   return { ok: true };
 }
 
@@ -48,14 +55,14 @@ export function forkWithSwitch(
   const fork = forkPointOf(history, id);
   if (fork === null) return null;
   const forkedHistory = forkHistory(history, fork);
-  const isOff = isOffIn(forkedHistory.world, id);
-  const { name, args } = switchOn(id);
+  const isOff = isDisabledIn(forkedHistory.world, id);
+  const { name, args } = commandThatEnables(id);
   const firstCommand = isOff ? issueCommand(forkedHistory, name, args).command : null;
   const { world } = forkedHistory;
-  const laterCommands = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
+  const laterCommands = history.end.run.commands.slice(world.nextCommandIndex - (isOff ? 1 : 0));
   world.run = {
     ...world.run,
-    commands: [...world.run.commands, ...withoutSwitches(id, laterCommands, isOff ? fork.now : -1)],
+    commands: [...world.run.commands, ...withoutSwitchCommands(id, laterCommands, isOff ? fork.now : -1)],
   };
   return { fork, firstCommand, history: forkedHistory };
 }
@@ -71,22 +78,21 @@ function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const switches = commandEvents.flatMap((event, position) => {
     const command = end.run.commands[position]!;
     const turnsOff = isReadModeId(id)
-      ? namesOtherReadMode(command, id)
-      : isSwitch(command, id) && command.args['state'] === 'off';
-    return turnsOff || isSwitch(command, id) ? [{ event, off: turnsOff }] : [];
+      ? selectsOtherReadMode(command, id)
+      : setsSwitch(command, id) && command.args['state'] === 'off';
+    return turnsOff || setsSwitch(command, id) ? [{ event, turnsOff }] : [];
   });
-  if (isOffIn(world, id) && switches[0]?.event !== start.events) return start;
-  const turnOffEvent = switches.find((candidate) => candidate.off);
+  if (isDisabledIn(world, id) && switches[0]?.event !== start.events) return start;
+  const turnOffEvent = switches.find((candidate) => candidate.turnsOff);
   return turnOffEvent === undefined ? null : momentBefore(history, turnOffEvent.event);
 }
 
-function isOffIn({ unsafe, options, clients }: World, id: WhatIfSwitch): boolean {
-  // `clients.reads` is the current read mode, and `unsafe` lists the rules that are turned off.
-  if (isReadModeId(id)) return clients.reads !== id;
-  return isMutantId(id) ? unsafe.includes(id) : options[id] !== true;
+function isDisabledIn({ disabledRules, options, clients }: World, id: WhatIfSwitch): boolean {
+  if (isReadModeId(id)) return clients.readMode !== id;
+  return isMutantId(id) ? disabledRules.includes(id) : options[id] !== true;
 }
 
-function switchOn(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
+function commandThatEnables(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
   // The `way` argument is the read mode.
   if (isReadModeId(id)) return { name: 'setReads', args: { way: id } };
   return isMutantId(id)
@@ -94,18 +100,18 @@ function switchOn(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
     : { name: 'setOption', args: { option: id, state: 'on' } };
 }
 
-const isSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
-  name === switchOn(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
+const setsSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
+  name === commandThatEnables(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
 
 /** Whether the command selects a different read mode, either for all clients or for a single read. */
-const namesOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
+const selectsOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
   isReadModeId(id) && isReadModeId(way) && way !== id;
 
 /**
  * Removes the commands that set this switch, and makes every read use the new read mode. `after` is adjusted for the
  * commands that were added (at `addedAt`) or removed at the same timestamp.
  */
-function withoutSwitches(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
+function withoutSwitchCommands(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
   const keptCommands: RunCommand[] = [];
   let positionShift = 1;
   let currentTime = addedAt;
@@ -114,11 +120,11 @@ function withoutSwitches(id: WhatIfSwitch, commands: readonly RunCommand[], adde
       currentTime = command.at;
       positionShift = 0;
     }
-    if (isSwitch(command, id)) positionShift--;
+    if (setsSwitch(command, id)) positionShift--;
     else
       keptCommands.push({
         ...command,
-        args: namesOtherReadMode(command, id) ? { ...command.args, way: id } : command.args,
+        args: selectsOtherReadMode(command, id) ? { ...command.args, way: id } : command.args,
         after: Math.max(0, command.after + positionShift),
       });
   }

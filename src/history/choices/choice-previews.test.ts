@@ -15,18 +15,19 @@ import {
   takeEvent,
 } from '../../sim/index.ts';
 import { leaderOf, runWith, settledWorld, write } from '../../sim/testing/fixtures.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
+import { timerOf } from '../../sim/engine/timers.ts';
 import { MAX_CHOICES } from '../../sim/choices/choices.ts';
 
-const labelOf = ({ what }: NextEventChoice): string =>
-  what.kind === 'message'
-    ? `m${what.message}`
-    : what.kind === 'write'
-      ? `write ${what.server}`
-      : `timer ${what.server}`;
+const labelOf = ({ subject }: NextEventChoice): string =>
+  subject.kind === 'message'
+    ? `m${subject.message}`
+    : subject.kind === 'write'
+      ? `write ${subject.server}`
+      : `timer ${subject.server}`;
 
 describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) => {
-  const { world } = busyHistory(seed, 40);
+  const { world } = randomCommandHistory(seed, 40);
   const manualWorld = forkWorld(world);
   executeCommand(manualWorld, 'setClock', { clock: 'manual' });
   // Messages that queued up at a paused server are still processed after the switch to the manual clock.
@@ -43,12 +44,12 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) =
       expect(stateHash(testWorld)).toBe(hashBefore);
       expect(listChoices(testWorld)).toEqual(choices);
       expect(choices.length).toBeGreaterThan(0);
-      for (const { acts: choiceCommands, preview } of choices) {
+      for (const { commands: choiceCommands, preview } of choices) {
         for (const { name, args } of choiceCommands) expect(commandRejection(testWorld, name, args)).toBeNull();
         const trialWorld = forkWorld(testWorld);
-        if (trialWorld.manual) advanceTo(trialWorld, trialWorld.now + MANUAL_STEP_TIME);
+        if (trialWorld.isClockManual) advanceTo(trialWorld, trialWorld.now + MANUAL_STEP_TIME);
         const event = executeCommand(trialWorld, choiceCommands[0]!.name, choiceCommands[0]!.args);
-        expect({ ...describeEvent(event), happenings: preview.happenings }).toEqual(preview);
+        expect({ ...describeEvent(event), outcomes: preview.outcomes }).toEqual(preview);
         expect(preview.id).toBe(testWorld.events);
       }
     },
@@ -64,7 +65,7 @@ test('lists messages by arrival time, then timers by deadline', () => {
       .map(({ deliverAt }) => deliverAt)
       .sort((a, b) => a - b),
     ...world.nodes
-      .flatMap(({ election, heartbeat }) => [election.deadline, heartbeat.deadline])
+      .flatMap(({ electionTimer, heartbeatTimer }) => [electionTimer.deadline, heartbeatTimer.deadline])
       .filter((deadline) => deadline !== Infinity)
       .sort((a, b) => a - b),
   ]);
@@ -79,16 +80,16 @@ test('lists messages by arrival time, then timers by deadline', () => {
 test('offers a heartbeat for the leader and a timeout for the others, with the remaining share of each timer', () => {
   const world = settledWorld();
   const leader = leaderOf(world);
-  for (const { what, acts: commands, preview } of listChoices(world)) {
-    if (what.kind !== 'timer') continue;
+  for (const { subject, commands, preview } of listChoices(world)) {
+    if (subject.kind !== 'timer') continue;
     expect(commands).toEqual([
-      { name: what.server === leader ? 'heartbeat' : 'timeout', args: { server: what.server } },
+      { name: subject.server === leader ? 'heartbeat' : 'timeout', args: { server: subject.server } },
     ]);
-    expect(preview.happenings.map((happening) => happening.what)).toContain(
-      what.server === leader ? 'sendsHeartbeats' : 'startsElection',
+    expect(preview.outcomes.map((outcome) => outcome.what)).toContain(
+      subject.server === leader ? 'sendsHeartbeats' : 'startsElection',
     );
-    const { setAt, deadline } = world.nodes[what.server - 1]![what.timer];
-    expect(what.share).toBeCloseTo(1 - (world.now - setAt) / (deadline - setAt));
+    const { setAt, deadline } = timerOf(world.nodes[subject.server - 1]!, subject.timer);
+    expect(subject.fractionRemaining).toBeCloseTo(1 - (world.now - setAt) / (deadline - setAt));
   }
 });
 
@@ -98,16 +99,16 @@ test('offers to complete a disk write or to crash its server', () => {
   );
   advanceTo(world, 5000 * MS);
   write(world, 'x', '1', leaderOf(world));
-  while (!listChoices(world).some(({ what }) => what.kind === 'write')) takeEvent(world);
-  const writeChoice = listChoices(world).find(({ what }) => what.kind === 'write')!;
+  while (!listChoices(world).some(({ subject }) => subject.kind === 'write')) takeEvent(world);
+  const writeChoice = listChoices(world).find(({ subject }) => subject.kind === 'write')!;
   const server = leaderOf(world);
   expect(writeChoice).toMatchObject({
-    what: { kind: 'write', server, lastIndex: world.nodes[server - 1]!.server.persistent.log.length },
-    acts: [
+    subject: { kind: 'write', server, lastIndex: world.nodes[server - 1]!.server.persistent.log.length },
+    commands: [
       { name: 'completeWrite', args: { server } },
       { name: 'crash', args: { server } },
     ],
-    dueAt: world.nodes[server - 1]!.writes[0]!.dueAt,
+    dueAt: world.nodes[server - 1]!.pendingWrites[0]!.dueAt,
   });
 });
 
@@ -139,7 +140,7 @@ test('omits messages rather than timers when there are too many choices', () => 
   const choices = listChoices(world);
   expect(messagesInFlight(world).length).toBeGreaterThan(MAX_CHOICES);
   expect(choices.length).toBe(MAX_CHOICES);
-  expect(choices.filter(({ what }) => what.kind === 'timer').length).toBe(50);
+  expect(choices.filter(({ subject }) => subject.kind === 'timer').length).toBe(50);
 });
 
 test('a random choice is deterministic, is one of the listed choices and never drops a message', () => {
@@ -150,10 +151,10 @@ test('a random choice is deterministic, is one of the listed choices and never d
   for (let i = 0; i < 300; i++) {
     const randomCommand = randomChoice(world)!;
     expect(randomChoice(forkWorld(world))).toEqual(randomCommand);
-    expect(listChoices(world).map(({ acts: choiceCommands }) => choiceCommands[0])).toContainEqual(randomCommand);
+    expect(listChoices(world).map(({ commands: choiceCommands }) => choiceCommands[0])).toContainEqual(randomCommand);
     commandNames.add(randomCommand.name);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
-    expect(executeCommand(world, randomCommand.name, randomCommand.args).refusal).toBeNull();
+    expect(executeCommand(world, randomCommand.name, randomCommand.args).rejection).toBeNull();
     if (leaderOf(world) > 0) stepsWithLeader++;
   }
   expect([...commandNames].sort()).toEqual(['deliver', 'heartbeat', 'timeout']);

@@ -17,14 +17,14 @@ export function listChoices(world: World): readonly NextEventChoice[] {
   const baseWorld = forkWorld(world);
   // After seeking back, the run's later commands must not execute before the choice does.
   baseWorld.run = { ...world.run, commands: [] };
-  baseWorld.nextCommand = 0;
+  baseWorld.nextCommandIndex = 0;
   return enabledChoices(world).map((choice) => ({ ...choice, preview: outcomeOf(baseWorld, choice) }));
 }
 
 /** Executes the default command on a copy of the world. */
-function outcomeOf(baseWorld: World, { acts: [defaultCommand] }: EnabledChoice): EventRow {
+function outcomeOf(baseWorld: World, { commands: [defaultCommand] }: EnabledChoice): EventRow {
   const world = forkWorld(baseWorld);
-  if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
+  if (world.isClockManual) advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, defaultCommand!.name, defaultCommand!.args);
   return describeEvent(
     event,

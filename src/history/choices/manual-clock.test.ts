@@ -38,31 +38,34 @@ function choose(world: World, matches: (choice: NextEventChoice) => boolean): Ne
   if (matchingChoice === undefined || otherMatches.length > 0)
     throw new Error(`${otherMatches.length + 1} choices instead of one`);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
-  const event = executeCommand(world, matchingChoice.acts[0]!.name, matchingChoice.acts[0]!.args);
-  expect([event.refusal, event.id]).toEqual([null, matchingChoice.preview.id]);
+  const event = executeCommand(world, matchingChoice.commands[0]!.name, matchingChoice.commands[0]!.args);
+  expect([event.rejection, event.id]).toEqual([null, matchingChoice.preview.id]);
   return matchingChoice;
 }
 
 function fireTimer(world: World, server: number, timer: TimerKind = 'election'): NextEventChoice {
-  return choose(world, ({ what }) => what.kind === 'timer' && what.server === server && what.timer === timer);
+  return choose(
+    world,
+    ({ subject }) => subject.kind === 'timer' && subject.server === server && subject.timer === timer,
+  );
 }
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): NextEventChoice {
-  return choose(world, ({ what }) => {
-    if (what.kind !== 'message') return false;
-    const envelope = messageInFlight(world, what.message)!;
+  return choose(world, ({ subject }) => {
+    if (subject.kind !== 'message') return false;
+    const envelope = messageInFlight(world, subject.message)!;
     return messageKind(envelope) === kind && envelope.from === from && envelope.to === to;
   });
 }
 
 function completeWrite(world: World, server: number): NextEventChoice {
-  return choose(world, ({ what }) => what.kind === 'write' && what.server === server);
+  return choose(world, ({ subject }) => subject.kind === 'write' && subject.server === server);
 }
 
-const happeningsOf = ({ preview }: NextEventChoice): readonly string[] => preview.happenings.map(({ what }) => what);
+const outcomesOf = ({ preview }: NextEventChoice): readonly string[] => preview.outcomes.map(({ what }) => what);
 const choiceKinds = (world: World): string[] =>
-  listChoices(world).map(({ what }) =>
-    what.kind === 'message' ? messageKind(messageInFlight(world, what.message)!) : what.kind,
+  listChoices(world).map(({ subject }) =>
+    subject.kind === 'message' ? messageKind(messageInFlight(world, subject.message)!) : subject.kind,
   );
 
 test('offers only timers once the servers have booted', () => {
@@ -74,12 +77,12 @@ test('offers only timers once the servers have booted', () => {
 
 test('elects a leader when the user delivers a majority of votes', () => {
   const world = manualWorld(5);
-  expect(happeningsOf(fireTimer(world, 1))).toContain('startsElection');
+  expect(outcomesOf(fireTimer(world, 1))).toContain('startsElection');
   expect(choiceKinds(world)).toEqual([...Array<string>(4).fill('voteRequest'), ...Array<string>(5).fill('timer')]);
-  for (const voter of [2, 3, 4, 5]) expect(happeningsOf(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
-  expect(happeningsOf(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
+  for (const voter of [2, 3, 4, 5]) expect(outcomesOf(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
+  expect(outcomesOf(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
   expect(leaderOf(world)).toBe(0);
-  expect(happeningsOf(deliver(world, 'voteGranted', 4, 1))).toContain('becomesLeader');
+  expect(outcomesOf(deliver(world, 'voteGranted', 4, 1))).toContain('becomesLeader');
   expect(leaderOf(world)).toBe(1);
 });
 
@@ -91,10 +94,10 @@ test('produces a split vote when two candidates get two votes each and the fifth
   deliver(world, 'voteRequest', 5, 4);
   deliver(world, 'voteGranted', 2, 1);
   deliver(world, 'voteGranted', 4, 5);
-  expect(happeningsOf(deliver(world, 'voteRequest', 1, 4))).toContain('deniesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 5, 2))).toContain('deniesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 5, 1))).toContain('deniesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 1, 5))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'voteRequest', 1, 4))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'voteRequest', 5, 2))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'voteRequest', 5, 1))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'voteRequest', 1, 5))).toContain('deniesVote');
   const [s1, , s3, , s5] = world.nodes.map(({ server }) => server);
   expect([s1, s5].map((server) => server!.volatile.role)).toMatchObject([
     { name: 'candidate', votes: [0, 1, 1, 0, 0, 0] },
@@ -104,14 +107,14 @@ test('produces a split vote when two candidates get two votes each and the fifth
   expect(s3!.persistent.currentTerm).toBe(0);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'crash', { server: 3 });
-  expect(happeningsOf(fireTimer(world, 5))).toContain('startsElection');
+  expect(outcomesOf(fireTimer(world, 5))).toContain('startsElection');
   for (const voter of [2, 4]) {
-    choose(world, ({ what }) => {
-      const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
+    choose(world, ({ subject }) => {
+      const envelope = subject.kind === 'message' ? messageInFlight(world, subject.message)! : null;
       return envelope?.body.type === 'RequestVoteRequest' && envelope.to === voter && envelope.body.term === 2;
     });
-    choose(world, ({ what }) => {
-      const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
+    choose(world, ({ subject }) => {
+      const envelope = subject.kind === 'message' ? messageInFlight(world, subject.message)! : null;
       return envelope?.body.type === 'RequestVoteResponse' && envelope.from === voter && envelope.body.term === 2;
     });
   }
@@ -139,24 +142,24 @@ describe('committing an entry when disk writes are completed manually', () => {
     executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
     deliver(world, 'clientRequest', 0, 1);
     const index = world.nodes[0]!.server.persistent.log.length;
-    while (world.nodes[0]!.writes.length > 0) completeWrite(world, 1);
+    while (world.nodes[0]!.pendingWrites.length > 0) completeWrite(world, 1);
     while (world.nodes[1]!.server.persistent.log.length < index) {
-      const request = listChoices(world).find(({ what }) => {
-        const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
+      const request = listChoices(world).find(({ subject }) => {
+        const envelope = subject.kind === 'message' ? messageInFlight(world, subject.message)! : null;
         return envelope?.to === 2 && messageKind(envelope) === 'append';
       })!;
-      choose(world, ({ what }) => sameMessage(what, request.what));
+      choose(world, ({ subject }) => sameMessage(subject, request.subject));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBeLessThan(index);
     // A 'stored' message is a successful AppendEntries response.
     expect(choiceKinds(world)).not.toContain('stored');
-    while (world.nodes[1]!.writes.length > 0) completeWrite(world, 2);
+    while (world.nodes[1]!.pendingWrites.length > 0) completeWrite(world, 2);
     while (choiceKinds(world).includes('stored')) {
       const response = listChoices(world)[choiceKinds(world).indexOf('stored')]!;
-      choose(world, ({ what }) => sameMessage(what, response.what));
+      choose(world, ({ subject }) => sameMessage(subject, response.subject));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBe(index);
-    expect(happeningsOf(deliver(world, 'clientAnswer', 1, 0))).toContain('clientEnds');
+    expect(outcomesOf(deliver(world, 'clientAnswer', 1, 0))).toContain('clientFinishesWrite');
   });
 
   test('replaying the recorded choices gives the same state', () => {
@@ -174,7 +177,7 @@ describe('availability extensions', () => {
     fireTimer(world, 1);
     if (enabledOptions.includes('preVote')) {
       deliver(world, 'preVoteRequest', 1, 2);
-      expect(happeningsOf(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
+      expect(outcomesOf(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
     }
     deliver(world, 'voteRequest', 1, 2);
     deliver(world, 'voteGranted', 2, 1);
@@ -185,13 +188,13 @@ describe('availability extensions', () => {
 
   test('with PreVote, a server denies pre-votes until the user expires its leader-contact timer', () => {
     const world = worldWithLeader(['preVote']);
-    expect(happeningsOf(fireTimer(world, 3))).toContain('startsPreVote');
-    expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
+    expect(outcomesOf(fireTimer(world, 3))).toContain('startsPreVote');
+    expect(outcomesOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
     // The 'silence' timer measures the time since the server last heard from a leader.
-    expect(happeningsOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
+    expect(outcomesOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
     fireTimer(world, 3);
     const grantingChoices = listChoices(world).filter(({ preview }) =>
-      preview.happenings.some(({ what }) => what === 'wouldVote'),
+      preview.outcomes.some(({ what }) => what === 'grantsPreVote'),
     );
     expect(grantingChoices.length).toBeGreaterThan(0);
   });
@@ -199,8 +202,8 @@ describe('availability extensions', () => {
   test('with CheckQuorum, a leader that gets no more responses steps down at its second check', () => {
     const world = worldWithLeader(['checkQuorum']);
     deliver(world, 'stored', 2, 1);
-    expect(happeningsOf(fireTimer(world, 1))).toContain('checksQuorum');
-    expect(happeningsOf(fireTimer(world, 1))).toContain('resigns');
+    expect(outcomesOf(fireTimer(world, 1))).toContain('checksQuorum');
+    expect(outcomesOf(fireTimer(world, 1))).toContain('stepsDownWithoutQuorum');
     expect(leaderOf(world)).toBe(0);
   });
 
@@ -211,7 +214,7 @@ describe('availability extensions', () => {
       deliver(world, 'stored', 2, 1);
       advanceTo(world, world.now + MANUAL_STEP_TIME);
       executeCommand(world, 'transfer', { server: 1, to: 3 });
-      expect(happeningsOf(fireTimer(world, 1))).toContain('abortsTransfer');
+      expect(outcomesOf(fireTimer(world, 1))).toContain('abortsTransfer');
       expect(leaderOf(world)).toBe(1);
     },
   );
@@ -221,9 +224,9 @@ describe('availability extensions', () => {
     deliver(world, 'stored', 3, 1);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'transfer', { server: 1, to: 3 });
-    expect(happeningsOf(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
+    expect(outcomesOf(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
     deliver(world, 'voteRequest', 3, 1);
-    expect(happeningsOf(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
+    expect(outcomesOf(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
   });
 });
 
@@ -232,12 +235,12 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   fireTimer(world, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   // With `leader: 0`, the command goes to the current leader.
-  expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
+  expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).rejection).toBeNull();
   // The new server boots by itself, so booting is not offered as a choice.
   expect(choiceKinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
-  expect(world.nodes[1]!.booted).toBe(false);
+  expect(world.nodes[1]!.hasBooted).toBe(false);
   deliver(world, 'heartbeat', 1, 2);
-  expect(world.nodes[1]!.booted).toBe(true);
+  expect(world.nodes[1]!.hasBooted).toBe(true);
   const leaderRole = () => world.nodes[0]!.server.volatile.role;
   // No response has arrived since the catch-up round began, so the leader aborts the change.
   fireTimer(world, 1, 'silence');
@@ -251,8 +254,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
     ['append', 1, 2],
     ['stored', 2, 1],
   ] as const) {
-    // With the manual clock, messages wait in `world.held` until the user delivers them.
-    const heldMessages = world.held.filter((envelope) => {
+    const heldMessages = world.heldMessages.filter((envelope) => {
       return envelope.from === from && envelope.to === to && messageKind(envelope) === kind;
     });
     advanceTo(world, world.now + MANUAL_STEP_TIME);
@@ -271,18 +273,18 @@ test('transfers a snapshot chunk by chunk', () => {
   deliver(world, 'stored', 2, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   // With `upTo: 0`, the server compacts every applied entry.
-  expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).refusal).toBeNull();
-  const requestToDrop = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
+  expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).rejection).toBeNull();
+  const requestToDrop = world.heldMessages.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
   executeCommand(world, 'drop', { message: requestToDrop.id });
   fireTimer(world, 1, 'heartbeat');
   // An empty state machine serializes to two characters, so the snapshot has two chunks.
-  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
-  expect(happeningsOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');
-  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('installs');
+  expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
+  expect(outcomesOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');
+  expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('installsSnapshot');
   deliver(world, 'stored', 3, 1);
   expect(world.nodes.map(({ server }) => server.persistent.log.base.index)).toEqual([1, 0, 1]);
 });
 
-function sameMessage(a: NextEventChoice['what'], b: NextEventChoice['what']): boolean {
+function sameMessage(a: NextEventChoice['subject'], b: NextEventChoice['subject']): boolean {
   return a.kind === 'message' && b.kind === 'message' && a.message === b.message;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
-import { type Happening, describeEvent } from '../index.ts';
+import { type EventOutcome, describeEvent } from '../index.ts';
 import {
   advanceTo,
   type CommandName,
@@ -28,12 +28,12 @@ function manualWorld(
   return world;
 }
 
-function execute(world: World, name: CommandName, args: Record<string, number | string>): readonly Happening[] {
-  // Every command event has a `commanded` happening. These tests check only its consequences.
-  return describeEvent(executeCommand(world, name, args)).happenings.filter(({ what }) => what !== 'commanded');
+function execute(world: World, name: CommandName, args: Record<string, number | string>): readonly EventOutcome[] {
+  // Every command event has a `userCommand` outcome. These tests check only its consequences.
+  return describeEvent(executeCommand(world, name, args)).outcomes.filter(({ what }) => what !== 'userCommand');
 }
 
-function deliver(world: World, kind: MessageKind, from: number, to: number): readonly Happening[] {
+function deliver(world: World, kind: MessageKind, from: number, to: number): readonly EventOutcome[] {
   const envelope = messagesInFlight(world).find(
     (message) => messageKind(message) === kind && message.from === from && message.to === to,
   );
@@ -43,23 +43,23 @@ function deliver(world: World, kind: MessageKind, from: number, to: number): rea
 test('describes each event of an election', () => {
   const world = manualWorld();
   expect(execute(world, 'timeout', { server: 1 })).toEqual([
-    { what: 'startsElection', term: 1, waited: MS, again: false },
+    { what: 'startsElection', term: 1, waited: MS, isRepeat: false },
   ]);
   expect(deliver(world, 'voteRequest', 1, 2)).toEqual([
-    { what: 'votes', candidate: 1, term: 1, again: false },
-    { what: 'adoptsTerm', term: 1, from: 1, was: 'follower' },
+    { what: 'votes', candidate: 1, term: 1, isRepeat: false },
+    { what: 'adoptsTerm', term: 1, from: 1, previousRole: 'follower' },
   ]);
   expect(execute(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
   expect(deliver(world, 'voteRequest', 3, 2)).toEqual([
     { what: 'deniesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
   ]);
   expect(deliver(world, 'voteGranted', 2, 1)).toEqual([
-    { what: 'becomesLeader', term: 1, votes: 2, of: 3 },
-    { what: 'countsVote', from: 2, granted: true, votes: 2, needed: 2, of: 3, term: 1 },
+    { what: 'becomesLeader', term: 1, votes: 2, voterCount: 3 },
+    { what: 'countsVote', from: 2, granted: true, votes: 2, needed: 2, voterCount: 3, term: 1 },
   ]);
   expect(deliver(world, 'heartbeat', 1, 3)).toEqual([
-    { what: 'followsLeader', leader: 1, term: 1, was: 'candidate' },
-    { what: 'hearsHeartbeat', leader: 1, term: 1 },
+    { what: 'followsLeader', leader: 1, term: 1, previousRole: 'candidate' },
+    { what: 'receivesHeartbeat', leader: 1, term: 1 },
   ]);
 });
 
@@ -77,23 +77,23 @@ test('describes each event of a write', () => {
   ]);
   expect(deliver(world, 'clientAnswer', 2, 0)).toEqual([
     { what: 'clientSends', client: 1, to: 1, command: 'x=1', attempt: 2 },
-    { what: 'clientHears', client: 1, from: 2, command: 'x=1', answer: 'notLeader' },
+    { what: 'clientHears', client: 1, from: 2, command: 'x=1', responseKind: 'notLeader' },
   ]);
   expect(deliver(world, 'clientRequest', 0, 1)).toEqual([
     { what: 'appendsCommand', index: 1, command: 'x=1', term: 1, client: 1 },
   ]);
   // An 'append' is an AppendEntries request with entries, and 'stored' is a successful response.
-  expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'stores', leader: 1, first: 1, last: 1 }]);
+  expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'storesEntries', leader: 1, firstIndex: 1, lastIndex: 1 }]);
   // The first response belongs to the earlier heartbeat.
   deliver(world, 'stored', 2, 1);
   expect(deliver(world, 'stored', 2, 1)).toEqual([
-    { what: 'commits', first: 1, last: 1, copies: 2, of: 3, term: 1 },
-    { what: 'countsCopy', from: 2, index: 1, copies: 2, needed: 2 },
-    { what: 'answersClient', client: 1, command: 'x=1', status: 'applied', result: '1' },
+    { what: 'commits', firstIndex: 1, lastIndex: 1, copies: 2, voterCount: 3, term: 1 },
+    { what: 'countsReplica', from: 2, index: 1, copies: 2, needed: 2 },
+    { what: 'respondsToClient', client: 1, command: 'x=1', status: 'applied', result: '1' },
     { what: 'applies', index: 1, command: 'x=1' },
   ]);
   expect(deliver(world, 'clientAnswer', 1, 0)).toEqual([
-    { what: 'clientEnds', client: 1, command: 'x=1', outcome: 'done', result: '1' },
+    { what: 'clientFinishesWrite', client: 1, command: 'x=1', outcome: 'done', result: '1' },
   ]);
 });
 
@@ -113,18 +113,20 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
       rule: 'AE-2',
       facts: { prevLogIndex: 2, prevLogTerm: 3, ownTerm: 2, ownLastIndex: 3 },
     },
-    { what: 'followsLeader', leader: 1, term: 4, was: 'follower' },
-    { what: 'adoptsTerm', term: 4, from: 1, was: 'follower' },
+    { what: 'followsLeader', leader: 1, term: 4, previousRole: 'follower' },
+    { what: 'adoptsTerm', term: 4, from: 1, previousRole: 'follower' },
   ]);
-  expect(deliver(world, 'mismatch', 2, 1)).toEqual([{ what: 'lowersNextIndex', follower: 2, nextIndex: 2, was: 3 }]);
+  expect(deliver(world, 'mismatch', 2, 1)).toEqual([
+    { what: 'lowersNextIndex', follower: 2, nextIndex: 2, previousNextIndex: 3 },
+  ]);
   expect(deliver(world, 'append', 1, 2)).toEqual([
-    { what: 'removes', first: 2, last: 3, terms: [2, 2] },
-    { what: 'stores', leader: 1, first: 2, last: 2 },
+    { what: 'deletesEntries', firstIndex: 2, lastIndex: 3, terms: [2, 2] },
+    { what: 'storesEntries', leader: 1, firstIndex: 2, lastIndex: 2 },
   ]);
   // Entry 2 is now on two of three servers, but it is from term 3 and the current term is 4.
   expect(deliver(world, 'stored', 2, 1)).toEqual([
-    { what: 'mustNotCommit', index: 2, term: 3, copies: 2 },
-    { what: 'countsCopy', from: 2, index: 2, copies: 2, needed: 2 },
+    { what: 'cannotCommitOlderTerm', index: 2, term: 3, copies: 2 },
+    { what: 'countsReplica', from: 2, index: 2, copies: 2, needed: 2 },
   ]);
 });
 
@@ -153,7 +155,7 @@ test('MC-9: a removed leader responds to the last command it commits before step
   expect(execute(world, 'deliver', { message: lastResponse!.id })).toEqual(
     expect.arrayContaining([
       { what: 'stepsDownAfterRemoval', index: 2 },
-      { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '2' },
+      { what: 'respondsToClient', client: 1, command: 'x=2', status: 'applied', result: '2' },
       { what: 'applies', index: 3, command: 'x=2' },
     ]),
   );
@@ -174,5 +176,7 @@ test('LN-1: describes a heartbeat at a learner without an election timer reset',
   deliver(world, 'append', 1, 4);
   deliver(world, 'stored', 4, 1);
   execute(world, 'heartbeat', { server: 1 });
-  expect(deliver(world, 'heartbeat', 1, 4)).toEqual([{ what: 'hearsHeartbeat', leader: 1, term: 1, untimed: true }]);
+  expect(deliver(world, 'heartbeat', 1, 4)).toEqual([
+    { what: 'receivesHeartbeat', leader: 1, term: 1, hasNoElectionTimer: true },
+  ]);
 });

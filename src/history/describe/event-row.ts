@@ -1,118 +1,118 @@
 /** Describes an event on demand, from the states before and after it, its message and the rules that fired. */
 import { bySeverity } from '../../sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
-import type { Happening } from './happening.ts';
+import type { EventOutcome } from './outcome.ts';
 import { EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
 import type { EventRow } from './types.ts';
-import { responseHappenings } from './clients/responses.ts';
-import { consequenceHappenings } from './consequences.ts';
-import { firedWithFacts } from './facts.ts';
-import { inputHappenings } from './input.ts';
-import { readHappenings } from './clients/reads.ts';
-import { chunkHappenings } from './snapshots/snapshots.ts';
+import { responseOutcomes } from './clients/responses.ts';
+import { consequenceOutcomes } from './consequences.ts';
+import { ruleReportsWithFacts } from './facts.ts';
+import { inputOutcomes } from './input.ts';
+import { pendingReadOutcomes } from './clients/reads.ts';
+import { sentChunkOutcomes } from './snapshots/snapshots.ts';
 
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
-  const { id, at, kind, server, cause, previous: previousEventAtServer, envelope, marks } = event;
-  const violationHappenings = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
-  const happenings = [...violationHappenings, ...happeningsOf(event)];
-  const fired = firedWithFacts(event, happenings);
+  const { id, at, kind, server, cause, previousAtServer: previousEventAtServer, envelope, marks } = event;
+  const violationOutcomes = bySeverity(violations).map((violation): EventOutcome => ({ what: 'violates', violation }));
+  const outcomes = [...violationOutcomes, ...outcomesOf(event)];
+  const firedRules = ruleReportsWithFacts(event, outcomes);
   return {
     id,
     at,
     kind,
     server,
     cause,
-    previous: previousEventAtServer,
+    previousEventAtServer,
     message: envelope?.id ?? 0,
     marks,
-    happenings,
-    fired,
+    outcomes,
+    firedRules,
   };
 }
 
-/** Returns the event's happenings, most important first. There is always at least one. */
-function happeningsOf(event: SimEvent): readonly Happening[] {
-  const happenings = [
-    ...commandHappenings(event),
-    ...lossHappenings(event),
-    ...inputHappenings(event),
-    ...chunkHappenings(event),
-    ...consequenceHappenings(event),
-    ...servingHappenings(event),
+/** Returns the event's outcomes, most important first. There is always at least one. */
+function outcomesOf(event: SimEvent): readonly EventOutcome[] {
+  const outcomes = [
+    ...commandOutcomes(event),
+    ...lossOutcomes(event),
+    ...inputOutcomes(event),
+    ...sentChunkOutcomes(event),
+    ...consequenceOutcomes(event),
+    ...requestHandlingOutcomes(event),
   ];
-  return happenings.sort((a, b) => DISPLAY_ORDER.indexOf(a.what) - DISPLAY_ORDER.indexOf(b.what));
+  return outcomes.sort((a, b) => DISPLAY_ORDER.indexOf(a.what) - DISPLAY_ORDER.indexOf(b.what));
 }
 
-/** The display order of happenings, from most to least important. */
-const DISPLAY_ORDER: readonly Happening['what'][] = [
+/** The display order of outcomes, from most to least important. */
+const DISPLAY_ORDER: readonly EventOutcome['what'][] = [
   'violates',
-  'commanded',
+  'userCommand',
   'becomesLeader',
   'startsElection',
-  'resigns',
+  'stepsDownWithoutQuorum',
   'appendsConfiguration',
   'stepsDownAfterRemoval',
   'abortsChange',
   'transfersLeadership',
   'sendsTimeoutNow',
   'abortsTransfer',
-  'endsRounds',
-  'beginsRound',
-  'waitsToChange',
+  'finishesCatchUp',
+  'beginsCatchUpRound',
+  'delaysMembershipChange',
   'doesNotCampaign',
-  'installs',
+  'installsSnapshot',
   'compacts',
   'lost',
-  'removes',
+  'deletesEntries',
   'startsPreVote',
   'deniesVote',
   'ignoresCandidate',
   'deniesPreVote',
-  'wouldVote',
+  'grantsPreVote',
   'countsPreVote',
   'rejectsEntries',
-  'mustNotCommit',
-  'answersRead',
+  'cannotCommitOlderTerm',
+  'servesRead',
   'skipsCommand',
   'expiresSession',
   'commits',
   'votes',
   'appendsCommand',
-  'clientEnds',
-  'clientSees',
-  'clientStopsReading',
+  'clientFinishesWrite',
+  'clientGetsReadResult',
+  'clientAbandonsRead',
   'redirectsClient',
   'rejectsRead',
-  'answersFollower',
-  'holdsRead',
+  'repliesToReadIndexRequest',
+  'queuesRead',
   'followsLeader',
   'needsNoSnapshot',
   'receivesChunk',
   'sendsChunk',
   'learnsConfiguration',
-  'stores',
+  'storesEntries',
   'lowersNextIndex',
   'countsVote',
   'learnsCommit',
   'opensSession',
   'renewsLease',
-  'countsRound',
-  'countsCopy',
+  'countsHeartbeatResponse',
+  'countsReplica',
   'clientSends',
   'clientReads',
   'clientRegisters',
   'clientQueues',
   'clientRetries',
   'clientHears',
-  'answersClient',
-  'waits',
+  'respondsToClient',
+  'queuedWhilePaused',
   'losesLeaderContact',
   'checksQuorum',
   'adoptsTerm',
   'honorsLease',
   'alreadyHasEntries',
-  'hearsHeartbeat',
+  'receivesHeartbeat',
   'sendsHeartbeats',
   'ignores',
   'applies',
@@ -120,29 +120,32 @@ const DISPLAY_ORDER: readonly Happening['what'][] = [
   'boots',
 ];
 
-function commandHappenings({ command, refusal: rejection, envelope }: SimEvent): Happening[] {
+function commandOutcomes({ command, rejection, envelope }: SimEvent): EventOutcome[] {
   if (command === null) return [];
   const { name, args } = command;
   const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
-  return [{ what: 'commanded', name, args, refusal: rejection, ...message }];
+  return [{ what: 'userCommand', name, args, rejection, ...message }];
 }
 
-function servingHappenings(event: SimEvent): Happening[] {
+function requestHandlingOutcomes(event: SimEvent): EventOutcome[] {
   const { before, after, marks, command } = event;
   if (before === null || after === null || (marks & EventMark.queuedWhilePaused) !== 0) return [];
   // Reads that were waiting when the server crashed are lost, so a restart must not describe them as served.
-  return [...responseHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
+  return [
+    ...responseOutcomes(event),
+    ...pendingReadOutcomes(event, command?.name === 'restart' ? after : before, after),
+  ];
 }
 
-function lossHappenings({ lost, envelope }: SimEvent): Happening[] {
-  if (lost === null || envelope === null) return [];
+function lossOutcomes({ lossReason, envelope }: SimEvent): EventOutcome[] {
+  if (lossReason === null || envelope === null) return [];
   return [
     {
       what: 'lost',
       from: envelope.from,
       to: envelope.to,
       message: messageKind(envelope),
-      why: lost,
+      lossReason,
       ...clientOfMessage(envelope),
     },
   ];

@@ -26,7 +26,9 @@ function manualWorld(): World {
 
 type FactsByRule = Readonly<Record<string, unknown>>;
 const factsOf = (world: World, name: CommandName, args: Record<string, number | string>): FactsByRule =>
-  Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
+  Object.fromEntries(
+    describeEvent(executeCommand(world, name, args)).firedRules.map(({ rule, facts }) => [rule, facts]),
+  );
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): FactsByRule {
   const envelope = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
@@ -73,7 +75,7 @@ test('leaves the original rule reports of the event unchanged', () => {
   const world = manualWorld();
   const event = executeCommand(world, 'timeout', { server: 1 });
   describeEvent(event);
-  expect(event.fired.find(({ rule }) => rule === 'EL-1')!.facts).toEqual({});
+  expect(event.firedRules.find(({ rule }) => rule === 'EL-1')!.facts).toEqual({});
 });
 
 test('a leader that writes a snapshot does not count its own replica before it is on disk', () => {
@@ -81,8 +83,8 @@ test('a leader that writes a snapshot does not count its own replica before it i
   let ownReplicaReports = 0;
   while (world.now < 2000 * MS) {
     const row = describeEvent(takeEvent(world)!);
-    expect(row.fired.filter(({ off: isBroken }) => isBroken)).toEqual([]);
-    ownReplicaReports += row.fired.filter(
+    expect(row.firedRules.filter(({ isViolated }) => isViolated)).toEqual([]);
+    ownReplicaReports += row.firedRules.filter(
       ({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined,
     ).length;
   }
@@ -103,10 +105,10 @@ test('reports the new target, not a timeout, when one transfer replaces another'
 test('reports the actual time since the last leader contact when the user expires that timer early', () => {
   const run = runWith({}, 3);
   const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
-  const { happenings } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
-  const sinceContact = world.now - nodeOf(world, followerOf(world)).silence.setAt;
-  expect(sinceContact).toBeLessThan(world.dials.electionTimeoutMin);
-  expect(happenings).toContainEqual({
+  const { outcomes } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
+  const sinceContact = world.now - nodeOf(world, followerOf(world)).minElectionTimer.setAt;
+  expect(sinceContact).toBeLessThan(world.settings.electionTimeoutMin);
+  expect(outcomes).toContainEqual({
     what: 'losesLeaderContact',
     leader: leaderOf(world),
     waited: sinceContact,

@@ -14,10 +14,10 @@ import { READ_READERS } from './clients/reads.ts';
 import { REQUEST_READERS } from './clients/requests.ts';
 import { SESSION_READERS } from './clients/sessions.ts';
 import type { RuleReaders } from './core/rule-reader.ts';
-import { type EventScene, reportOf } from './core/scene.ts';
+import { type RuleContext, reportOf } from './core/rule-context.ts';
 import { ELECTION_READERS } from './elections/elections.ts';
 import { TERM_READERS } from './elections/terms.ts';
-import type { Happening } from './happening.ts';
+import type { EventOutcome } from './outcome.ts';
 import { MEMBERSHIP_READERS } from './membership/changes.ts';
 import { JOINT_QUORUM_READERS } from './membership/quorums.ts';
 import { PERSISTENCE_READERS } from './persistence/persistence.ts';
@@ -27,7 +27,7 @@ import { LEADER_READERS } from './replication/leader.ts';
 import { SNAPSHOT_READERS } from './snapshots/snapshots.ts';
 import type { RuleReport } from './types.ts';
 
-/** Broken rules are listed in this order. */
+/** Violated rules are listed in this order. */
 export const RULE_READERS: RuleReaders = {
   ...PERSISTENCE_READERS,
   ...TERM_READERS,
@@ -48,39 +48,48 @@ export const RULE_READERS: RuleReaders = {
   ...LEASE_READERS,
 };
 
-/** Returns the event's rule reports with their values, named as in Figure 2. Broken rules come first. */
-export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]): readonly RuleReport[] {
-  const { fired, before, uncompacted, after, envelope, command, written, options } = event;
-  if (before === null || after === null || fired.length === 0) return fired;
-  const scene = { before, after, uncompacted, envelope, command, written, fired, happenings, options };
-  const brokenRules = brokenRulesIn(scene);
-  const obeyedRules = fired
+/** Returns the event's rule reports with their values, named as in Figure 2. Violated rules come first. */
+export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOutcome[]): readonly RuleReport[] {
+  const { firedRules, before, beforeCompaction, after, envelope, command, writtenIndex, options } = event;
+  if (before === null || after === null || firedRules.length === 0) return firedRules;
+  const context = {
+    before,
+    after,
+    uncompacted: beforeCompaction,
+    envelope,
+    command,
+    written: writtenIndex,
+    firedRules,
+    outcomes,
+    options,
+  };
+  const violatedRules = violatedRulesIn(context);
+  const obeyedRules = firedRules
     .filter(
       ({ rule }) =>
-        !brokenRules.some(
-          (brokenRule) => brokenRule.rule === rule || RULE_READERS[brokenRule.rule]!.reportedAs === rule,
+        !violatedRules.some(
+          (violatedRule) => violatedRule.rule === rule || RULE_READERS[violatedRule.rule]!.reportedAs === rule,
         ),
     )
     .map((report): Fired => {
-      const facts = RULE_READERS[report.rule]?.[report.verdict]?.(scene, report.facts);
+      const facts = RULE_READERS[report.rule]?.[report.verdict]?.(context, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
     });
-  return [...brokenRules, ...obeyedRules];
+  return [...violatedRules, ...obeyedRules];
 }
 
 /**
- * The rules that the server broke, whether or not it reported on them. A rule that is off counts as broken only if the
- * published rule would have decided the same event differently.
+ * The rules that the server violated, whether or not it reported on them. A disabled rule counts as violated only if
+ * the published rule would have decided the same event differently.
  */
-function brokenRulesIn(scene: EventScene): readonly RuleReport[] {
-  return BREAKABLE_RULES.flatMap((rule) => {
-    const report = reportOf(scene, rule);
-    const facts = RULE_READERS[rule]!.broken!(scene, report?.facts ?? {});
-    // `off` marks the report of a broken rule.
-    return facts === undefined ? [] : [{ rule, verdict: report?.verdict ?? 'acted', facts, off: true as const }];
+function violatedRulesIn(context: RuleContext): readonly RuleReport[] {
+  return VIOLABLE_RULES.flatMap((rule) => {
+    const report = reportOf(context, rule);
+    const facts = RULE_READERS[rule]!.findViolation!(context, report?.facts ?? {});
+    return facts === undefined ? [] : [{ rule, verdict: report?.verdict ?? 'acted', facts, isViolated: true as const }];
   });
 }
 
-const BREAKABLE_RULES = (Object.keys(RULE_READERS) as RuleId[]).filter(
-  (rule) => RULE_READERS[rule]!.broken !== undefined,
+const VIOLABLE_RULES = (Object.keys(RULE_READERS) as RuleId[]).filter(
+  (rule) => RULE_READERS[rule]!.findViolation !== undefined,
 );

@@ -3,81 +3,82 @@ import type { Server, TimerKind } from '../../raft/core/types.ts';
 import { clientOfMessage, messageKind } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
-import { quorumCheckHappenings } from './availability/check-quorum.ts';
-import { silenceHappenings, stickinessHappenings } from './availability/leader-stickiness.ts';
-import { preCampaignHappenings, preVoteRequestHappenings, preVoteResponseHappenings } from './availability/prevote.ts';
-import { timeoutNowHappenings, transferTimeoutHappenings } from './availability/transfer.ts';
-import { clientHappenings } from './clients/client.ts';
-import { readIndexResponseHappenings } from './clients/reads.ts';
-import { clientRequestHappenings } from './clients/requests.ts';
-import { electionTimeoutHappenings, voteRequestHappenings, voteResponseHappenings } from './elections/elections.ts';
-import type { Happening } from './happening.ts';
-import { appendRequestHappenings } from './replication/follower.ts';
-import { appendResponseHappenings, heartbeatHappenings } from './replication/leader.ts';
-import { snapshotRequestHappenings, snapshotResponseHappenings } from './snapshots/snapshots.ts';
+import { quorumCheckOutcomes } from './availability/check-quorum.ts';
+import { leaderContactTimeoutOutcomes, stickinessOutcomes } from './availability/leader-stickiness.ts';
+import { preVoteStartOutcomes, preVoteRequestOutcomes, preVoteResponseOutcomes } from './availability/prevote.ts';
+import { timeoutNowOutcomes, transferTimeoutOutcomes } from './availability/transfer.ts';
+import { clientOutcomes } from './clients/client.ts';
+import { readIndexResponseOutcomes } from './clients/reads.ts';
+import { clientRequestOutcomes } from './clients/requests.ts';
+import { electionTimeoutOutcomes, voteRequestOutcomes, voteResponseOutcomes } from './elections/elections.ts';
+import type { EventOutcome } from './outcome.ts';
+import { appendRequestOutcomes } from './replication/follower.ts';
+import { appendResponseOutcomes, heartbeatOutcomes } from './replication/leader.ts';
+import { snapshotRequestOutcomes, snapshotResponseOutcomes } from './snapshots/snapshots.ts';
 
-export function inputHappenings(event: SimEvent): Happening[] {
-  const { kind, envelope, timer, marks, lost, operation, before, after } = event;
-  if (operation !== null || envelope?.to === CLIENT) return clientHappenings(event);
-  if (before === null || after === null || lost !== null) return [];
+export function inputOutcomes(event: SimEvent): EventOutcome[] {
+  const { kind, envelope, timer, marks, lossReason, operation, before, after } = event;
+  if (operation !== null || envelope?.to === CLIENT) return clientOutcomes(event);
+  if (before === null || after === null || lossReason !== null) return [];
   if ((marks & EventMark.queuedWhilePaused) !== 0) {
-    if (envelope === null) return [{ what: 'waits', from: CLIENT, message: 'write' }];
-    return [{ what: 'waits', from: envelope.from, message: messageKind(envelope), ...clientOfMessage(envelope) }];
+    if (envelope === null) return [{ what: 'queuedWhilePaused', from: CLIENT, message: 'write' }];
+    return [
+      { what: 'queuedWhilePaused', from: envelope.from, message: messageKind(envelope), ...clientOfMessage(envelope) },
+    ];
   }
   if (kind === 'boot') return [{ what: 'boots' }];
-  if (finishesWrite(event)) return [{ what: 'writesDisk', last: event.written }];
-  if (timer !== null) return timerHappenings(event, timer, before);
-  return envelope === null ? [] : messageHappenings(event, envelope, before, after);
+  if (finishesWrite(event)) return [{ what: 'writesDisk', lastIndex: event.writtenIndex }];
+  if (timer !== null) return timerOutcomes(event, timer, before);
+  return envelope === null ? [] : messageOutcomes(event, envelope, before, after);
 }
 
 /**
- * Whether a disk write completed, automatically or by command. `written` is not enough, because it is 0 for an empty
- * log.
+ * Whether a disk write completed, automatically or by command. `writtenIndex` is not enough, because it is 0 for an
+ * empty log.
  */
-function finishesWrite({ kind, written, command, refusal: rejection }: SimEvent): boolean {
-  return kind === 'written' || written > 0 || (command?.name === 'completeWrite' && rejection === null);
+function finishesWrite({ kind, writtenIndex, command, rejection }: SimEvent): boolean {
+  return kind === 'written' || writtenIndex > 0 || (command?.name === 'completeWrite' && rejection === null);
 }
 
-function timerHappenings(event: SimEvent, timer: TimerKind, before: Server): Happening[] {
-  if (timer === 'heartbeat') return heartbeatHappenings(event);
+function timerOutcomes(event: SimEvent, timer: TimerKind, before: Server): EventOutcome[] {
+  if (timer === 'heartbeat') return heartbeatOutcomes(event);
   // The 'silence' timer measures the time since the server last heard from a leader.
-  if (timer === 'silence') return silenceHappenings(event);
+  if (timer === 'silence') return leaderContactTimeoutOutcomes(event);
   // A leader's election timer starts no election.
-  if (before.volatile.role.name === 'leader')
-    return [...transferTimeoutHappenings(event), ...quorumCheckHappenings(event)];
-  return preCampaignHappenings(event) ?? electionTimeoutHappenings(event);
+  if (before.volatile.role.name === 'leader') return [...transferTimeoutOutcomes(event), ...quorumCheckOutcomes(event)];
+  return preVoteStartOutcomes(event) ?? electionTimeoutOutcomes(event);
 }
 
-function messageHappenings(
-  { fired, options }: SimEvent,
+function messageOutcomes(
+  { firedRules, options }: SimEvent,
   { from, body }: Envelope,
   before: Server,
   after: Server,
-): Happening[] {
-  const delivery = { from, before, after, fired, options };
+): EventOutcome[] {
+  const delivery = { from, before, after, firedRules, options };
   switch (body.type) {
     case 'RequestVoteRequest':
-      return stickinessHappenings(delivery, body.candidateId, body.term) ?? voteRequestHappenings(delivery, body);
+      return stickinessOutcomes(delivery, body.candidateId, body.term) ?? voteRequestOutcomes(delivery, body);
     case 'RequestVoteResponse':
-      return voteResponseHappenings(delivery, body);
+      return voteResponseOutcomes(delivery, body);
     case 'AppendEntriesRequest':
-      return appendRequestHappenings(delivery, body);
+      return appendRequestOutcomes(delivery, body);
     case 'AppendEntriesResponse':
-      return appendResponseHappenings(delivery, body);
+      return appendResponseOutcomes(delivery, body);
     case 'InstallSnapshotRequest':
-      return snapshotRequestHappenings(delivery, body);
+      return snapshotRequestOutcomes(delivery, body);
     case 'InstallSnapshotResponse':
-      return snapshotResponseHappenings(delivery, body);
+      return snapshotResponseOutcomes(delivery, body);
     case 'PreVoteRequest':
-      return stickinessHappenings(delivery, body.candidateId, body.term) ?? preVoteRequestHappenings(delivery, body);
+      return stickinessOutcomes(delivery, body.candidateId, body.term) ?? preVoteRequestOutcomes(delivery, body);
     case 'PreVoteResponse':
-      return preVoteResponseHappenings(delivery, body);
+      return preVoteResponseOutcomes(delivery, body);
     case 'TimeoutNowRequest':
-      return timeoutNowHappenings(delivery);
+      return timeoutNowOutcomes(delivery);
     case 'ClientRequest':
-      return clientRequestHappenings(delivery, body);
+      return clientRequestOutcomes(delivery, body);
     case 'ReadIndexResponse':
-      return readIndexResponseHappenings(delivery, body);
+      return readIndexResponseOutcomes(delivery, body);
     // The read or the client's operation describes these.
     case 'ReadIndexRequest':
     case 'ClientAnswer':

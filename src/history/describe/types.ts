@@ -2,14 +2,15 @@
 import type { Fired } from '../../raft/core/reports.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, EventKind, MessageId, Micros } from '../../sim/state/types.ts';
-import type { Happening } from './happening.ts';
+import type { EventOutcome } from './outcome.ts';
 
 /** A rule that fired in an event, as it is shown to the user. */
 export interface RuleReport extends Fired {
   /**
-   * Set if the rule is off and the published rule would have decided differently. The facts then show the deviation.
+   * Set if the rule is disabled and the published rule would have decided differently. The facts then show the
+   * deviation.
    */
-  readonly off?: true;
+  readonly isViolated?: true;
 }
 
 /** One line of the Events list, as plain data. */
@@ -21,12 +22,12 @@ export interface EventRow {
   /** The event that sent the message, set the timer or issued the disk write. */
   readonly cause: EventId;
   /** The previous event at the same server. */
-  readonly previous: EventId;
+  readonly previousEventAtServer: EventId;
   /** The id of the event's message, or 0 if it has none. */
   readonly message: MessageId;
   /** A bit set of `EventMark` values. */
   readonly marks: number;
-  readonly happenings: readonly Happening[];
+  readonly outcomes: readonly EventOutcome[];
   /** The rules that fired in the event. */
-  readonly fired: readonly RuleReport[];
+  readonly firedRules: readonly RuleReport[];
 }

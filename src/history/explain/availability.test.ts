@@ -19,7 +19,7 @@ function settledCluster(options: Partial<RunOptions>) {
   return { history, leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number, number, number] };
 }
 
-/** Returns one line for each cause, oldest first, in the form "server happening: how it led to the next line". */
+/** Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". */
 const chainOf = (history: History, event: number): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 const wait = (history: History, time: number) => advance(history, history.world.now + time);
@@ -30,13 +30,16 @@ describe('the causal chain', () => {
     issueCommand(history, 'partition', { sides: [[leader]] });
     const preVote = stepUntil(history, 'startsPreVote', ({ server }) => server !== leader);
     const timedOutServer = preVote.server;
-    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${timedOutServer} startsPreVote: self`]);
+    expect(chainOf(history, preVote.id)).toEqual([
+      'partition: blockedMessage',
+      `S${timedOutServer} startsPreVote: explainedEvent`,
+    ]);
     const election = stepUntil(history, 'startsElection');
     expect(chainOf(history, election.id)).toEqual([
-      'partition: silence',
+      'partition: blockedMessage',
       `S${timedOutServer} startsPreVote: message`,
-      `S${election.envelope!.from} wouldVote: message`,
-      `S${timedOutServer} startsElection: self`,
+      `S${election.envelope!.from} grantsPreVote: message`,
+      `S${timedOutServer} startsElection: explainedEvent`,
     ]);
   });
 
@@ -47,12 +50,12 @@ describe('the causal chain', () => {
     issueCommand(history, 'cut', { a: leader, b: disconnectedServer });
     wait(history, 400 * MS);
     issueCommand(history, 'cutOneWay', { from: connectedFollowers[0], to: leader });
-    const { id } = stepUntil(history, 'resigns');
+    const { id } = stepUntil(history, 'stepsDownWithoutQuorum');
     expect(chainOf(history, id)).toEqual([
       `S${crashedServer} crash: state`,
       'cut: state',
-      'cutOneWay: silence',
-      `S${leader} resigns: self`,
+      'cutOneWay: blockedMessage',
+      `S${leader} stepsDownWithoutQuorum: explainedEvent`,
     ]);
   });
 
@@ -63,11 +66,11 @@ describe('the causal chain', () => {
     issueCommand(history, 'healAll', {});
     wait(history, 400 * MS);
     for (const server of followers.slice(0, 3)) issueCommand(history, 'pause', { server });
-    const { id } = stepUntil(history, 'resigns');
+    const { id } = stepUntil(history, 'stepsDownWithoutQuorum');
     expect(chainOf(history, id)).toEqual([
       ...followers.slice(0, 2).map((server) => `S${server} pause: state`),
-      `S${followers[2]} pause: silence`,
-      `S${leader} resigns: self`,
+      `S${followers[2]} pause: blockedMessage`,
+      `S${leader} stepsDownWithoutQuorum: explainedEvent`,
     ]);
   });
 
@@ -78,9 +81,9 @@ describe('the causal chain', () => {
     const { id, server } = stepUntil(history, 'ignoresCandidate', (event) => event.server !== leader);
     expect(chainOf(history, id)).toEqual([
       `S${leader} sendsHeartbeats: message`,
-      `S${server} hearsHeartbeat: state`,
+      `S${server} receivesHeartbeat: state`,
       `S${unreachableFollower} startsPreVote: message`,
-      `S${server} ignoresCandidate: self`,
+      `S${server} ignoresCandidate: explainedEvent`,
     ]);
   });
 
@@ -92,8 +95,8 @@ describe('the causal chain', () => {
     const redirect = stepUntil(history, 'redirectsClient');
     expect(chainOf(history, redirect.id)).toEqual([
       `S${leader} transfer: state`,
-      'write: act',
-      `S${leader} redirectsClient: self`,
+      'write: command',
+      `S${leader} redirectsClient: explainedEvent`,
     ]);
     const { id } = stepUntil(history, 'becomesLeader');
     expect(chainOf(history, id).slice(0, 2)).toEqual([
@@ -108,7 +111,7 @@ describe('the causal chain', () => {
     issueCommand(history, 'pause', { server: to });
     issueCommand(history, 'transfer', { server: leader, to });
     const { id } = stepUntil(history, 'abortsTransfer');
-    expect(chainOf(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} abortsTransfer: self`]);
+    expect(chainOf(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} abortsTransfer: explainedEvent`]);
   });
 });
 
@@ -125,7 +128,7 @@ describe('the diagnosis', () => {
       kind: 'transfersLeadership',
       leader,
       to,
-      at: history.world.nodes[leader - 1]!.election.deadline,
+      at: history.world.nodes[leader - 1]!.electionTimer.deadline,
     };
     expect(diagnose()).toEqual({ ...transfer, missing: { server: to, because: 'cut', at: Infinity } });
     issueCommand(history, 'healAll', {});
@@ -144,7 +147,7 @@ describe('the diagnosis', () => {
       wait(history, 30 * MS);
       const { diagnosis } = explain(history, { about: 'role', server: unreachableFollower });
       // The voters deny because of leader stickiness. `at: Infinity` means that no vote is on its way.
-      const stickyReason = { because: 'sticky', at: Infinity, votedFor: 0, leader };
+      const stickyReason = { because: 'leaderStickiness', at: Infinity, votedFor: 0, leader };
       expect(diagnosis).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [] });
       expect((diagnosis as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
         {

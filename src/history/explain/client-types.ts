@@ -1,44 +1,43 @@
 /** The types that explain why a client has no response, or got a stale one. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
-import type { NoLeaseReason } from '../describe/client-happening.ts';
-import type { HappeningOf } from '../describe/happening.ts';
+import type { NoLeaseReason } from '../describe/client-outcome.ts';
+import type { EventOutcomeOf } from '../describe/outcome.ts';
 import type { Micros } from '../../sim/state/types.ts';
-import type { MissingCopy } from './quorum-types.ts';
+import type { MissingReplica } from './quorum-types.ts';
 
-/** A client is waiting for a response from the server `asked`. */
+/** A client is waiting for a response from `targetServer`. */
 export interface PendingOperationDiagnosis {
-  readonly kind: 'noAnswer';
+  readonly kind: 'operationPending';
   readonly client: number;
   readonly command: string;
-  readonly asked: ServerId;
+  readonly targetServer: ServerId;
   /** Whether the pending request is for a session rather than for the command itself (CL-2). */
-  readonly registers: boolean;
+  readonly isOpeningSession: boolean;
   readonly wait: OperationWait;
   /** For a lease read that waits for a round of heartbeats instead: why it could not use the lease. */
-  readonly noLease?: NoLeaseReason;
+  readonly noLeaseReason?: NoLeaseReason;
   /** The time at which the client's request times out; Infinity if no timer is running. */
-  readonly until: Micros;
+  readonly timeoutAt: Micros;
 }
 /**
  * What an operation is waiting for. `server` is where it is held up, which may be the leader for a follower read.
- * `answer` is the response to the client, and `question` is a follower's ReadIndex request.
  */
 export type OperationWait = { readonly server: ServerId } & (
-  | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
+  | { readonly for: 'request' | 'response' | 'readIndexRequest' | 'readIndex'; readonly at: Micros }
   /**
-   * `pause` is the client's delay after a rejection, `crashed` a crash since the request, and `cut` a cut of the
+   * `retryDelay` is the client's delay after a rejection, `crashed` a crash since the request, and `cut` a cut of the
    * client's link.
    */
-  | { readonly for: 'session' | 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
+  | { readonly for: 'session' | 'retryDelay' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'readIndexRequestLost' }
   /**
-   * `number` is the heartbeat round or the entry index, and 0 while the leader has no entry of its term. `missing`
-   * lists the servers that `leader` is waiting for.
+   * `indexOrRound` is the heartbeat round or the entry index, and 0 while the leader has no entry of its term.
+   * `missing` lists the servers that `leader` is waiting for.
    */
   | {
       readonly for: 'entry' | 'commit' | 'round' | 'apply';
-      readonly number: number;
+      readonly indexOrRound: number;
       readonly leader: ServerId;
-      readonly missing: readonly MissingCopy[];
+      readonly missing: readonly MissingReplica[];
     }
 );
 
@@ -46,9 +45,9 @@ export type OperationWait = { readonly server: ServerId } & (
 export interface StaleReadDiagnosis {
   readonly kind: 'stale';
   readonly server: ServerId;
-  readonly answer: HappeningOf<'answersRead'>;
+  readonly response: EventOutcomeOf<'servesRead'>;
   /** The operation that saw the newer state. `index` is the entry that its result reflects. */
-  readonly newer: {
+  readonly newerOperation: {
     readonly client: number;
     readonly isRead: boolean;
     readonly value: string | null;

@@ -27,8 +27,8 @@ import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './typ
 /** Explains the query as of the present. If its subject does not exist, the explanation is empty. */
 export function explain(history: History, query: ExplanationQuery): Explanation {
   const { world } = history;
-  const event = namesKnownServer(world, query) ? originOf(history, query) : null;
-  const diagnosis = namesKnownServer(world, query) ? diagnose(history, query, event) : null;
+  const event = queryServerExists(world, query) ? originOf(history, query) : null;
+  const diagnosis = queryServerExists(world, query) ? diagnose(history, query, event) : null;
   return {
     query,
     now: world.now,
@@ -53,7 +53,7 @@ function causesOf(history: History, event: SimEvent, diagnosis: Diagnosis | null
 }
 
 /** Whether the server named in the query exists. True for queries that name none. */
-function namesKnownServer({ nodes }: World, query: ExplanationQuery): boolean {
+function queryServerExists({ nodes }: World, query: ExplanationQuery): boolean {
   return !('server' in query) || nodes[query.server - 1] !== undefined;
 }
 
@@ -88,11 +88,10 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
       // fail too.
       if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
       // Only reads are diagnosed here. A pending write has a log entry, which the user can ask about instead.
-      // `way` is the read mode, which is null for a write.
       const operation = event && operationIn(history, event);
       return diagnoseClient(
         history,
-        operation?.way ? operationOf(world, { operation: operation.id }) : undefined,
+        operation?.readMode ? operationOf(world, { operation: operation.id }) : undefined,
         event,
       );
     }

@@ -3,7 +3,7 @@ import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, eventById, issueCommand, stepBack } from '../index.ts';
 import { defaultRun } from '../../sim/index.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 import { serverKnowledge } from './index.ts';
 import type { LastHeard } from './types.ts';
 
@@ -74,16 +74,22 @@ test('ignores events after the present when the user has stepped back', () => {
 
 test('skipping quiet periods gives the same result as scanning every event', () => {
   for (let seed = 1; seed <= 6; seed++) {
-    const history = busyHistory(seed, 60);
+    const history = randomCommandHistory(seed, 60);
     advance(history, history.world.now + 20_000 * MS);
     for (const { id, status } of history.world.nodes) {
       const expectedEvents = new Map<number, number>();
       for (let event = 0; event < history.world.events; event++) {
         // 4096 is the mark of a message that is only queued at a paused server (`EventMark.queuedWhilePaused`).
-        const { server, envelope, lost, kind, command, marks, refusal: rejection, before } = eventById(history, event)!;
+        const { server, envelope, lossReason, kind, command, marks, rejection, before } = eventById(history, event)!;
         if (server !== id) continue;
         if (kind === 'boot' || (command?.name === 'restart' && rejection === null)) expectedEvents.clear();
-        else if (envelope !== null && envelope.from > 0 && lost === null && before !== null && (marks & 4096) === 0)
+        else if (
+          envelope !== null &&
+          envelope.from > 0 &&
+          lossReason === null &&
+          before !== null &&
+          (marks & 4096) === 0
+        )
           expectedEvents.set(envelope.from, event);
       }
       // `event` is -1 for a server from which no message has arrived.

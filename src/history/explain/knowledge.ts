@@ -14,7 +14,7 @@ import type { LastHeard, ServerKnowledge } from './types.ts';
  * to each other only at such points.
  */
 const SCAN_BATCH = 300;
-const TURNING_POINT_MARKS = EventMark.role | EventMark.userAction;
+const TURNING_POINT_MARKS = EventMark.roleChange | EventMark.userAction;
 /** Messages that were in flight at a role change or command arrive within this many events. */
 const SETTLING_EVENTS = 300;
 /** The most events that are scanned. In a very long run, an older message may be missed. */
@@ -43,24 +43,26 @@ function collectLastMessages(
 ): void {
   let event = eventOf(history, lastEventId);
   for (let scannedCount = 1; event !== null && scannedCount <= MAX_SCANNED_EVENTS; scannedCount++) {
-    const { envelope, kind, lost, marks, refusal: rejection } = event;
+    const { envelope, kind, lossReason, marks, rejection } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
     const wasReceived =
-      envelope !== null && lost === null && rejection === null && (marks & EventMark.queuedWhilePaused) === 0;
+      envelope !== null && lossReason === null && rejection === null && (marks & EventMark.queuedWhilePaused) === 0;
     if (wasReceived && event.before !== null && envelope.from !== 0 && !lastHeardById.has(envelope.from)) {
       lastHeardById.set(envelope.from, toLastHeard(event, envelope));
     }
     if (lastHeardById.size === peerCount) return;
-    event = scannedCount % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previous);
+    event =
+      scannedCount % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previousAtServer);
   }
 }
 
 /**
  * Returns the server's event at which to resume scanning: shortly after the last role change or command before `event`.
  */
-function skipToTurningPoint(history: History, { id, previous, server }: SimEvent): SimEvent | null {
+function skipToTurningPoint(history: History, { id, previousAtServer, server }: SimEvent): SimEvent | null {
   const turningPoint = findLastEvent(history, id, TURNING_POINT_MARKS);
-  if (turningPoint === null || turningPoint.id + SETTLING_EVENTS >= previous) return eventOf(history, previous);
+  if (turningPoint === null || turningPoint.id + SETTLING_EVENTS >= previousAtServer)
+    return eventOf(history, previousAtServer);
   let event = eventOf(history, turningPoint.id + SETTLING_EVENTS);
   while (event !== null && event.server !== server) event = eventOf(history, event.id - 1);
   return event;
@@ -94,7 +96,7 @@ function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'
       return { role: body.voteGranted ? 'follower' : 'unknown', lastIndex: 0 };
     // A granted pre-vote carries the requested term, not the voter's own (PV-3).
     case 'PreVoteResponse':
-      return { role: body.voteGranted ? 'supporter' : 'unknown', lastIndex: 0 };
+      return { role: body.voteGranted ? 'preVoteGranter' : 'unknown', lastIndex: 0 };
     default:
       return { role: 'unknown', lastIndex: 0 };
   }

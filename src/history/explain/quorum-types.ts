@@ -28,46 +28,48 @@ export interface MissingVote {
 }
 export type MissingVoteReason =
   | Exclude<
-      MissingCopyReason,
+      MissingReplicaReason,
       | 'learner'
       | 'mismatch'
-      | 'lacksConfirmed'
-      | 'snapshotFirst'
+      | 'lostAcknowledgedEntries'
+      | 'needsSnapshotFirst'
       | 'notSent'
-      | 'gone'
+      | 'noLongerStored'
       | 'refused'
-      | 'nextRound'
-      | 'laterRound'
-      | 'untold'
-      | 'newsLost'
-      | 'forgotten'
+      | 'awaitsNextHeartbeat'
+      | 'heartbeatRoundNotStarted'
+      | 'commitIndexNotSent'
+      | 'commitIndexMessageLost'
+      | 'commitIndexLostInCrash'
     >
   | 'votedFor'
-  | 'log'
-  /** Only a broken election restriction prevents the vote (RV-3). */
-  | 'logRuleOff'
-  /** The server voted for the candidate, but its reply cannot get back (`votedUnheard`) or was lost (`voteLost`). */
-  | 'votedUnheard'
+  | 'logNotUpToDate'
+  /** Only a disabled election restriction prevents the vote (RV-3). */
+  | 'electionRestrictionDisabled'
+  /**
+   * The server voted for the candidate, but its reply cannot get back (`voteBlockedByCut`) or was lost (`voteLost`).
+   */
+  | 'voteBlockedByCut'
   | 'voteLost'
   /** The candidate sends its requests only after it has persisted the new term. */
-  | 'notAsked'
+  | 'requestNotSentYet'
   /** The server hears from a leader and rejects other candidates, at least until `at` (PV-2, CQ-3). */
-  | 'sticky'
+  | 'leaderStickiness'
   /**
-   * The request was ignored or lost (`unanswered`), or the pre-vote was denied (`saidNo`). The next election asks
-   * again.
+   * The request was ignored or lost (`unanswered`), or the pre-vote was denied (`preVoteWasDenied`). The next election
+   * asks again.
    */
   | 'unanswered'
-  | 'saidNo';
+  | 'preVoteWasDenied';
 
 /** A server that is missing an entry or its commitIndex, or whose acknowledgment the leader is missing. */
-export interface MissingCopy {
+export interface MissingReplica {
   readonly server: ServerId;
-  readonly because: MissingCopyReason;
+  readonly because: MissingReplicaReason;
   /** The time at which the message arrives or the disk write completes; Infinity if nothing is in progress. */
   readonly at: Micros;
 }
-export type MissingCopyReason =
+export type MissingReplicaReason =
   /** The server is a learner, so its replica never counts (LN-1). */
   | 'learner'
   | 'down'
@@ -75,11 +77,11 @@ export type MissingCopyReason =
   /** The link to the server is cut. */
   | 'cut'
   /** The link back from the server is cut. */
-  | 'unheard'
+  | 'returnLinkCut'
   /** The request is in flight. */
-  | 'onItsWay'
+  | 'requestInFlight'
   /** The response is in flight. */
-  | 'answerOnItsWay'
+  | 'responseInFlight'
   /** The server is writing the entry to its disk. */
   | 'writing'
   /** The last request or response was lost. A leader will send the request again. */
@@ -87,23 +89,23 @@ export type MissingCopyReason =
   /** The consistency check fails, and the leader is still lowering nextIndex. */
   | 'mismatch'
   /** The server lost entries that it had acknowledged, and a leader never resends those. */
-  | 'lacksConfirmed'
+  | 'lostAcknowledgedEntries'
   /** The leader has compacted entries that the server needs, and sends a snapshot first (SN-3). */
-  | 'snapshotFirst'
+  | 'needsSnapshotFirst'
   /** The server is in a newer term and rejects the leader's requests. */
   | 'newerTerm'
   | 'notSent'
   /**
-   * The server rejected the entry or will reject it (`refused`), or it stored the entry and no longer has it (`gone`).
+   * The server rejected the entry or will reject it (`refused`), or it stored the entry and no longer has it
+   * (`noLongerStored`).
    */
   | 'refused'
-  | 'gone'
+  | 'noLongerStored'
   /** The next heartbeat will carry the new commitIndex. */
-  | 'nextRound'
+  | 'awaitsNextHeartbeat'
   /** The heartbeat round that the server must respond to has not started (RI-3). */
-  | 'laterRound'
-  /** The server has the entry, but the new commitIndex was never sent (`untold`) or was lost (`newsLost`). */
-  | 'untold'
-  | 'newsLost'
+  | 'heartbeatRoundNotStarted'
+  | 'commitIndexNotSent'
+  | 'commitIndexMessageLost'
   /** The server knew of the commit, but commitIndex does not survive a crash. */
-  | 'forgotten';
+  | 'commitIndexLostInCrash';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History } from '../index.ts';
 import { DEFAULT_SETTINGS, type SimEvent } from '../../sim/index.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { isChainStart } from './causes/chain.ts';
 import { explain, serverKnowledge } from './index.ts';
@@ -18,12 +18,12 @@ function expectValidChains(history: History): void {
     const { event, causes, effects } = explain(history, { about: 'event', event: id });
     const ids = causes.map(({ row }) => row.id);
     const problems = [
-      event?.id === id && causes.at(-1)!.row.id === id && causes.at(-1)!.by === 'self'
+      event?.id === id && causes.at(-1)!.row.id === id && causes.at(-1)!.linkKind === 'explainedEvent'
         ? ''
         : 'does not end with itself',
       causes.length <= 16 ? '' : 'is too long',
       ids.every((other, i) => i === 0 || other > ids[i - 1]!) ? '' : 'is out of order',
-      causes.filter(({ by }) => by === 'self').length === 1 ? '' : 'has two ends',
+      causes.filter(({ linkKind }) => linkKind === 'explainedEvent').length === 1 ? '' : 'has two ends',
       isChainStart(eventOf(history, ids[0]!)!) ? '' : 'has no valid start',
       effects.every((row) => row.id > id) && effects.length <= 8 ? '' : 'has wrong effects',
     ].filter(Boolean);
@@ -33,7 +33,7 @@ function expectValidChains(history: History): void {
 
 describe('every event has a well-formed causal chain', () => {
   test.each([1, 2, 3, 4, 5, 6])('in a run with random commands (seed %i)', { timeout: 60_000 }, (seed) => {
-    expectValidChains(busyHistory(seed, 40));
+    expectValidChains(randomCommandHistory(seed, 40));
   });
 
   test.each([1, 2, 3, 4, 5, 6])(
@@ -42,7 +42,7 @@ describe('every event has a well-formed causal chain', () => {
     (seed) => {
       const [preVote, checkQuorum, stickiness] = [seed % 2 === 0, seed > 2, seed % 3 === 0];
       const settings = { ...DEFAULT_SETTINGS, compactAfter: seed % 4 };
-      const history = busyHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials: settings });
+      const history = randomCommandHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials: settings });
       // Lets lagging followers receive their snapshots.
       advance(history, history.world.now + 500 * MS);
       expectValidChains(history);
@@ -61,11 +61,11 @@ test(
   { timeout: 60_000 },
   () => {
     for (let seed = 1; seed <= 10; seed++) {
-      const history = busyHistory(seed, 30);
+      const history = randomCommandHistory(seed, 30);
       const { world } = history;
-      for (const { id, server, lastEventId: previous, booted } of world.nodes) {
+      for (const { id, server, lastEventId: previous, hasBooted } of world.nodes) {
         const role = explain(history, { about: 'role', server: id });
-        expect(role.event?.server).toBe(booted ? id : undefined);
+        expect(role.event?.server).toBe(hasBooted ? id : undefined);
         for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {
           const { index, term } = entry;
           const explanation = explain(history, { about: 'entry', server: id, index, term });
@@ -77,15 +77,17 @@ test(
           if (event >= 0) expect(eventOf(history, event)).toMatchObject({ server: id, envelope: { from: other } });
         }
       }
-      for (let message = 1; message < world.nextMessage; message++) {
+      for (let message = 1; message < world.nextMessageId; message++) {
         const sent = eventOf(history, explain(history, { about: 'message', message }).event!.id)!;
-        // An event sends `sent` messages with consecutive ids, starting at `firstSent`.
-        expect(message >= sent.firstSent && message < sent.firstSent + sent.sent).toBe(true);
+        // An event sends messages with consecutive ids.
+        expect(message >= sent.firstSentMessageId && message < sent.firstSentMessageId + sent.sentMessageCount).toBe(
+          true,
+        );
       }
       const nonexistent = [
         explain(history, { about: 'event', event: world.events }),
         explain(history, { about: 'event', event: -1 }),
-        explain(history, { about: 'message', message: world.nextMessage }),
+        explain(history, { about: 'message', message: world.nextMessageId }),
         explain(history, { about: 'entry', server: 1, index: 9999, term: 1 }),
         explain(history, { about: 'role', server: 99 }),
         explain(history, { about: 'entry', server: 0, index: 1, term: 1 }),

@@ -10,7 +10,7 @@ import type { IsolationReason } from '../../sim/analysis/reachability.ts';
 import type { EventId, MessageId, MessageKind, Micros, Violation } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
 import type { PendingOperationDiagnosis, StaleReadDiagnosis } from './client-types.ts';
-import type { Candidacy, MissingCopy } from './quorum-types.ts';
+import type { Candidacy, MissingReplica } from './quorum-types.ts';
 
 export type * from './client-types.ts';
 export type * from './quorum-types.ts';
@@ -42,9 +42,9 @@ export type ExplanationQuery =
 export interface CausalLink {
   readonly row: EventRow;
   /** How this step led to the next one in the chain. */
-  readonly by: CausalLinkKind;
-  /** Set for `behind`: the server that fell behind, and its last log index at that time. */
-  readonly lag?: { readonly server: ServerId; readonly last: Index };
+  readonly linkKind: CausalLinkKind;
+  /** Set for `causedLag`: the server that fell behind, and its last log index at that time. */
+  readonly laggingServer?: { readonly server: ServerId; readonly lastIndex: Index };
 }
 export type CausalLinkKind =
   /** The step sent the message that later arrived or was lost. */
@@ -54,19 +54,19 @@ export type CausalLinkKind =
   /** The step issued the disk write. */
   | 'write'
   /** The step is a user command, or a direct result of one. */
-  | 'act'
+  | 'command'
   /** The step is a cut, crash or loss that kept a message from arriving. */
-  | 'silence'
+  | 'blockedMessage'
   /** The step kept entries from a server that now needs a snapshot. */
-  | 'behind'
+  | 'causedLag'
   /** The step changed a clock's rate, or made a link flaky or slow. */
-  | 'setting'
+  | 'degradation'
   /** The step is part of a client's request or of its response. */
   | 'client'
   /** The step produced the state that a later decision depended on. */
   | 'state'
   /** The step is the event being explained. */
-  | 'self';
+  | 'explainedEvent';
 
 export interface Explanation {
   readonly query: ExplanationQuery;
@@ -109,20 +109,19 @@ export type OverlapFailure =
   /** The server voted in both elections. */
   | 'votedTwice'
   /**
-   * The server was counted for a vote that it did not cast (`notVoted`), or for an entry that it never had
-   * (`neverHad`).
+   * The server was counted for a vote that it did not cast (`didNotVote`), or for an entry that it never had
+   * (`neverHadEntry`).
    */
-  | 'notVoted'
-  | 'neverHad'
+  | 'didNotVote'
+  | 'neverHadEntry'
   /**
    * The server had the committed entry but voted for a candidate without it, whose log was more up-to-date (`newerLog`)
    * or was not (`olderLog`, which breaks RV-3).
    */
   | 'newerLog'
   | 'olderLog'
-  /** The server voted after losing the entry (`lostEntry`), or before receiving it (`votedBefore`). */
   | 'lostEntry'
-  | 'votedBefore'
+  | 'votedBeforeReceiving'
   /** The server replaced one committed entry with the other. */
   | 'replacedEntry';
 
@@ -156,13 +155,13 @@ export type Diagnosis =
       readonly leaderTerm: Term;
       /**
        * The obstacle other than missing replicas; '' if there is none. `olderTerm` means that the entry needs a later
-       * entry from the leader's own term (CM-1), and `ruleOff` that it would if that rule were on. A
+       * entry from the leader's own term (CM-1), and `ruleDisabled` that it would if that rule were on. A
        * `LeaderStuckReason` means that the leader cannot commit anything new.
        */
-      readonly blocked: 'noLeader' | 'leaderLacksIt' | 'olderTerm' | 'ruleOff' | LeaderStuckReason | '';
+      readonly obstacle: 'noLeader' | 'leaderLacksEntry' | 'olderTerm' | 'ruleDisabled' | LeaderStuckReason | '';
       /** For `olderTerm`, the index of the current-term entry that must be committed first; 0 if there is none yet. */
       readonly ownTermIndex: Index;
-      readonly missing: readonly MissingCopy[];
+      readonly missing: readonly MissingReplica[];
     }
   /** A conflicting entry is committed at `conflictIndex`, which is this entry's index or an earlier one. */
   | {
@@ -170,7 +169,7 @@ export type Diagnosis =
       readonly index: Index;
       readonly term: Term;
       readonly conflictIndex: Index;
-      /** Whether the entry may survive anyway, because a broken rule or lost disk has voided Raft's guarantees. */
+      /** Whether the entry may survive anyway, because a disabled rule or lost disk has voided Raft's guarantees. */
       readonly maySurvive: boolean;
     }
   /** An entry is committed, but this server does not know yet. */
@@ -183,23 +182,23 @@ export type Diagnosis =
       readonly leaderTerm: Term;
       /**
        * Why the server has not been informed. There is no leader, or the leader lacks the entry. The leader is itself
-       * waiting for responses (`answers`) or for an entry of its own term (`olderTerm`, CM-1). The leader cannot reach
-       * the server (`unreached`). '' means that the server is about to be informed.
+       * waiting for responses (`awaitingResponses`) or for an entry of its own term (`olderTerm`, CM-1). The leader
+       * cannot reach the server (`unreached`). '' means that the server is about to be informed.
        */
-      readonly blocked: 'noLeader' | 'leaderLacksIt' | 'answers' | 'olderTerm' | 'unreached' | '';
+      readonly obstacle: 'noLeader' | 'leaderLacksEntry' | 'awaitingResponses' | 'olderTerm' | 'unreached' | '';
       readonly ownTermIndex: Index;
-      readonly missing: readonly MissingCopy[];
+      readonly missing: readonly MissingReplica[];
     }
-  /** The entry has been compacted at this server and cannot be sent. `last` is the snapshot's last included index. */
+  /** The entry has been compacted at this server and cannot be sent. */
   | {
       readonly kind: 'compacted';
       readonly server: ServerId;
       readonly index: Index;
-      readonly last: Index;
+      readonly lastIncludedIndex: Index;
       /** Whether the server is a leader, so that followers may need the entry from it. */
       readonly isLeader: boolean;
       /** The servers that are missing the entry; empty if this server is not a leader. */
-      readonly missing: readonly MissingCopy[];
+      readonly missing: readonly MissingReplica[];
     }
   /**
    * The leader accepts no commands because it is transferring leadership to `to` (LT-1). The transfer times out at
@@ -211,15 +210,15 @@ export type Diagnosis =
       readonly to: ServerId;
       readonly at: Micros;
       /** Why the target's log is not up to date yet; null once TimeoutNow has been sent. */
-      readonly missing: MissingCopy | null;
+      readonly missing: MissingReplica | null;
     }
   /** A membership change has been requested but is not committed yet. */
   | { readonly kind: 'changePending'; readonly wait: MembershipChangeWait }
-  /** A server's votes and replicas do not count. `newcomer` is a new server that has never been a member. */
+  /** A server's votes and replicas do not count. A `newServer` has never been a member. */
   | {
-      readonly kind: 'noVoter';
+      readonly kind: 'nonVoter';
       readonly server: ServerId;
-      readonly as: 'learner' | 'newcomer' | 'removed';
+      readonly nonVoterKind: 'learner' | 'newServer' | 'removed';
       /** What the server's promotion to voter is waiting for; null if none was requested. */
       readonly wait: MembershipChangeWait | null;
       /**
@@ -244,7 +243,7 @@ export type Diagnosis =
        * longer gets messages (`removed`), or has the entry but has not applied it (`notApplied`).
        */
       readonly because: 'behind' | 'diverged' | 'removed' | 'notApplied';
-      readonly missing: MissingCopy | null;
+      readonly missing: MissingReplica | null;
     }
   /** There is no leader, or the leader cannot commit anything new. */
   | {
@@ -268,16 +267,20 @@ export type Diagnosis =
        * Whether CheckQuorum will make that leader step down (CQ-1). `newerTerm` means that a response with a newer term
        * will do so first.
        */
-      readonly checksQuorum: 'on' | 'off' | 'ruleOff' | 'newerTerm';
+      readonly checksQuorum: 'on' | 'off' | 'ruleDisabled' | 'newerTerm';
       /** Set if a vote round can take longer than the shortest election timeout (EL-7); otherwise null. */
-      readonly slowVoteRound: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
+      readonly slowVoteRound: {
+        readonly roundTime: Micros;
+        readonly minElectionTimeout: Micros;
+        readonly maxElectionTimeout: Micros;
+      } | null;
       /** Present when no server can ever be elected. */
       readonly deadlock?: ElectionDeadlock;
       /**
-       * The server whose election timer expires first, and when. `next` is 0 if every server hears from a leader or the
-       * clock is `manual`.
+       * The server whose election timer expires first, and when. `nextToTimeOut` is 0 if every server hears from a
+       * leader or the clock is manual.
        */
-      readonly next: ServerId;
+      readonly nextToTimeOut: ServerId;
       readonly at: Micros;
       readonly manual: boolean;
     };
@@ -296,7 +299,7 @@ export interface MembershipChangeWait {
   /** The current catch-up round, and the servers that are catching up (MC-7). */
   readonly round: number;
   readonly servers: readonly ServerId[];
-  readonly missing: readonly MissingCopy[];
+  readonly missing: readonly MissingReplica[];
 }
 
 /** Why a leader cannot commit any entry. */
@@ -308,10 +311,10 @@ export interface LastHeard {
   /** The event that delivered the message; NO_EVENT if there was none since the receiver started. */
   readonly event: EventId;
   readonly at: Micros;
-  /** The sender's term. For a `supporter`, this is the term that the pre-vote was for. */
+  /** The sender's term. For a `preVoteGranter`, this is the term that the pre-vote was for. */
   readonly term: Term;
-  /** The sender's role as far as the message shows it. A `supporter` granted this server a pre-vote (PV-2). */
-  readonly role: 'leader' | 'candidate' | 'preCandidate' | 'follower' | 'supporter' | 'unknown';
+  /** The sender's role as far as the message shows it. A `preVoteGranter` granted this server a pre-vote (PV-2). */
+  readonly role: 'leader' | 'candidate' | 'preCandidate' | 'follower' | 'preVoteGranter' | 'unknown';
   /** The last log index that the message shows the sender to have; 0 if it shows none. */
   readonly lastIndex: Index;
 }

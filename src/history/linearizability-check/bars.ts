@@ -30,22 +30,23 @@ export function operationBarsIn(
 ): OperationBar[] | null {
   const { world } = history;
   const closedOperations = endedOperations(world, ({ returnedAt }) => returnedAt < from);
-  const allOperations = [...closedOperations, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
+  const allOperations = [...closedOperations, ...world.clients.pendingOperations].filter(
+    ({ invokedAt }) => invokedAt <= to,
+  );
   const shownOperations = allOperations.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
   if (shownOperations.length > MAX_BARS) return null;
   if (shownOperations.length === 0) return [];
-  // `invokedBy` and `returnedBy` are the ids of the events that started and ended an operation.
   const lastEvent = Math.max(
-    ...shownOperations.map((operation) => (operation.outcome === 'done' ? operation.returnedBy : world.events - 1)),
+    ...shownOperations.map((operation) => (operation.outcome === 'done' ? operation.returnEventId : world.events - 1)),
   );
-  const points = pointsBetween(history, shownOperations[0]!.invokedBy, lastEvent + 1);
+  const points = pointsBetween(history, shownOperations[0]!.invokeEventId, lastEvent + 1);
   const timeOf = pointToTimeConverter(history, allOperations);
-  const conflictEvent = history.conflict?.event ?? Infinity;
+  const conflictEvent = history.linearizabilityConflict?.event ?? Infinity;
   return shownOperations.map((operation): OperationBar => {
-    if (operation.returnedBy > conflictEvent && isStale(world, operation))
-      return { ...toOperationBar(operation), stale: true };
+    if (operation.returnEventId > conflictEvent && isStale(world, operation))
+      return { ...toOperationBar(operation), isStale: true };
     const point = hasEffect(operation) ? points.get(operation.id) : undefined;
-    return { ...toOperationBar(operation), ...(point !== undefined && { point: timeOf(point) }) };
+    return { ...toOperationBar(operation), ...(point !== undefined && { linearizationPoint: timeOf(point) }) };
   });
 }
 
@@ -57,8 +58,9 @@ const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || op
  * last completed operation were placed only because of later responses.
  */
 function requiredLength(order: readonly LinearizedCall[], { events, clients }: World): number {
-  const isCompleted = ({ id, recorded }: LinearizedCall): boolean =>
-    recorded.return !== undefined && clients.open.every((pendingOperation) => pendingOperation.id !== id);
+  const isCompleted = ({ id, checkerOperation }: LinearizedCall): boolean =>
+    checkerOperation.return !== undefined &&
+    clients.pendingOperations.every((pendingOperation) => pendingOperation.id !== id);
   let end = countLinearizedBefore(order, events);
   while (end > 0 && !isCompleted(order[end - 1]!)) end--;
   return end;
@@ -67,7 +69,10 @@ function requiredLength(order: readonly LinearizedCall[], { events, clients }: W
 /** Returns the linearization points in the given range of events, by operation id. */
 function pointsBetween(history: History, firstEvent: EventId, before: EventId): Map<number, number> {
   const { world, linearization } = history;
-  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT_HISTORY_LENGTH) {
+  if (
+    checkLinearizability(history).kind === 'notLinearizable' &&
+    world.clients.nextOperationId <= SHORT_HISTORY_LENGTH
+  ) {
     const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
@@ -86,9 +91,9 @@ function pointsBetween(history: History, firstEvent: EventId, before: EventId): 
  */
 function pointToTimeConverter({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
   const knownTimes = operations
-    .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
-      { event: invokedBy, at: invokedAt },
-      ...(outcome === 'pending' ? [] : [{ event: returnedBy, at: returnedAt }]),
+    .flatMap(({ invokeEventId, invokedAt, returnEventId, returnedAt, outcome }) => [
+      { event: invokeEventId, at: invokedAt },
+      ...(outcome === 'pending' ? [] : [{ event: returnEventId, at: returnedAt }]),
     ])
     .concat({ event: world.events, at: world.now })
     .sort((a, b) => a.event - b.event);
@@ -101,8 +106,8 @@ function pointToTimeConverter({ world }: History, operations: readonly SimOperat
 
 export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
-  const { world, linearization, conflict } = history;
-  const pendingById = new Map(world.clients.open.map((operation) => [operation.id, operation]));
+  const { world, linearization, linearizabilityConflict } = history;
+  const pendingById = new Map(world.clients.pendingOperations.map((operation) => [operation.id, operation]));
   const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: requiredLength(order, world) }));
   const tailCalls = orders.flatMap(({ order, end }) =>
     order.slice(Math.max(0, end - MAX_LISTED_OPERATIONS - pendingById.size), end),
@@ -113,12 +118,15 @@ export function linearizationTail(history: History): LinearizationTail {
     .filter(hasEffect);
   const earlierCount = orders.reduce((sum, { end }) => sum + end, -tailCalls.length);
   return {
-    last: listedOperations.slice(-MAX_LISTED_OPERATIONS).map(toOperationBar),
+    lastOperations: listedOperations.slice(-MAX_LISTED_OPERATIONS).map(toOperationBar),
     length: earlierCount + listedOperations.length,
-    waiting: world.clients.open
+    pendingOperations: world.clients.pendingOperations
       .filter((operation) => !listedOperations.includes(operation))
       .slice(0, MAX_PENDING_OPERATIONS)
       .map(toOperationBar),
-    nextViolation: conflict !== null && conflict.event >= world.events ? conflict.event : null,
+    nextViolation:
+      linearizabilityConflict !== null && linearizabilityConflict.event >= world.events
+        ? linearizabilityConflict.event
+        : null,
   };
 }

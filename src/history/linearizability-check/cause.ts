@@ -9,7 +9,7 @@ import { allLeaders } from '../../sim/state/ghost.ts';
 import { initialWrites } from '../../sim/clients/client-history.ts';
 import { operationsAheadOf, toServedRead } from '../../sim/clients/stale-reads.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
-import { creationOf, eventOf } from '../explain/lookup/events.ts';
+import { entryCreationEvent, eventOf } from '../explain/lookup/events.ts';
 import type { History } from '../record/history.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
@@ -35,15 +35,19 @@ export function findStaleReadCause(
   operations: readonly SimOperation[],
 ): { read: SimOperation; cause: AnomalyCause } | null {
   for (const read of operations.toReversed()) {
-    // `way` is the read mode. A read that goes through the log cannot be stale.
-    if (isWrite(read) || read.way === 'log') continue;
-    const initialWriteCount = initialWrites(history.end, read.invokedBy).length;
+    // A read that goes through the log cannot be stale.
+    if (isWrite(read) || read.readMode === 'log') continue;
+    const initialWriteCount = initialWrites(history.end, read.invokeEventId).length;
     const newerOperations = operationsAheadOf(history.end, toServedRead(read));
     const seenIndex = newerOperations.reduce((highest, { index }) => Math.max(highest, index), initialWriteCount);
     const missedEntry = writesTo(history, operationKey(read), read.index, seenIndex).at(-1)?.entry;
     if (missedEntry === undefined) continue;
-    const response = eventOf(history, read.answeredBy)!;
-    const facts = { applied: read.index, missingIndex: missedEntry.index, newLeader: newerLeaderOf(history, response) };
+    const response = eventOf(history, read.responseEventId)!;
+    const facts = {
+      lastApplied: read.index,
+      missingIndex: missedEntry.index,
+      newLeader: newerLeaderOf(history, response),
+    };
     const reason = findStaleReadReason(history, read, response, missedEntry);
     return { read, cause: { kind: 'stale', ...locationOf(response), ...facts, reason } };
   }
@@ -52,9 +56,8 @@ export function findStaleReadCause(
 
 function newerLeaderOf({ end }: History, { id, after }: SimEvent): number {
   if (after?.volatile.role.name !== 'leader') return NOBODY;
-  // `ghost` is the safety checker's record of the run, and `electedBy` is the event in which a leader won.
-  const laterLeaders = [...allLeaders(end.ghost!)].filter(
-    (leader) => leader.term > after.persistent.currentTerm && leader.electedBy < id,
+  const laterLeaders = [...allLeaders(end.ghostState!)].filter(
+    (leader) => leader.term > after.persistent.currentTerm && leader.electionEventId < id,
   );
   return laterLeaders.sort((a, b) => b.term - a.term)[0]?.server ?? NOBODY;
 }
@@ -72,8 +75,10 @@ export function findDuplicateExecution(history: History, operations: readonly Si
     // Two entries that both carry a session and sequence number are executed only once (CL-3).
     if (laterCopy === undefined || (serialOf(write.command) && serialOf(laterCopy.command))) continue;
     return {
-      kind: 'twice',
-      ...locationOf(eventOf(history, itemAt(history.end.ghost!.applied, laterCopy.entry.index - 1)!.event)!),
+      kind: 'appliedTwice',
+      ...locationOf(
+        eventOf(history, itemAt(history.end.ghostState!.firstApplications, laterCopy.entry.index - 1)!.event)!,
+      ),
       write: toOperationBar(operation),
       entries: [write.entry.index, laterCopy.entry.index],
       // A `clientId` of 0 means that the client has no session.
@@ -108,16 +113,17 @@ function suspectedDuplicates(writes: readonly Write[], operations: readonly SimO
 
 /** Returns the operation as it was when its client sent the request that became this entry. */
 function operationOfEntry(history: History, { index, term }: Entry): SimOperation | null {
-  let event = creationOf(history, index, term, history.end.events);
+  let event = entryCreationEvent(history, index, term, history.end.events);
   // A duplicated message was sent by the `duplicate` command, so follow it back to the original.
-  do event = event?.envelope ? eventOf(history, event.envelope.sentBy) : null;
+  do event = event?.envelope ? eventOf(history, event.envelope.sendEventId) : null;
   while (event?.command?.name === 'duplicate');
   return event?.operation ?? null;
 }
 
 /** Returns the committed writes to `key` after `afterIndex`, up to `lastIndex`. */
-function writesTo({ end: { ghost } }: History, key: string, afterIndex: Index, lastIndex: Index): Write[] {
-  const rows = ghost?.ledger.items.slice(afterIndex, Math.min(lastIndex, ghost.ledger.length)) ?? [];
+function writesTo({ end: { ghostState } }: History, key: string, afterIndex: Index, lastIndex: Index): Write[] {
+  const rows =
+    ghostState?.committedRecords.items.slice(afterIndex, Math.min(lastIndex, ghostState.committedRecords.length)) ?? [];
   return rows.flatMap(({ entry, entry: { payload } }) =>
     payload.kind === 'command' && payload.command['key'] === key && payload.command['op'] !== 'get'
       ? { entry, command: payload.command }

@@ -4,13 +4,13 @@ import type { SimOperation } from '../../sim/state/operation.ts';
 import type { OperationBar } from '../client-verdict.ts';
 
 export function toOperationBar(operation: SimOperation): OperationBar {
-  const { id, client, command, outcome, result, remark, invokedAt, invokedBy, returnedAt, returnedBy } = operation;
+  const { id, client, command, outcome, result, remark, invokedAt, invokeEventId, returnedAt, returnEventId } =
+    operation;
   const op = command['op'] as OperationBar['op'];
   const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
-  // `invokedBy` and `returnedBy` are the ids of the events that started and ended the operation.
-  const end = outcome === 'pending' ? { to: Infinity, event: invokedBy } : { to: returnedAt, event: returnedBy };
+  const end = outcome === 'pending' ? { to: Infinity, event: invokeEventId } : { to: returnedAt, event: returnEventId };
   const { retries } = operation;
-  const flags = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };
+  const flags = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { sessionExpired: true as const }) };
   return { id, client, op, key: operationKey(operation), value, outcome, from: invokedAt, ...end, ...flags };
 }

@@ -1,15 +1,21 @@
 import { expect, test } from 'vitest';
 import { stateHash } from '../../sim/analysis/state-hash.ts';
-import { busyClients, get, scriptedHistory, readAtOldLeader, set } from '../testing/scripted-runs.ts';
+import {
+  automaticClientsScript,
+  readX,
+  scriptedHistory,
+  readAtOldLeaderScript,
+  writeX,
+} from '../testing/scripted-runs.ts';
 import { operationBarsIn } from './bars.ts';
 import { compareReadModes } from './read-mode-comparison.ts';
 
-const neverExhausted = () => false;
+const neverOutOfTime = () => false;
 const outcomeRows = (steps: Parameters<typeof scriptedHistory>[0]) =>
-  compareReadModes(scriptedHistory(steps), neverExhausted)!.outcomes.map(({ way: readMode, read, verdict }) => [
+  compareReadModes(scriptedHistory(steps), neverOutOfTime)!.outcomes.map(({ readMode, read, verdict }) => [
     readMode,
     read!.value,
-    read!.stale === true,
+    read!.isStale === true,
     verdict,
   ]);
 
@@ -21,7 +27,7 @@ test('at a deposed leader, the two local read modes are stale, and the others wa
   const safeRows = (value: string | null) =>
     ['log', 'readIndex', 'lease', 'follower'].map((readMode) => [readMode, value, false, 'linearizable']);
   // The forced timeout is replaced by a wait, because leases assume that timers do not expire early.
-  const steps = readAtOldLeader('leader').flatMap((step) =>
+  const steps = readAtOldLeaderScript('leader').flatMap((step) =>
     Array.isArray(step) && step[0] === 'timeout' ? 600 : [step],
   );
   expect(outcomeRows(steps).slice(0, 4)).toEqual([...staleRows, ...safeRows(null).slice(0, 2)]);
@@ -30,40 +36,40 @@ test('at a deposed leader, the two local read modes are stale, and the others wa
 
 test('marks the branch’s own read mode and leaves the branch unchanged', () => {
   // Writes x=1 at S1 and reads it there in the default mode ('usual'). The numbers are waits in milliseconds.
-  const history = scriptedHistory([set('1', 1), 60, get('usual', 1), 60]);
+  const history = scriptedHistory([writeX('1', 1), 60, readX('usual', 1), 60]);
   const hashBefore = stateHash(history.end);
-  const { outcomes } = compareReadModes(history, neverExhausted)!;
-  expect(outcomes.filter(({ isShown }) => isShown).map(({ way: readMode }) => readMode)).toEqual(['readIndex']);
+  const { outcomes } = compareReadModes(history, neverOutOfTime)!;
+  expect(outcomes.filter(({ isShown }) => isShown).map(({ readMode }) => readMode)).toEqual(['readIndex']);
   expect(stateHash(history.end)).toBe(hashBefore);
 });
 
 test('compares busy clients by totals, in which local reads are faster than ReadIndex but can be stale', () => {
-  const { read, outcomes } = compareReadModes(scriptedHistory(busyClients('any', 0)), neverExhausted)!;
+  const { read, outcomes } = compareReadModes(scriptedHistory(automaticClientsScript('any', 0)), neverOutOfTime)!;
   const [anyServerOutcome, , , readIndexOutcome] = outcomes;
   expect([
     read,
-    anyServerOutcome!.stale > 0,
-    readIndexOutcome!.stale,
-    anyServerOutcome!.wait! < readIndexOutcome!.wait!,
+    anyServerOutcome!.staleReadCount > 0,
+    readIndexOutcome!.staleReadCount,
+    anyServerOutcome!.medianLatency! < readIndexOutcome!.medianLatency!,
   ]).toEqual([null, true, 0, true]);
 });
 
 test('returns null if the replays exceed the time budget', () => {
-  expect(compareReadModes(scriptedHistory([...busyClients('any', 0), 20_000]), () => true)).toBeNull();
+  expect(compareReadModes(scriptedHistory([...automaticClientsScript('any', 0), 20_000]), () => true)).toBeNull();
 });
 
 test('marks a repeated stale read as stale, but not the first one (reported as the linearizability conflict) or a current read', () => {
   const history = scriptedHistory([
-    ...readAtOldLeader('leader'),
-    set('3', 3),
+    ...readAtOldLeaderScript('leader'),
+    writeX('3', 3),
     60,
-    get('leader', 1),
+    readX('leader', 1),
     30,
-    get('leader', 3),
+    readX('leader', 3),
     30,
   ]);
   const reads = operationBarsIn(history, { from: 0, to: Infinity }, [1, 2])!.filter(({ op }) => op === 'get');
-  expect(reads.map(({ value, stale }) => [value, stale])).toEqual([
+  expect(reads.map(({ value, isStale }) => [value, isStale])).toEqual([
     ['1', undefined],
     ['1', true],
     ['3', undefined],

@@ -22,21 +22,21 @@ import type { ReadModeComparison, ReadModeOutcome } from '../client-verdict.ts';
 /** Each replay continues this far past the present, because a safe read may have to wait for an election. */
 const LOOKAHEAD: Micros = SECOND;
 
-/** Returns null if the time budget (`exhausted`) runs out before all read modes have been replayed. */
-export function compareReadModes(history: History, exhausted: () => boolean): ReadModeComparison | null {
-  const until = history.world.now + LOOKAHEAD;
+/** Returns null if the time budget (`isOutOfTime`) runs out before all read modes have been replayed. */
+export function compareReadModes(history: History, isOutOfTime: () => boolean): ReadModeComparison | null {
+  const replayEnd = history.world.now + LOOKAHEAD;
   const read = readToCompare(history);
   const outcomes: ReadModeOutcome[] = [];
   for (const readMode of READ_MODE_IDS) {
     const switchedHistory = forkWithSwitch(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
-    if (!catchUp(replay, { events: Infinity, now: until }, exhausted)) return null;
+    if (!catchUp(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;
     // No switch is needed for the read mode that the shown branch already uses.
-    outcomes.push({ way: readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
+    outcomes.push({ readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
   const occursInAllReplays = read !== undefined && outcomes.every((outcome) => outcome.read !== null);
-  return { until, read: occursInAllReplays ? toOperationBar(read) : null, outcomes };
+  return { replayEnd, read: occursInAllReplays ? toOperationBar(read) : null, outcomes };
 }
 
 function forkUnchanged(history: History): History {
@@ -45,17 +45,25 @@ function forkUnchanged(history: History): History {
   return replay;
 }
 
-const readsIn = ({ clients: { closed, open } }: World): SimOperation[] =>
-  [...toArray(closed), ...open].filter((operation) => !isWrite(operation)).sort((a, b) => a.id - b.id);
+const readsIn = ({ clients: { finishedOperations, pendingOperations } }: World): SimOperation[] =>
+  [...toArray(finishedOperations), ...pendingOperations]
+    .filter((operation) => !isWrite(operation))
+    .sort((a, b) => a.id - b.id);
 
 /** Returns the read that caused the conflict, or otherwise the last read. */
 function readToCompare(history: History): SimOperation | undefined {
   const result = checkLinearizability(history);
   const reads = readsIn(history.world);
-  return reads.find(({ id }) => result.kind === 'notLinearizable' && id === result.conflict.wrong.id) ?? reads.at(-1);
+  return (
+    reads.find(({ id }) => result.kind === 'notLinearizable' && id === result.conflict.offendingOperation.id) ??
+    reads.at(-1)
+  );
 }
 
-function outcomeIn(world: World, comparedRead: SimOperation | undefined): Omit<ReadModeOutcome, 'way' | 'isShown'> {
+function outcomeIn(
+  world: World,
+  comparedRead: SimOperation | undefined,
+): Omit<ReadModeOutcome, 'readMode' | 'isShown'> {
   const reads = readsIn(world);
   const latencies = reads.flatMap(({ outcome, invokedAt, returnedAt }) =>
     outcome === 'done' ? returnedAt - invokedAt : [],
@@ -70,12 +78,12 @@ function outcomeIn(world: World, comparedRead: SimOperation | undefined): Omit<R
     read:
       matchingRead === undefined
         ? null
-        : { ...toOperationBar(matchingRead), ...(isStale(world, matchingRead) && { stale: true }) },
-    reads: reads.length,
-    answered: latencies.length,
-    stale: reads.filter((read) => isStale(world, read)).length,
+        : { ...toOperationBar(matchingRead), ...(isStale(world, matchingRead) && { isStale: true }) },
+    readCount: reads.length,
+    completedReadCount: latencies.length,
+    staleReadCount: reads.filter((read) => isStale(world, read)).length,
     // The median latency.
-    wait: latencies.sort((a, b) => a - b)[(latencies.length - 1) >> 1] ?? null,
-    verdict: checkHistory(clientHistory(world).recorded).kind,
+    medianLatency: latencies.sort((a, b) => a - b)[(latencies.length - 1) >> 1] ?? null,
+    verdict: checkHistory(clientHistory(world).checkerOperations).kind,
   };
 }

@@ -1,5 +1,6 @@
 /**
- * Finds why a server could serve a stale read: an unsafe read mode, a broken rule, or a lease whose assumptions failed.
+ * Finds why a server could serve a stale read: an unsafe read mode, a disabled rule, or a lease whose assumptions
+ * failed.
  */
 import { isLeaseRead } from '../../raft/clients/reads.ts';
 import type { Entry } from '../../raft/core/log.ts';
@@ -19,48 +20,48 @@ import type { AnomalyReason } from '../client-verdict.ts';
 /** `response` is the event that served the read from a state machine without `missedEntry`. */
 export function findStaleReadReason(
   history: History,
-  { way: readMode }: SimOperation,
+  { readMode }: SimOperation,
   response: SimEvent,
   missedEntry: Entry,
 ): AnomalyReason | null {
-  if (readMode !== null && !readModeOf(readMode).isSafe) return { kind: 'way', way: readMode };
+  if (readMode !== null && !readModeOf(readMode).isSafe) return { kind: 'readMode', readMode };
   const world = worldAfter(history, response);
   // The entry is not from a later term, so the server had it but did not know that it was committed.
   if (missedEntry.term <= response.after!.persistent.currentTerm) {
-    return reasonIfRuleOff(world, 'readsBeforeCommit') ?? reasonIfRuleOff(world, 'readsUnconfirmed');
+    return reasonIfRuleDisabled(world, 'readsBeforeCommit') ?? reasonIfRuleDisabled(world, 'readsUnconfirmed');
   }
-  return response.fired.some(isLeaseRead)
+  return response.firedRules.some(isLeaseRead)
     ? whyLeaseFailed(history, world, response)
-    : reasonIfRuleOff(world, 'readsUnconfirmed');
+    : reasonIfRuleDisabled(world, 'readsUnconfirmed');
 }
 
 /** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
 function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
-  // This is the id of the broken rule that allows leases without leader stickiness.
+  // This is the id of the disabled rule that allows leases without leader stickiness.
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = response;
-  while (!renewal.fired.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previous)!;
+  while (!renewal.firedRules.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previousAtServer)!;
   const worldAtRenewal = worldAfter(history, renewal);
-  const leaseStart = renewal.at - leaseDuration(worldAtRenewal.dials);
+  const leaseStart = renewal.at - leaseDuration(worldAtRenewal.settings);
   const commands = history.commandEvents
     .map((event, position) => ({ ...history.end.run.commands[position]!, event }))
     .filter(({ event }) => event < response.id);
   const findLastCommand = (matches: (command: RunCommand) => boolean) =>
-    commands.findLast((command) => matches(command) && eventOf(history, command.event)!.refusal === null);
+    commands.findLast((command) => matches(command) && eventOf(history, command.event)!.rejection === null);
   const targetsLeader = ({ args }: RunCommand): boolean => args['server'] === response.server;
 
   const exceedsDriftBound = (command: RunCommand): boolean => {
     const rate = Number(command.args['rate']);
     const isInEffect =
-      command.at >= leaseStart || worldAtRenewal.nodes[Number(command.args['server']) - 1]?.clock.rate === rate;
+      command.at >= leaseStart || worldAtRenewal.nodes[Number(command.args['server']) - 1]?.clock.ratePercent === rate;
     const [leaderRate, voterRate] = targetsLeader(command)
-      ? [rate, ACCURATE_CLOCK.rate]
-      : [nodeOf(world, response.server).clock.rate, rate];
+      ? [rate, ACCURATE_CLOCK.ratePercent]
+      : [nodeOf(world, response.server).clock.ratePercent, rate];
     // The drift bound is in thousandths.
     return (
       isInEffect &&
-      rate !== ACCURATE_CLOCK.rate &&
-      1000 * voterRate > (1000 + worldAtRenewal.dials.driftBound) * leaderRate
+      rate !== ACCURATE_CLOCK.ratePercent &&
+      1000 * voterRate > (1000 + worldAtRenewal.settings.driftBound) * leaderRate
     );
   };
   const clockFault =
@@ -70,7 +71,7 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   if (clockFault !== undefined) return { kind: 'lease', command: clockFault };
   const restartReason =
     findLastCommand(({ name, at }) => name === 'restart' && at >= leaseStart) &&
-    reasonIfRuleOff(world, 'votesAfterRestart');
+    reasonIfRuleDisabled(world, 'votesAfterRestart');
   return (
     restartReason ?? {
       kind: 'lease',
@@ -86,5 +87,5 @@ const endsStickiness = ({ name, args }: RunCommand): boolean =>
   (args['option'] === 'stickiness' && args['state'] === 'off');
 
 const worldAfter = (history: History, { id, at }: SimEvent): World => worldAt(history, { events: id + 1, now: at });
-const reasonIfRuleOff = ({ unsafe }: World, rule: MutantId): AnomalyReason | null =>
-  unsafe.includes(rule) ? { kind: 'rule', rule } : null;
+const reasonIfRuleDisabled = ({ disabledRules }: World, rule: MutantId): AnomalyReason | null =>
+  disabledRules.includes(rule) ? { kind: 'rule', rule } : null;

@@ -9,14 +9,14 @@ import { forkHistory } from '../record/fork.ts';
 import { advance, createHistory, type History, momentAfter, seek, seekTime } from '../index.ts';
 import { defaultRun, toArray } from '../../sim/index.ts';
 import {
-  busyClients,
+  automaticClientsScript,
   changeSetting,
-  get,
-  INCREMENT_AGAIN,
+  readX,
+  RETRIED_INCREMENT_SCRIPT,
   scriptedHistory,
   playScript,
-  readAtOldLeader,
-  set,
+  readAtOldLeaderScript,
+  writeX,
   type ScriptStep,
 } from '../testing/scripted-runs.ts';
 import { countClientsToCheck } from './client-count.ts';
@@ -24,7 +24,7 @@ import { operationBarsIn, linearizationTail } from './bars.ts';
 import { checkLinearizability, checkLinearizabilityIn, updateLinearization } from './verdict.ts';
 import { toCheckerCall, operationKey } from '../../sim/linearization/checker-calls.ts';
 
-const fullCheck = ({ world }: History): string => checkHistory(clientHistory(world).recorded).kind;
+const fullCheck = ({ world }: History): string => checkHistory(clientHistory(world).checkerOperations).kind;
 const WHOLE_RUN = { from: 0, to: Infinity };
 
 /**
@@ -32,18 +32,18 @@ const WHOLE_RUN = { from: 0, to: Infinity };
  * single sequential store.
  */
 function expectValidLinearization({ end, linearization }: History): void {
-  const completedOperations = toArray(end.clients.closed).filter(
-    (operation) => operation.outcome === 'done' && operation.returnedBy < linearization.events,
+  const completedOperations = toArray(end.clients.finishedOperations).filter(
+    (operation) => operation.outcome === 'done' && operation.returnEventId < linearization.checkedEventCount,
   );
   for (const [key, { order }] of linearization.keys) {
     const unplacedCalls = new Map(
       completedOperations
         .filter((operation) => operationKey(operation) === key)
-        .map((operation) => [operation.id, toCheckerCall(operation).recorded]),
+        .map((operation) => [operation.id, toCheckerCall(operation).checkerOperation]),
     );
     let value: RegisterValue = null;
-    const misplacedCalls = order.filter(({ id, point, recorded }, i) => {
-      const call = unplacedCalls.get(id) ?? recorded;
+    const misplacedCalls = order.filter(({ id, point, checkerOperation }, i) => {
+      const call = unplacedCalls.get(id) ?? checkerOperation;
       const isInTime = point >= Math.max(call.call, order[i - 1]?.point ?? 0) && point <= (call.return ?? Infinity);
       const hasRightResult = matchesRecordedResult(call, value);
       value = valueAfter(call, value);
@@ -59,11 +59,11 @@ test.each<[ReadModeId, number, string[]]>([
   ['follower', 0, []],
   ['log', 0, []],
   ['any', 0, ['stale']],
-  ['log', 3, ['twice']],
+  ['log', 3, ['appliedTwice']],
 ])('the incremental check agrees with a full check for read mode %s with %i retries', (readMode, retries, causes) => {
   const causeKinds = new Set();
   for (const seed of [1, 2, 3, 4]) {
-    const completeHistory = scriptedHistory(busyClients(readMode, retries), seed);
+    const completeHistory = scriptedHistory(automaticClientsScript(readMode, retries), seed);
     const growingHistory = createHistory(completeHistory.end.run);
     for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
       advance(growingHistory, to);
@@ -72,12 +72,12 @@ test.each<[ReadModeId, number, string[]]>([
     for (const history of [completeHistory, growingHistory]) {
       expect(checkLinearizability(history).kind).toBe(fullCheck(history));
       expectValidLinearization(history);
-      const { conflict } = history;
-      if (conflict === null) continue;
-      causeKinds.add(conflict.cause?.kind);
-      seek(history, momentAfter(history, conflict.event));
+      const { linearizabilityConflict } = history;
+      if (linearizabilityConflict === null) continue;
+      causeKinds.add(linearizabilityConflict.cause?.kind);
+      seek(history, momentAfter(history, linearizabilityConflict.event));
       expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['notLinearizable', 'notLinearizable']);
-      seek(history, momentAfter(history, conflict.event - 1));
+      seek(history, momentAfter(history, linearizabilityConflict.event - 1));
       expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['linearizable', 'linearizable']);
     }
   }
@@ -85,12 +85,12 @@ test.each<[ReadModeId, number, string[]]>([
 });
 
 test('a fork inherits the linearization of its past, without later responses', () => {
-  const history = scriptedHistory(busyClients('log', 0));
+  const history = scriptedHistory(automaticClientsScript('log', 0));
   checkLinearizability(history);
   for (let at = 200 * MS; at < 800 * MS; at += 57 * MS) {
     seekTime(history, at);
     const branch = forkHistory(history);
-    expect(branch.linearization.events).toBe(history.world.events);
+    expect(branch.linearization.checkedEventCount).toBe(history.world.events);
     expect(checkLinearizability(playScript(branch, [['crash', { server: 1 }], 500])).kind).toBe('linearizable');
     expectValidLinearization(branch);
   }
@@ -98,10 +98,10 @@ test('a fork inherits the linearization of its past, without later responses', (
 
 test('a new response does not move earlier operations', () => {
   // Writes x=1 at S1 and reads it there through the log. The numbers are waits in milliseconds.
-  const history = scriptedHistory([set('1', 1), 60, get('log', 1), 60]);
+  const history = scriptedHistory([writeX('1', 1), 60, readX('log', 1), 60]);
   checkLinearizability(history);
   const orderBefore = [...history.linearization.keys.get('x')!.order];
-  checkLinearizability(playScript(history, [set('2', 1), 60]));
+  checkLinearizability(playScript(history, [writeX('2', 1), 60]));
   expect(history.linearization.keys.get('x')!.order.map((call) => orderBefore.includes(call))).toEqual([
     true,
     true,
@@ -110,16 +110,20 @@ test('a new response does not move earlier operations', () => {
 });
 
 test('reports an undecided result when the budget runs out', () => {
-  const history = scriptedHistory(busyClients('log', 0));
+  const history = scriptedHistory(automaticClientsScript('log', 0));
   updateLinearization(history, 1);
   expect(checkLinearizability(history).kind).toBe('undecided');
 });
 
 test('accepts a read of a value from the starting logs', () => {
   const initialStates = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
-  const history = playScript(createHistory({ ...defaultRun(1, 3), initial: initialStates }), [500, get('log', 0), 200]);
+  const history = playScript(createHistory({ ...defaultRun(1, 3), initial: initialStates }), [
+    500,
+    readX('log', 0),
+    200,
+  ]);
   expect(checkLinearizability(history).kind).toBe('linearizable');
-  expect(linearizationTail(history)).toMatchObject({ length: 1, last: [{ op: 'get', value: '2' }] });
+  expect(linearizationTail(history)).toMatchObject({ length: 1, lastOperations: [{ op: 'get', value: '2' }] });
 });
 
 describe('runs with starting logs', () => {
@@ -143,14 +147,17 @@ describe('runs with starting logs', () => {
         [1, 1],
         [1, 1],
       ],
-      [...ELECT_S1, ISOLATE_S3, set('9', 1), 60, get('any', 3), 30],
+      [...ELECT_S1, ISOLATE_S3, writeX('9', 1), 60, readX('any', 3), 30],
     );
     expect(verdicts(history)).toEqual(ALL_VIOLATED);
-    expect(history.conflict).toMatchObject({ wrong: { value: '2' }, missed: { value: '9' } });
+    expect(history.linearizabilityConflict).toMatchObject({
+      offendingOperation: { value: '2' },
+      missedOperation: { value: '9' },
+    });
   });
 
   test('detect a stale read of a value that an overwritten entry also had', () => {
-    const steps = [...ELECT_S1, set('2', 1), 200, ISOLATE_S3, set('9', 1), 60, get('any', 3), 30];
+    const steps = [...ELECT_S1, writeX('2', 1), 200, ISOLATE_S3, writeX('9', 1), 60, readX('any', 3), 30];
     expect(verdicts(startFromLogs([[2], [2], [1, 1]], steps))).toEqual(ALL_VIOLATED);
   });
 
@@ -161,17 +168,24 @@ describe('runs with starting logs', () => {
         [1, 1],
         [1, 1],
       ],
-      [ISOLATE_S3, get('any', 3), ...ELECT_S1],
+      [ISOLATE_S3, readX('any', 3), ...ELECT_S1],
     );
     expect(checkLinearizability(history).kind).toBe('linearizable');
-    expect(verdicts(playScript(history, [get('any', 3), 30]))).toEqual(ALL_VIOLATED);
-    expect(history.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', missingIndex: 2 } });
+    expect(verdicts(playScript(history, [readX('any', 3), 30]))).toEqual(ALL_VIOLATED);
+    expect(history.linearizabilityConflict).toMatchObject({
+      operationCount: 1,
+      involvesInitialWrite: true,
+      cause: { kind: 'stale', missingIndex: 2 },
+    });
   });
 
   test.each(['log', 'follower', 'any'] as const)(
     'get the same verdict from every check for read mode %s',
     (readMode) => {
-      const completeHistory = startFromLogs([[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []], busyClients(readMode, 0));
+      const completeHistory = startFromLogs(
+        [[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []],
+        automaticClientsScript(readMode, 0),
+      );
       const growingHistory = createHistory(completeHistory.end.run);
       for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
         advance(growingHistory, to);
@@ -186,49 +200,55 @@ describe('runs with starting logs', () => {
 });
 
 test('checks a time range independently of conflicts outside it', () => {
-  const history = scriptedHistory(readAtOldLeader('leader'));
+  const history = scriptedHistory(readAtOldLeaderScript('leader'));
   const from = history.world.now;
-  playScript(history, [get('log', 3), 60, get('any', 2), 60]);
+  playScript(history, [readX('log', 3), 60, readX('any', 2), 60]);
   expect(checkLinearizabilityIn(history, { from: 0, to: from - 29 * MS }).kind).toBe('linearizable');
   expect(checkLinearizabilityIn(history, { from, to: from + 60 * MS }).kind).toBe('linearizable');
   expect(checkLinearizabilityIn(history, { from, to: Infinity })).toMatchObject({ conflict: { cause: { server: 2 } } });
 });
 
 test('a write that executed twice affects a later time range only if a read observes it there', () => {
-  const history = scriptedHistory(INCREMENT_AGAIN);
+  const history = scriptedHistory(RETRIED_INCREMENT_SCRIPT);
   const laterRange = { from: history.world.now, to: Infinity };
   expect(checkLinearizabilityIn(history, laterRange).kind).toBe('linearizable');
-  expect(checkLinearizabilityIn(playScript(history, [get('log', 1), 60]), laterRange)).toMatchObject({
-    conflict: { cause: { kind: 'twice' } },
+  expect(checkLinearizabilityIn(playScript(history, [readX('log', 1), 60]), laterRange)).toMatchObject({
+    conflict: { cause: { kind: 'appliedTwice' } },
   });
 });
 
 test('shows operations as of the present, with each linearization point inside its bar', () => {
-  const history = scriptedHistory(busyClients('log', 0));
+  const history = scriptedHistory(automaticClientsScript('log', 0));
   seekTime(history, 900 * MS);
   const bars = operationBarsIn(history, WHOLE_RUN, [1, 2, 3])!;
   expect(new Set(bars.map(({ client }) => client))).toEqual(new Set([1, 2, 3]));
   expect(bars.filter(({ to }) => to > 900 * MS && to < Infinity)).toEqual([]);
   const completedOperations = bars.filter(({ outcome }) => outcome === 'done');
   expect(completedOperations.length).toBeGreaterThan(10);
-  expect(completedOperations.filter(({ from, point, to }) => !(from <= point! && point! <= to))).toEqual([]);
+  expect(
+    completedOperations.filter(
+      ({ from, linearizationPoint, to }) => !(from <= linearizationPoint! && linearizationPoint! <= to),
+    ),
+  ).toEqual([]);
 });
 
 test('a pending write gets no linearization point from a response after the present', () => {
   // Reuses the retry script, with a longer final wait and a `set` in place of the increment.
-  const history = scriptedHistory(INCREMENT_AGAIN.with(-1, 300).with(4, set('2', 1)));
+  const history = scriptedHistory(RETRIED_INCREMENT_SCRIPT.with(-1, 300).with(4, writeX('2', 1)));
   const completedWrite = operationBarsIn(history, WHOLE_RUN, [1])!.at(-1)!;
   expect(completedWrite).toMatchObject({ outcome: 'done', retries: 1 });
   seekTime(history, completedWrite.to - 1);
-  expect(operationBarsIn(history, WHOLE_RUN, [1])!.map(({ point }) => point !== undefined)).toEqual([true, false]);
+  expect(
+    operationBarsIn(history, WHOLE_RUN, [1])!.map(({ linearizationPoint }) => linearizationPoint !== undefined),
+  ).toEqual([true, false]);
 });
 
 test('a single client is checked only if it reads or retries', () => {
   const scripts = [
-    [changeSetting('writeRate', 5), set('1', 1)],
-    [get('log', 1)],
+    [changeSetting('writeRate', 5), writeX('1', 1)],
+    [readX('log', 1)],
     [changeSetting('retries', 1)],
-    [set('1', 1, 3)],
+    [writeX('1', 1, 3)],
   ];
   expect(scripts.map((steps) => countClientsToCheck(scriptedHistory(steps)))).toEqual([0, 1, 1, 3]);
 });

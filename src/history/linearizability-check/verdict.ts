@@ -8,34 +8,41 @@ import { toArray } from '../../sim/util/append-only-list.ts';
 import type { World } from '../../sim/state/world.ts';
 import { explainRefutation } from './conflict.ts';
 import { toCheckerCall, initialCheckerCalls, isWrite } from '../../sim/linearization/checker-calls.ts';
-import { extendLinearization, toRefutation } from '../../sim/linearization/incremental-check.ts';
+import { extendLinearization, toOperationConflict } from '../../sim/linearization/incremental-check.ts';
 import type { CheckerCall } from '../../sim/linearization/record.ts';
 import type { LinearizabilityConflict, LinearizabilityResult, CheckedTimeRange } from '../client-verdict.ts';
 
 /** Checks the history up to its end. `budget` limits the checker's steps in one attempt. */
 export function updateLinearization(history: History, budget?: number): void {
-  const refutation = history.conflict === null ? extendLinearization(history, budget) : null;
-  if (refutation !== null) history.conflict = explainRefutation(history, refutation);
+  const refutation = history.linearizabilityConflict === null ? extendLinearization(history, budget) : null;
+  if (refutation !== null) history.linearizabilityConflict = explainRefutation(history, refutation);
 }
 
 /** Checks the history up to the present. The cost depends only on the responses recorded since the last call. */
 export function checkLinearizability(history: History): LinearizabilityResult {
   updateLinearization(history);
-  const { world, conflict } = history;
+  const { world, linearizabilityConflict } = history;
   const { keys } = history.linearization;
-  if (conflict !== null && conflict.event < world.events) {
-    return { kind: 'notLinearizable', conflict: { ...conflict, newer: newerValue(world, conflict) } };
+  if (linearizabilityConflict !== null && linearizabilityConflict.event < world.events) {
+    return {
+      kind: 'notLinearizable',
+      conflict: { ...linearizabilityConflict, missedValue: newerValue(world, linearizabilityConflict) },
+    };
   }
   // `undecidedFrom` is the event at which the checker ran out of budget for the key.
   for (const [key, { undecidedFrom }] of keys) if (undecidedFrom < world.events) return { kind: 'undecided', key };
   return { kind: 'linearizable' };
 }
 
-function newerValue({ nodes, ghost }: World, { missed: missedWrite }: LinearizabilityConflict): string | null {
-  // `ghost.applied` is the safety checker's list of the entries that any server has applied.
-  const upToDateNode = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
+function newerValue(
+  { nodes, ghostState }: World,
+  { missedOperation: missedWrite }: LinearizabilityConflict,
+): string | null {
+  const upToDateNode = nodes.find(
+    ({ stateMachine }) => stateMachine.lastApplied === ghostState?.firstApplications.length,
+  );
   if (!missedWrite?.value || missedWrite.op === 'delete' || upToDateNode === undefined) return null;
-  return readKey(upToDateNode.machine, missedWrite.key).result === missedWrite.value ? missedWrite.value : null;
+  return readKey(upToDateNode.stateMachine, missedWrite.key).result === missedWrite.value ? missedWrite.value : null;
 }
 
 /**
@@ -46,7 +53,7 @@ export function checkLinearizabilityIn(history: History, range: CheckedTimeRange
   const { verdict, calls } = checkTimeRange(history.world, range);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
   if (verdict.kind === 'undecided') return { kind: verdict.kind, key: verdict.key };
-  return { kind: verdict.kind, conflict: explainRefutation(history, toRefutation(verdict.conflict, calls)) };
+  return { kind: verdict.kind, conflict: explainRefutation(history, toOperationConflict(verdict.conflict, calls)) };
 }
 
 export function checkTimeRange(
@@ -54,9 +61,9 @@ export function checkTimeRange(
   { from, to }: CheckedTimeRange,
 ): { verdict: LinearizabilityVerdict; calls: CheckerCall[] } {
   const { clients } = world;
-  const closedOperations = toArray(clients.closed);
-  const firstEventAfterRange = closedOperations.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
-  const calls = [...closedOperations, ...clients.open]
+  const closedOperations = toArray(clients.finishedOperations);
+  const firstEventAfterRange = closedOperations.find(({ returnedAt }) => returnedAt > to)?.returnEventId;
+  const calls = [...closedOperations, ...clients.pendingOperations]
     .filter(
       (operation) =>
         operation.outcome !== 'gaveUp' &&
@@ -66,14 +73,14 @@ export function checkTimeRange(
     .map((operation) => toCheckerCall(operation, firstEventAfterRange))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
     .concat(initialCheckerCalls(world, firstEventAfterRange));
-  return { verdict: checkHistory(calls.map(({ recorded: recordedCall }) => recordedCall)), calls };
+  return { verdict: checkHistory(calls.map(({ checkerOperation: recordedCall }) => recordedCall)), calls };
 }
 
-function withoutResult({ recorded: recordedCall, ...rest }: CheckerCall): CheckerCall {
+function withoutResult({ checkerOperation: recordedCall, ...rest }: CheckerCall): CheckerCall {
   const { client, key, call, return: returnEvent } = recordedCall;
   return {
     ...rest,
-    recorded: {
+    checkerOperation: {
       client,
       key,
       call,

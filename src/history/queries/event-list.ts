@@ -24,7 +24,7 @@ export interface EventPage {
   /** Newest first. */
   readonly rows: readonly EventRow[];
   /** The number of events up to the present that match the filter and server. */
-  readonly matching: number;
+  readonly matchingCount: number;
   /** The number of all events up to the present. */
   readonly total: number;
 }
@@ -34,7 +34,7 @@ export function listEvents(history: History, query: EventQuery): EventPage {
   const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
   const segmentHasMatch = (segment: number) => countBetween(history, filter, server, segment) > 0;
   const rows = listRowsNewestFirst(history, { before, after, limit }, segmentHasMatch, matches);
-  return { rows, matching: countEvents(history, filter, server), total: history.world.events };
+  return { rows, matchingCount: countEvents(history, filter, server), total: history.world.events };
 }
 
 /** Counts the events up to the present that pass `filter`. A `server` of 0 means all servers. */

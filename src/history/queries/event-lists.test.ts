@@ -28,23 +28,23 @@ const MARKS: Record<EventFilter, number> = {
   all: -1,
   // Key events are the important ones, such as elections.
   key: KEY_EVENT_MARKS,
-  faults: EventMark.fault | EventMark.lost | EventMark.violation,
-  refused: EventMark.refusal,
+  faults: EventMark.fault | EventMark.messageLost | EventMark.violation,
+  refused: EventMark.ruleRejection,
 };
 const FILTERS = Object.keys(MARKS) as EventFilter[];
 
 /** Whether the event happened at the server, or happened at no server and ended a message from or to it. */
-function isAbout({ server, envelope, kind, lost, command }: SimEvent, serverId: number): boolean {
+function isAbout({ server, envelope, kind, lossReason, command }: SimEvent, serverId: number): boolean {
   if (serverId === 0 || server === serverId) return true;
-  const endsMessage = lost !== null || kind === 'deliver' || command?.name === 'deliver';
+  const endsMessage = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
   return server === CLIENT && endsMessage && envelope !== null && [envelope.from, envelope.to].includes(serverId);
 }
 const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
   (filter === 'all' || (event.marks & MARKS[filter]) !== 0) && isAbout(event, server);
 
 /** Returns a run with a busy start and a long quiet end, so that some segments have no faults or rejections. */
-function recordLongRun(): { history: History; seen: SimEvent[] } {
-  const history = createHistory(runWith({ loss: 10 }), { unsafe: ['halfIsEnough'] });
+function recordLongRun(): { history: History; allEvents: SimEvent[] } {
+  const history = createHistory(runWith({ loss: 10 }), { extraDisabledRules: ['halfIsEnough'] });
   const allEvents: SimEvent[] = [];
   const runFor = (ms: number) => {
     const until = history.world.now + ms * MS;
@@ -66,7 +66,7 @@ function recordLongRun(): { history: History; seen: SimEvent[] } {
   runFor(35_000);
   issue('write', WRITE);
   runFor(500);
-  return { history, seen: allEvents };
+  return { history, allEvents };
 }
 
 describe('event queries in a long run', () => {
@@ -75,7 +75,7 @@ describe('event queries in a long run', () => {
   /** The positions to query from: at the start and end, at a segment boundary, and inside segments. */
   let positions: number[];
   beforeAll(() => {
-    ({ history, seen: allEvents } = recordLongRun());
+    ({ history, allEvents } = recordLongRun());
     positions = [allEvents.length, 0, 1, 999, 1000, 1001, 2345];
     expect(allEvents.length).toBeGreaterThan(4000);
   });
@@ -85,8 +85,8 @@ describe('event queries in a long run', () => {
       seek(history, { events: eventCount, now: 0 });
       for (const server of [0, 1, 2, 3, 4, 5]) {
         const expectedItems = allEvents.slice(0, eventCount).filter((event) => isListed(event, filter, server));
-        const { rows, matching, total } = listEvents(history, { filter, server, limit: 1e6 });
-        expect([matching, total]).toEqual([expectedItems.length, eventCount]);
+        const { rows, matchingCount, total } = listEvents(history, { filter, server, limit: 1e6 });
+        expect([matchingCount, total]).toEqual([expectedItems.length, eventCount]);
         expect(rows.map(({ id }) => id)).toEqual(expectedItems.map(({ id }) => id).reverse());
         const [before, after] = [1500, 700];
         const page = listEvents(history, { filter, server, before, after, limit: 5 }).rows.map(({ id }) => id);
@@ -118,9 +118,9 @@ describe('event queries in a long run', () => {
   test('find the next and the previous event with given marks', () => {
     seek(history, { events: 500, now: 0 });
     for (const marks of [
-      EventMark.role,
+      EventMark.roleChange,
       EventMark.fault,
-      EventMark.refusal,
+      EventMark.ruleRejection,
       EventMark.violation,
       EventMark.client,
       KEY_EVENT_MARKS,
@@ -142,7 +142,7 @@ describe('event queries in a long run', () => {
       seek(history, { events: eventCount, now: 0 });
       const fired = allEvents
         .slice(0, eventCount)
-        .flatMap((event) => event.fired.map((report) => ({ ...report, id: event.id })));
+        .flatMap((event) => event.firedRules.map((report) => ({ ...report, id: event.id })));
       const counts = countRuleFirings(history);
       expect(new Set(counts.map(({ rule }) => rule))).toEqual(new Set(fired.map(({ rule }) => rule)));
       for (const { rule, ...count } of counts) {
@@ -166,12 +166,15 @@ describe('event queries in a long run', () => {
 
   test('replay the recorded events when advancing from the past', () => {
     seek(history, { events: 1234, now: 0 });
-    const { taken: eventsRun, stopped } = advance(history, Infinity, { stopOnKey: true });
+    const { eventsRun, stopReason } = advance(history, Infinity, { stopOnKeyEvent: true });
     const nextKeyEventId = allEvents.findIndex(({ id, marks }) => id >= 1234 && (marks & KEY_EVENT_MARKS) !== 0);
-    expect([stopped, 1234 + eventsRun]).toEqual(['key', nextKeyEventId + 1]);
-    expect(advance(history, allEvents.at(-1)!.at, { maxEvents: 30 })).toEqual({ taken: 30, stopped: 'events' });
+    expect([stopReason, 1234 + eventsRun]).toEqual(['keyEvent', nextKeyEventId + 1]);
+    expect(advance(history, allEvents.at(-1)!.at, { maxEvents: 30 })).toEqual({
+      eventsRun: 30,
+      stopReason: 'eventLimit',
+    });
     expect(stepEvent(history)!.id).toBe(nextKeyEventId + 31);
-    expect(advance(history, allEvents.at(-1)!.at + 1).stopped).toBe('time');
+    expect(advance(history, allEvents.at(-1)!.at + 1).stopReason).toBe('time');
     expect(history.world).toBe(history.end);
   });
 });

@@ -40,7 +40,8 @@ export function countRuleFirings(history: History): RuleCount[] {
   }
   const untalliedCount = world.events % segmentSize;
   const events = untalliedCount === 0 ? [] : segmentEvents(history, segment);
-  for (let i = 0; i < untalliedCount; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
+  for (let i = 0; i < untalliedCount; i++)
+    for (const { rule, verdict } of events[i]!.firedRules) countFor(rule)[verdict]++;
   return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
 }
 
@@ -53,8 +54,8 @@ export function listRuleFirings(history: History, { rule, verdict, before, limit
       ? 0
       : talliedFirings(tallies[boundary]!, ruleNumber, kind);
   const count = (boundary: number) => countUpTo(boundary, 'acted') + countUpTo(boundary, 'refused');
-  const matches = ({ fired }: SimEvent) =>
-    fired.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
+  const matches = ({ firedRules }: SimEvent) =>
+    firedRules.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
   return listRowsNewestFirst(
     history,
     { before, after: -1, limit },

@@ -47,10 +47,9 @@ export function eventsBetween(history: History, from: Micros, to: Micros, limit:
     if (at > to) break;
     if (at < from || (server === CLIENT && operation === null)) continue;
     if (events.length === limit) return null;
-    // `atClient` is the client's id, and `client` is its new status if the event changed it.
-    const client = server === CLIENT ? clientStatusChange(event) : undefined;
-    const location = server === CLIENT && { atClient: operation!.client };
-    events.push({ event: id, at, server, marks, ...location, ...(client && { client }) });
+    const newClientStatus = server === CLIENT ? clientStatusChange(event) : undefined;
+    const location = server === CLIENT && { clientId: operation!.client };
+    events.push({ event: id, at, server, marks, ...location, ...(newClientStatus && { newClientStatus }) });
   }
   return events;
 }
@@ -83,7 +82,7 @@ function addMessagesInFlight(
 }
 
 function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): TimelineMessage {
-  const { id, from, to, sentAt, sentBy, deliverAt, body } = envelope;
+  const { id, from, to, sentAt, sendEventId, deliverAt, body } = envelope;
   return {
     id,
     from,
@@ -92,12 +91,12 @@ function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): Timel
     endAt: endEvent === null ? deliverAt : endEvent.at,
     kind: messageKind(envelope),
     term: messageTerm(envelope),
-    count: body.type === 'AppendEntriesRequest' ? body.entries.length : 0,
-    end: endEvent === null ? 'flying' : (endEvent.lost ?? 'arrived'),
-    sentBy,
-    endedBy: endEvent === null ? NO_EVENT : endEvent.id,
+    entryCount: body.type === 'AppendEntriesRequest' ? body.entries.length : 0,
+    end: endEvent === null ? 'inFlight' : (endEvent.lossReason ?? 'arrived'),
+    sendEventId,
+    endEventId: endEvent === null ? NO_EVENT : endEvent.id,
     ...('client' in body && { client: body.client }),
-    ...(endEvent?.fired.some(isIgnoredVoteRequest) && { ignored: true }),
+    ...(endEvent?.firedRules.some(isIgnoredVoteRequest) && { ignored: true }),
   };
 }
 
@@ -112,5 +111,5 @@ function minDeliveries({ checkpoints, end }: History, from: Micros, to: Micros):
   const startWorld = checkpoints[countWhile(checkpoints, ({ world }) => world.now < from)]?.world ?? end;
   const checkpointCount = countWhile(checkpoints, ({ world }) => world.now <= to);
   const endWorld = to >= end.now ? end : (checkpoints[checkpointCount - 1]?.world ?? startWorld);
-  return endWorld.deliveries - startWorld.deliveries;
+  return endWorld.deliveryCount - startWorld.deliveryCount;
 }

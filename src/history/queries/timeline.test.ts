@@ -14,7 +14,7 @@ import {
 } from '../index.ts';
 import { CLIENT, defaultRun } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 
 // With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
@@ -39,11 +39,14 @@ function longHistory(): History {
 function scanMessages(history: History, { from, to }: Pick<TimelineQuery, 'from' | 'to'>): string[] {
   const messagesById = new Map<number, string>();
   for (const event of eventsFrom(history, 0)) {
-    const { envelope, at, id, kind, lost, command } = event;
-    const endsMessage = lost !== null || kind === 'deliver' || command?.name === 'deliver';
+    const { envelope, at, id, kind, lossReason, command } = event;
+    const endsMessage = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
     if (envelope === null || !endsMessage) continue;
     if (at < from || envelope.sentAt > to || messagesById.has(envelope.id)) continue;
-    messagesById.set(envelope.id, [envelope.id, envelope.sentBy, envelope.sentAt, at, lost ?? 'arrived', id].join());
+    messagesById.set(
+      envelope.id,
+      [envelope.id, envelope.sendEventId, envelope.sentAt, at, lossReason ?? 'arrived', id].join(),
+    );
   }
   return [...messagesById.values()].sort();
 }
@@ -54,9 +57,9 @@ describe('timeline messages', () => {
     for (const from of [0, 2990, 3500, 20_000, 43_000]) {
       const query = { from: from * MS, to: (from + 300) * MS };
       const timeline = queryTimeline(history, { ...query, ...NO_LIMITS });
-      const endedMessages = timeline.messages.filter(({ end }) => end !== 'flying');
-      const actualItems = endedMessages.map(({ id, sentBy, sentAt, endAt, end, endedBy }) =>
-        [id, sentBy, sentAt, endAt, end, endedBy].join(),
+      const endedMessages = timeline.messages.filter(({ end }) => end !== 'inFlight');
+      const actualItems = endedMessages.map(({ id, sendEventId, sentAt, endAt, end, endEventId }) =>
+        [id, sendEventId, sentAt, endAt, end, endEventId].join(),
       );
       expect(actualItems.sort()).toEqual(scanMessages(history, query));
       expect(timeline.messagesOmitted).toBe(false);
@@ -109,12 +112,12 @@ describe('timeline messages', () => {
     advance(history, 1000 * MS);
     issueCommand(history, 'write', WRITE);
     const messagesInFlight = () =>
-      queryTimeline(history, { from: 0, to: 1100 * MS, ...NO_LIMITS }).messages.filter(({ end }) => end === 'flying');
+      queryTimeline(history, { from: 0, to: 1100 * MS, ...NO_LIMITS }).messages.filter(({ end }) => end === 'inFlight');
     while (messagesInFlight().length === 0) advance(history, history.world.now + MS);
     const { id } = messagesInFlight()[0]!;
     issueCommand(history, 'hold', { message: id });
     advance(history, 60_000 * MS);
-    expect(messagesInFlight()).toEqual([expect.objectContaining({ id, endAt: Infinity, endedBy: -1 })]);
+    expect(messagesInFlight()).toEqual([expect.objectContaining({ id, endAt: Infinity, endEventId: -1 })]);
     issueCommand(history, 'release', { message: id });
     advance(history, 61_000 * MS);
     const releasedMessage = queryTimeline(history, { from: 59_900 * MS, to: 60_500 * MS, ...NO_LIMITS }).messages.find(
@@ -154,13 +157,13 @@ test('the timeline covers the whole record, regardless of the present', () => {
 });
 
 test('marks match the events for commands, writes and elections', () => {
-  const history = busyHistory(4, 80);
+  const history = randomCommandHistory(4, 80);
   const { marks } = queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 });
   const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
   const commandEventIds = rows.filter(({ kind }) => kind === 'command').map(({ id }) => id);
   const actualItems = marks.filter(({ kind }) => kind === 'command' || kind === 'client');
   expect(actualItems.map(({ event }) => event)).toEqual(commandEventIds.reverse());
-  const electionRows = rows.filter(({ happenings }) => happenings.some(({ what }) => what === 'becomesLeader'));
+  const electionRows = rows.filter(({ outcomes }) => outcomes.some(({ what }) => what === 'becomesLeader'));
   expect(marks.filter(({ kind }) => kind === 'leader').map(({ event }) => event)).toEqual(
     electionRows.map(({ id }) => id).reverse(),
   );
@@ -177,9 +180,9 @@ test('marks automatic and manual snapshots with their last included index', () =
   advance(history, 2200 * MS);
   // With `upTo: 0`, a server compacts every applied entry. The mark has the resulting index, or 0 if no snapshot was
   // taken.
-  const { applied } = history.world.nodes[0]!.machine;
+  const { lastApplied } = history.world.nodes[0]!.stateMachine;
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
-  expect(allMarks().at(-1)).toMatchObject({ kind: 'command', name: 'compact', args: { server: 1, upTo: applied } });
+  expect(allMarks().at(-1)).toMatchObject({ kind: 'command', name: 'compact', args: { server: 1, upTo: lastApplied } });
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
   expect(allMarks().at(-1)).toMatchObject({ kind: 'command', name: 'compact', args: { server: 1, upTo: 0 } });
 });
@@ -205,7 +208,7 @@ test('lists each advance of a leader’s commitIndex', () => {
 });
 
 test('samples a crowded range evenly, and keeps the final state of each server', () => {
-  // Elections happen constantly, so each track has hundreds of pieces.
+  // Elections happen constantly, so each track has hundreds of segments.
   const history = createHistory(
     runWith({ electionTimeoutMin: 30 * MS, electionTimeoutMax: 45 * MS, latency: 20 * MS }),
   );
@@ -216,11 +219,11 @@ test('samples a crowded range evenly, and keeps the final state of each server',
   const { now } = history.world;
   const wholeTimeline = queryTimeline(history, { from: 0, to: now, maxMessages: 0, maxEvents: 0 });
   expect(history.timeline.tracks[0]!.items.length).toBeGreaterThan(500);
-  for (const { server, pieces } of wholeTimeline.tracks) {
-    // The five tracks share 2,000 pieces, and each may also get one for either end of the range.
-    expect(pieces.length).toBeLessThanOrEqual(402);
+  for (const { server, segments } of wholeTimeline.tracks) {
+    // The five tracks share 2,000 segments, and each may also get one for either end of the range.
+    expect(segments.length).toBeLessThanOrEqual(402);
     const { server: state } = history.world.nodes[server - 1]!;
-    expect(pieces.at(-1)).toMatchObject({ role: state.volatile.role.name, term: state.persistent.currentTerm });
+    expect(segments.at(-1)).toMatchObject({ role: state.volatile.role.name, term: state.persistent.currentTerm });
   }
   const writes = wholeTimeline.marks.filter(({ kind }) => kind === 'client');
   expect(writes.length).toBeGreaterThan(200);
@@ -243,7 +246,7 @@ test('lists the period of each configuration, and none if the membership never c
     { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
   ]);
   expect(configurations.map(({ until }) => until)).toEqual([configurations[1]!.at, configurations[2]!.at, Infinity]);
-  expect(tracks.map(({ pieces }) => pieces[0]!.at)).toEqual([0, 0, 0, 1000 * MS, 1000 * MS]);
+  expect(tracks.map(({ segments }) => segments[0]!.at)).toEqual([0, 0, 0, 1000 * MS, 1000 * MS]);
   // A range that starts later includes the configuration in effect at its start.
   const laterConfigurations = queryTimeline(history, { ...wholeRun, from: configurations[2]!.at + MS }).configurations;
   expect(laterConfigurations).toEqual([configurations[2]]);

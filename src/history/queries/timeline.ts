@@ -16,7 +16,7 @@ import { commitsBetween, type TimelineCommit } from '../record/commit-record.ts'
 import type { History } from '../record/history.ts';
 import { countWhile, sampleEvenly } from '../../sim/util/binary-search.ts';
 import { eventsBetween, messagesBetween } from './timeline-details.ts';
-import type { PartitionPoint, ConfigurationPoint, TimelineMark, TrackPiece } from '../record/timeline-record.ts';
+import type { PartitionPoint, ConfigurationPoint, TimelineMark, TrackSegment } from '../record/timeline-record.ts';
 
 export interface TimelineQuery {
   readonly from: Micros;
@@ -48,8 +48,8 @@ export interface TimelineData {
 /** One server's row. */
 export interface TimelineTrack {
   readonly server: ServerId;
-  /** Each piece lasts until the next one. The first may start before `from`. */
-  readonly pieces: readonly TrackPiece[];
+  /** Each track segment lasts until the next one. The first may start before `from`. */
+  readonly segments: readonly TrackSegment[];
 }
 /** One message between two servers, or between a server and a client. */
 export interface TimelineMessage {
@@ -64,13 +64,13 @@ export interface TimelineMessage {
   readonly kind: MessageKind;
   readonly term: Term;
   /** The number of entries in an AppendEntries request; otherwise 0. */
-  readonly count: number;
-  readonly end: 'arrived' | 'flying' | LossReason;
+  readonly entryCount: number;
+  readonly end: 'arrived' | 'inFlight' | LossReason;
   /** Set if the receiver ignored the request because of leader stickiness (CQ-3). */
   readonly ignored?: true;
-  /** The events that sent and ended the message. `endedBy` is NO_EVENT while it is in flight. */
-  readonly sentBy: EventId;
-  readonly endedBy: EventId;
+  /** The events that sent and ended the message. `endEventId` is NO_EVENT while it is in flight. */
+  readonly sendEventId: EventId;
+  readonly endEventId: EventId;
 }
 /** One event on the row of a server or a client. */
 export interface TimelineEvent {
@@ -80,9 +80,9 @@ export interface TimelineEvent {
   /** A bit set of `EventMark` values. */
   readonly marks: number;
   /** The client at which the event happened; absent for an event at a server. */
-  readonly atClient?: number;
+  readonly clientId?: number;
   /** The client's status from this event on, if the event changed it. */
-  readonly client?: ClientStatus;
+  readonly newClientStatus?: ClientStatus;
 }
 /** A period during which the network is partitioned into these sides. */
 export interface TimelinePartition {
@@ -100,8 +100,8 @@ export interface TimelineConfiguration {
   readonly configuration: Configuration;
 }
 
-/** About as many items as can be told apart on a wide screen. All tracks share `MAX_PIECES`. */
-const MAX_PIECES = 2000;
+/** About as many items as can be told apart on a wide screen. All tracks share `MAX_TRACK_SEGMENTS`. */
+const MAX_TRACK_SEGMENTS = 2000;
 const MAX_MARKS = 250;
 const MAX_COMMITS = 250;
 
@@ -109,14 +109,14 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const { tracks, marks, partitions, configurations, commits } = history.timeline;
   const messages = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
   const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
-  const limit = Math.floor(MAX_PIECES / tracks.length);
+  const limit = Math.floor(MAX_TRACK_SEGMENTS / tracks.length);
   const recordedMarks = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
   return {
     from,
     to,
-    tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, limit) })),
+    tracks: tracks.map(({ items }, i) => ({ server: i + 1, segments: trackSegmentsIn(items, from, to, limit) })),
     marks: [...recordedMarks, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MAX_COMMITS),
     messages: messages ?? [],
@@ -133,8 +133,8 @@ const timeOf =
   (position: number): Micros =>
     items[position]!.at;
 
-/** Returns the pieces in the range, starting with the one in effect at `from`. */
-function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, limit: number): TrackPiece[] {
+/** Returns the track segments in the range, starting with the one in effect at `from`. */
+function trackSegmentsIn(points: readonly TrackSegment[], from: Micros, to: Micros, limit: number): TrackSegment[] {
   const firstPosition =
     Math.max(
       1,

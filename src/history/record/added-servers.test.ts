@@ -42,7 +42,7 @@ const CHANGES = [
 ] as const;
 
 /** Grows a cluster from three servers to seven, across several checkpoints. */
-function recordGrowingCluster(): { history: History; seen: readonly Observation[] } {
+function recordGrowingCluster(): { history: History; observations: readonly Observation[] } {
   const run = runWith({ writeRate: 20, compactAfter: 50 }, 3);
   // Leader stickiness keeps the removed servers from disrupting the others (MC-12).
   const history = createHistory({ ...run, options: { ...run.options, stickiness: true } });
@@ -61,14 +61,14 @@ function recordGrowingCluster(): { history: History; seen: readonly Observation[
       observe();
     }
   }
-  return { history, seen: observations };
+  return { history, observations };
 }
 
 describe('a run that adds servers', () => {
   let history: History;
   let observations: readonly Observation[];
   beforeAll(() => {
-    ({ history, seen: observations } = recordGrowingCluster());
+    ({ history, observations } = recordGrowingCluster());
   });
 
   test('completes every membership change without a violation', () => {
@@ -108,7 +108,7 @@ describe('a run that adds servers', () => {
       for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
         const listedIds: number[] = [];
         let page = listEvents(history, { filter, server, limit: 500 });
-        const { matching } = page;
+        const { matchingCount } = page;
         while (page.rows.length > 0) {
           listedIds.push(...page.rows.map(({ id }) => id));
           page = listEvents(history, {
@@ -118,7 +118,7 @@ describe('a run that adds servers', () => {
             before: Math.min(...page.rows.map(({ id }) => id)),
           });
         }
-        expect([server, filter, new Set(listedIds).size]).toEqual([server, filter, matching]);
+        expect([server, filter, new Set(listedIds).size]).toEqual([server, filter, matchingCount]);
       }
     }
     const firstEventOfS7 = [...eventsFrom(history, 0)].find(({ server }) => server === 7)!;
@@ -133,7 +133,7 @@ describe('a run that adds servers', () => {
       maxEvents: 0,
     });
     expect(tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5, 6, 7]);
-    expect(tracks[3]!.pieces[0]!.at).toBe(2000 * MS);
+    expect(tracks[3]!.segments[0]!.at).toBe(2000 * MS);
     expect(partitions.map(({ sides }) => sides)).toEqual([
       [[1], [2, 3, 4]],
       [[1], [2, 3, 4, 5, 6]],
@@ -154,13 +154,13 @@ test('two branches can each add a different server with the same id', () => {
   const branches: Branches = createBranches(createHistory(runWith({}, 3)));
   advance(shownHistory(branches), 1000 * MS);
   const forkPoint = currentMoment(shownHistory(branches));
-  const [voterBranch] = [branches.shown];
+  const [voterBranch] = [branches.shownId];
   issueOnBranch(branches, 'addServer', { as: 'voter', leader: 0 });
   advance(shownHistory(branches), 2000 * MS);
   seek(shownHistory(branches), forkPoint);
   issueOnBranch(branches, 'addServer', { as: 'learner', leader: 0 });
   advance(shownHistory(branches), 2000 * MS);
-  const learnerBranch = branches.shown;
+  const learnerBranch = branches.shownId;
   expect(learnerBranch).not.toBe(voterBranch);
   expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–3, learner S4');
   expect(compareBranches(branches, voterBranch)).not.toBeNull();

@@ -6,12 +6,12 @@ import { advance } from './navigation.ts';
 /** The number of events between two checks of the time budget. */
 const EVENTS_PER_BATCH = 4096;
 
-/** Returns false if the time budget (`exhausted`) ran out before `end` was reached. */
-export function catchUp(history: History, end: Moment, exhausted: () => boolean): boolean {
+/** Returns false if the time budget (`isOutOfTime`) ran out before `end` was reached. */
+export function catchUp(history: History, end: Moment, isOutOfTime: () => boolean): boolean {
   for (;;) {
     const maxEvents = Math.min(EVENTS_PER_BATCH, end.events - history.world.events);
-    const { stopped } = advance(history, end.now, { maxEvents });
-    if (stopped === 'time' || history.world.events >= end.events) return true;
-    if (exhausted()) return false;
+    const { stopReason } = advance(history, end.now, { maxEvents });
+    if (stopReason === 'time' || history.world.events >= end.events) return true;
+    if (isOutOfTime()) return false;
   }
 }

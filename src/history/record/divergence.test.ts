@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { issueOnBranch, createBranches, endMoment, eventById, shownHistory, seek } from '../index.ts';
 import type { SimEvent } from '../../sim/index.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 import { forkHistory } from './fork.ts';
 import type { History } from './history.ts';
 import { firstDivergentEvent } from './divergence.ts';
@@ -12,7 +12,7 @@ const summaryOf = (history: History, id: number) => {
 };
 
 test.each([1, 2, 3, 4, 5, 6])('finds the first event that differs between two branches (seed %i)', (seed) => {
-  const history = busyHistory(seed);
+  const history = randomCommandHistory(seed);
   const { events } = endMoment(history);
   const branches = createBranches(history);
   const fork = Math.floor(events / 2);
@@ -26,7 +26,7 @@ test.each([1, 2, 3, 4, 5, 6])('finds the first event that differs between two br
 });
 
 test('finds no divergence if one history has only been recorded further', () => {
-  const history = busyHistory(3);
+  const history = randomCommandHistory(3);
   const { events } = endMoment(history);
   const shorterHistory = forkHistory(history, { events: Math.floor(events / 2), now: 0 });
   shorterHistory.end.run = history.end.run;

@@ -6,7 +6,7 @@ import { endsMessage } from '../../sim/network/message-end.ts';
 export type EventFilter = 'key' | 'all' | 'faults' | 'refused';
 
 /** The marks that the "Faults" filter shows: injected faults, lost messages and safety violations. */
-export const FAULT_MARKS = EventMark.fault | EventMark.lost | EventMark.violation;
+export const FAULT_MARKS = EventMark.fault | EventMark.messageLost | EventMark.violation;
 
 const ALL_MARKS = -1;
 /** An event passes a filter if it has one of these marks. Every event passes `all`, even one without marks. */
@@ -15,7 +15,7 @@ const FILTER_MARKS: Readonly<Record<EventFilter, number>> = {
   // Key events are the important ones, such as elections.
   key: KEY_EVENT_MARKS,
   faults: FAULT_MARKS,
-  refused: EventMark.refusal,
+  refused: EventMark.ruleRejection,
 };
 
 export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean {

@@ -11,8 +11,8 @@ import { forkTimeline } from './timeline-record.ts';
 /** Returns a copy of `history` up to `moment`, without any later events or commands. */
 export function forkHistory(history: History, moment: Moment = currentMoment(history)): History {
   const world = worldAt(history, moment);
-  const { events, run, nextCommand } = world;
-  world.run = { ...run, commands: run.commands.slice(0, nextCommand) };
+  const { events, run, nextCommandIndex } = world;
+  world.run = { ...run, commands: run.commands.slice(0, nextCommandIndex) };
   const segment = segmentOf(history, events);
   const openSegment =
     events % history.segmentSize === 0 ? [] : segmentEvents(history, segment).slice(0, events % history.segmentSize);
@@ -23,7 +23,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     world,
     end: world,
     // A fork can always simulate new events, even if its source cannot.
-    closed: false,
+    isFrozen: false,
     segmentSize: history.segmentSize,
     checkpoints: history.checkpoints.slice(
       0,
@@ -37,8 +37,11 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
     linearization: forkLinearizationRecord(history.linearization, events),
     // The linearizability violation is kept only if it happened before the fork.
-    conflict: history.conflict !== null && history.conflict.event < events ? history.conflict : null,
-    commandEvents: history.commandEvents.slice(0, nextCommand),
+    linearizabilityConflict:
+      history.linearizabilityConflict !== null && history.linearizabilityConflict.event < events
+        ? history.linearizabilityConflict
+        : null,
+    commandEvents: history.commandEvents.slice(0, nextCommandIndex),
   };
 }
 

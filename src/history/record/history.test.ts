@@ -14,7 +14,7 @@ import {
 } from '../index.ts';
 import { defaultRun, EventMark, KEY_EVENT_MARKS, messagesInFlight } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 
 // With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
@@ -28,12 +28,12 @@ function settledHistory(): History {
 describe('advancing', () => {
   test('stops at the requested time, or earlier at an event limit or a key event', () => {
     const history = createHistory(defaultRun(1));
-    expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ taken: 7, stopped: 'events' });
+    expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ eventsRun: 7, stopReason: 'eventLimit' });
     // A key event is an important one, such as an election.
-    const { stopped: stopReason, taken: eventsRun } = advance(history, 500 * MS, { stopOnKey: true });
-    expect(stopReason).toBe('key');
+    const { stopReason, eventsRun } = advance(history, 500 * MS, { stopOnKeyEvent: true });
+    expect(stopReason).toBe('keyEvent');
     expect(eventById(history, 6 + eventsRun)!.marks & KEY_EVENT_MARKS).not.toBe(0);
-    expect(advance(history, 500 * MS).stopped).toBe('time');
+    expect(advance(history, 500 * MS).stopReason).toBe('time');
     expect(history.world.now).toBe(500 * MS);
   });
 
@@ -68,17 +68,17 @@ describe('the event list', () => {
     expect(keyEvents.rows.map(({ id }) => id)).toEqual(
       allEvents.rows.filter(({ marks }) => (marks & KEY_EVENT_MARKS) !== 0).map(({ id }) => id),
     );
-    expect([keyEvents.matching, keyEvents.total]).toEqual([keyEvents.rows.length, allEvents.total]);
+    expect([keyEvents.matchingCount, keyEvents.total]).toEqual([keyEvents.rows.length, allEvents.total]);
     const page = listEvents(history, { filter: 'key', before: keyEvents.rows[3]!.id, limit: 2 });
     expect(page.rows).toEqual(keyEvents.rows.slice(4, 6));
     expect(listEvents(history, { filter: 'key', after: keyEvents.rows[3]!.id, limit: 9 }).rows).toEqual(
       keyEvents.rows.slice(0, 3),
     );
     const faults = listEvents(history, { filter: 'faults', limit: 1e6 });
-    expect(faults.rows.at(-1)!.happenings[0]).toMatchObject({ what: 'commanded', name: 'crash' });
+    expect(faults.rows.at(-1)!.outcomes[0]).toMatchObject({ what: 'userCommand', name: 'crash' });
     const eventsAtS2 = listEvents(history, { filter: 'all', server: 2, limit: 1e6 });
     expect(eventsAtS2.rows.every(({ server }) => server === 2 || server === 0)).toBe(true);
-    expect(eventsAtS2.matching).toBe(eventsAtS2.rows.length);
+    expect(eventsAtS2.matchingCount).toBe(eventsAtS2.rows.length);
   });
 
   test('includes every event, however old', () => {
@@ -88,8 +88,8 @@ describe('the event list', () => {
     const allEvents = listEvents(history, { filter: 'all', limit: 1e6 });
     expect(allEvents.rows.length).toBe(history.world.events);
     const keyEvents = listEvents(history, { filter: 'key', limit: 1e6 });
-    expect(keyEvents.rows.length).toBe(keyEvents.matching);
-    expect(keyEvents.rows.at(-1)!.happenings[0]!.what).toBe('startsElection');
+    expect(keyEvents.rows.length).toBe(keyEvents.matchingCount);
+    expect(keyEvents.rows.at(-1)!.outcomes[0]!.what).toBe('startsElection');
     expect(eventById(history, keyEvents.rows.at(-1)!.id)!.at).toBe(keyEvents.rows.at(-1)!.at);
     for (const id of [-1, 0.5, NaN, history.world.events]) expect(eventById(history, id)).toBeUndefined();
   });
@@ -114,18 +114,18 @@ describe('the event list', () => {
     }
   });
 
-  test('has at least one happening for every event of a random run', () => {
-    const history = busyHistory(5, 80);
+  test('has at least one outcome for every event of a random run', () => {
+    const history = randomCommandHistory(5, 80);
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
-    expect(rows.filter(({ happenings }) => happenings.length === 0)).toEqual([]);
+    expect(rows.filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
   });
 
   test('describes a disk write of only the term and vote', () => {
     const history = createHistory(runWith({ diskLatency: 5 * MS }));
     advance(history, 250 * MS);
     const writes = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ kind }) => kind === 'written');
-    expect(writes.at(-1)!.happenings).toContainEqual({ what: 'writesDisk', last: 0 });
-    expect(writes.filter(({ happenings }) => happenings.length === 0)).toEqual([]);
+    expect(writes.at(-1)!.outcomes).toContainEqual({ what: 'writesDisk', lastIndex: 0 });
+    expect(writes.filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
   });
 
   test.each(['hold', 'delay', 'drop', 'deliver'] as const)(
@@ -136,9 +136,9 @@ describe('the event list', () => {
       const findResponse = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
       while (findResponse() === undefined) stepEvent(history);
       const { id } = issueCommand(history, name, { message: findResponse()!.id });
-      const { happenings } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
-      const receiptHappenings = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
-      expect(receiptHappenings.length).toBe(name === 'deliver' ? 1 : 0);
+      const { outcomes } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
+      const receiptOutcomes = outcomes.filter(({ what }) => what === 'clientHears' || what === 'clientFinishesWrite');
+      expect(receiptOutcomes.length).toBe(name === 'deliver' ? 1 : 0);
     },
   );
 });
@@ -153,9 +153,9 @@ describe('the timeline', () => {
     const timeline = queryTimeline(history, { from: 900 * MS, to: 2100 * MS, maxMessages: 10_000, maxEvents: 0 });
     expect(timeline.tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5]);
     expect(
-      timeline.tracks.flatMap(({ pieces }) => pieces).filter(({ role }) => role === 'leader').length,
+      timeline.tracks.flatMap(({ segments }) => segments).filter(({ role }) => role === 'leader').length,
     ).toBeGreaterThan(0);
-    for (const { pieces } of timeline.tracks) expect(pieces[0]!.at).toBeLessThanOrEqual(900 * MS);
+    for (const { segments } of timeline.tracks) expect(segments[0]!.at).toBeLessThanOrEqual(900 * MS);
     expect(timeline.marks.filter(({ kind }) => kind === 'command').map(({ name }) => name)).toEqual([
       'partition',
       'healAll',
@@ -186,21 +186,21 @@ describe('the timeline', () => {
       to: 200 * MS,
       maxMessages: 100,
       maxEvents: 0,
-    }).messages.filter(({ end }) => end === 'flying');
+    }).messages.filter(({ end }) => end === 'inFlight');
     expect(messagesInFlight.length).toBeGreaterThan(0);
     for (const { endAt } of messagesInFlight) expect(endAt).toBeGreaterThan(200 * MS);
   });
 });
 
 test('stopOnViolation stops at a safety violation, and the event’s row reports it', () => {
-  const history = createHistory(runWith({}, 4), { unsafe: ['halfIsEnough'] });
+  const history = createHistory(runWith({}, 4), { extraDisabledRules: ['halfIsEnough'] });
   advance(history, 200 * MS);
-  // With the broken rule, each half of the cluster counts as a majority.
+  // With the disabled rule, each half of the cluster counts as a majority.
   issueCommand(history, 'partition', { sides: [[1, 2]] });
   for (const server of [1, 3]) issueCommand(history, 'timeout', { server });
-  const { stopped: stopReason } = advance(history, 60_000 * MS, { stopOnViolation: true });
+  const { stopReason } = advance(history, 60_000 * MS, { stopOnViolation: true });
   expect(stopReason).toBe('violation');
   const [row] = listEvents(history, { filter: 'key', limit: 1 }).rows;
   expect(row!.marks & EventMark.violation).toBe(EventMark.violation);
-  expect(row!.happenings[0]).toMatchObject({ what: 'violates' });
+  expect(row!.outcomes[0]).toMatchObject({ what: 'violates' });
 });

@@ -20,7 +20,7 @@ export interface History {
   /** The world after the last recorded event. */
   end: World;
   /** If true, advancing stops at `end` and no new events are simulated. */
-  closed: boolean;
+  isFrozen: boolean;
   /** The number of events in a segment. */
   readonly segmentSize: number;
   /** Oldest first: one at the start, one at each segment boundary, and one after each event that is slow to replay. */
@@ -38,7 +38,7 @@ export interface History {
   /** Filled on demand by the linearizability check. */
   readonly linearization: LinearizationRecord;
   /** The first linearizability violation. The check stops there, because no later response can undo it. */
-  conflict: LinearizabilityConflict | null;
+  linearizabilityConflict: LinearizabilityConflict | null;
   /** The event id of each command that has been executed, in the order of the run's commands. */
   readonly commandEvents: EventId[];
 }
@@ -55,7 +55,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
   const history: History = {
     world,
     end: world,
-    closed: false,
+    isFrozen: false,
     segmentSize: run.options.servers < BIG_CLUSTER_SIZE ? 1000 : 2000,
     checkpoints: [],
     tallies: [emptyTally()],
@@ -65,7 +65,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     rowCache: new Map(),
     timeline: createTimelineRecord(world),
     linearization: createLinearizationRecord(),
-    conflict: null,
+    linearizabilityConflict: null,
     commandEvents: [],
   };
   addCheckpoint(history);
@@ -75,7 +75,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 /** Records the event that was just simulated at the end of the history. */
 export function recordEvent(history: History): void {
   const { end, openSegment, timeline, commandEvents } = history;
-  const { draft: event } = end;
+  const { currentEvent: event } = end;
   openSegment.push(event);
   if (event.marks !== 0) addToTimeline(timeline, end, event);
   if (event.command !== null) commandEvents.push(event.id);

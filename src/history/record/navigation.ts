@@ -12,41 +12,41 @@ export interface AdvanceOptions {
   /** The most events to run. */
   readonly maxEvents?: number;
   /** Whether to stop after a key event, which is an important one such as an election. */
-  readonly stopOnKey?: boolean;
+  readonly stopOnKeyEvent?: boolean;
   readonly stopOnViolation?: boolean;
 }
 export interface AdvanceResult {
   /** The number of events that ran. */
-  readonly taken: number;
-  /** Why advancing stopped. With `time`, the clock is at the requested time, or at the end of a closed history. */
-  readonly stopped: 'time' | 'events' | 'key' | 'violation';
+  readonly eventsRun: number;
+  /** Why advancing stopped. With `time`, the clock is at the requested time, or at the end of a frozen history. */
+  readonly stopReason: 'time' | 'eventLimit' | 'keyEvent' | 'violation';
 }
 
 /** Runs the events up to and including time `to`. Recorded events are replayed, and new ones are recorded. */
 export function advance(history: History, to: Micros, options: AdvanceOptions = {}): AdvanceResult {
-  const { maxEvents = Infinity, stopOnKey = false, stopOnViolation = false } = options;
-  const stopMarks = (stopOnKey ? KEY_EVENT_MARKS : 0) | (stopOnViolation ? EventMark.violation : 0);
+  const { maxEvents = Infinity, stopOnKeyEvent = false, stopOnViolation = false } = options;
+  const stopMarks = (stopOnKeyEvent ? KEY_EVENT_MARKS : 0) | (stopOnViolation ? EventMark.violation : 0);
   for (let eventsRun = 0; ; eventsRun++) {
-    if (eventsRun === maxEvents && nextEventTime(history.world) <= to) return { taken: eventsRun, stopped: 'events' };
+    if (eventsRun === maxEvents && nextEventTime(history.world) <= to) return { eventsRun, stopReason: 'eventLimit' };
     const event = runNextEvent(history, to);
-    if (event === null) return { taken: eventsRun, stopped: 'time' };
+    if (event === null) return { eventsRun, stopReason: 'time' };
     if ((event.marks & stopMarks) !== 0) {
       const isViolation = stopOnViolation && (event.marks & EventMark.violation) !== 0;
-      return { taken: eventsRun + 1, stopped: isViolation ? 'violation' : 'key' };
+      return { eventsRun: eventsRun + 1, stopReason: isViolation ? 'violation' : 'keyEvent' };
     }
   }
 }
 
-/** Runs the next event, whenever it is due. Returns null if there is none or the history is closed. */
+/** Runs the next event, whenever it is due. Returns null if there is none or the history is frozen. */
 export function stepEvent(history: History): SimEvent | null {
   if (history.world.events === history.end.events) {
-    if (history.closed) return null;
+    if (history.isFrozen) return null;
     history.world = history.end;
   }
   const { world } = history;
   if (takeEvent(world) === null) return null;
   afterEvent(history);
-  return world.draft;
+  return world.currentEvent;
 }
 
 /**
@@ -71,7 +71,7 @@ export function issueCommand<Name extends CommandName>(
 
 /** Whether no recorded event and no pending command lies after the present. */
 export function isAtEnd({ world, end }: History): boolean {
-  return world.events === end.events && end.nextCommand === end.run.commands.length;
+  return world.events === end.events && end.nextCommandIndex === end.run.commands.length;
 }
 
 export const currentMoment = ({ world }: History): Moment => ({ events: world.events, now: world.now });
@@ -135,10 +135,10 @@ function runNextEvent(history: History, to: Micros): SimEvent | null {
     history.world = end;
   }
   const present = history.world;
-  if (present === end && history.closed) return null;
+  if (present === end && history.isFrozen) return null;
   if (takeEventDueBy(present, to)) {
     afterEvent(history);
-    return present.draft;
+    return present.currentEvent;
   }
   passTimeTo(present, to);
   if (present !== end) rejoinEnd(history);

@@ -112,6 +112,7 @@ function attachRun({ end }: History, world: World): World {
 function replayEvents(history: History, from: EventId, before: EventId): SimEvent[] {
   const world = attachRun(history, forkWorld(checkpointBefore(history.checkpoints, from).world));
   const events: SimEvent[] = [];
-  while (world.events < before && takeEventDueBy(world, Infinity)) if (world.draft.id >= from) events.push(world.draft);
+  while (world.events < before && takeEventDueBy(world, Infinity))
+    if (world.currentEvent.id >= from) events.push(world.currentEvent);
   return events;
 }

@@ -34,8 +34,8 @@ export function extendTally(
   serverCount: number,
   ruleNumbers: RuleNumbers,
 ): Tally {
-  for (const { fired } of events) {
-    for (const { rule } of fired) if (!ruleNumbers.has(rule)) ruleNumbers.set(rule, ruleNumbers.size);
+  for (const { firedRules } of events) {
+    for (const { rule } of firedRules) if (!ruleNumbers.has(rule)) ruleNumbers.set(rule, ruleNumbers.size);
   }
   const counts = new Int32Array(ROW_WIDTH * (serverCount + 1));
   counts.set(previousTally.servers);
@@ -43,7 +43,7 @@ export function extendTally(
   const rules = new Int32Array(2 * ruleNumbers.size);
   rules.set(previousTally.rules);
   for (const event of events) {
-    const { marks, fired } = event;
+    const { marks, firedRules } = event;
     const { envelope } = event;
     countEvent(counts, 0, marks);
     // Row 0 counts every event. An event at no server counts for both ends of the message that it delivers or loses.
@@ -52,7 +52,7 @@ export function extendTally(
       if (envelope.from !== CLIENT) countEvent(counts, envelope.from, marks);
       if (envelope.to !== CLIENT && envelope.to !== envelope.from) countEvent(counts, envelope.to, marks);
     }
-    for (const { rule, verdict } of fired) rules[2 * ruleNumbers.get(rule)! + (verdict === 'acted' ? 0 : 1)]!++;
+    for (const { rule, verdict } of firedRules) rules[2 * ruleNumbers.get(rule)! + (verdict === 'acted' ? 0 : 1)]!++;
   }
   return { servers: counts, rules };
 }
@@ -64,7 +64,7 @@ function countEvent(counts: Int32Array, server: ServerId, marks: number): void {
   // The columns are in the order of `FILTERS`.
   if ((marks & KEY_EVENT_MARKS) !== 0) counts[offset + 1]!++;
   if ((marks & FAULT_MARKS) !== 0) counts[offset + 2]!++;
-  if ((marks & EventMark.refusal) !== 0) counts[offset + 3]!++;
+  if ((marks & EventMark.ruleRejection) !== 0) counts[offset + 3]!++;
   counts[offset + MARKS_COLUMN]! |= marks;
 }
 

@@ -37,15 +37,15 @@ export interface TimelineRecord {
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
 
-/** A server's state from `at` until the next piece. */
-export interface TrackPiece {
+/** A server's state from `at` until the next segment of its track. */
+export interface TrackSegment {
   readonly at: Micros;
   readonly role: RoleName;
   readonly term: Term;
   readonly status: ServerStatus;
 }
-/** A piece with the event that started it, so that a fork can keep the pieces before a given event. */
-interface TrackPoint extends TrackPiece {
+/** A track segment with the event that started it, so that a fork can keep the segments before a given event. */
+interface TrackPoint extends TrackSegment {
   readonly event: EventId;
 }
 
@@ -109,12 +109,12 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 
 /** Adds an event that has marks. */
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
-  const { marks, at, id, kind, command, refusal: rejection } = event;
+  const { marks, at, id, kind, command, rejection } = event;
   const addedNodes = world.nodes.slice(timeline.tracks.length);
   for (const node of addedNodes) timeline.tracks.push(createTrack(world, node, id));
   // A new server joins one side of any existing partition.
   if (addedNodes.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
-  if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.userAction)) !== 0)
+  if (event.server !== 0 && (marks & (EventMark.roleChange | EventMark.termChange | EventMark.userAction)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
   const compactedUpTo = compactedIndex(event);
@@ -138,11 +138,12 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
       pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
     if (rejection === null && changesLinks(name))
       addPartition(timeline, { at, event: id, sides: partitionSides(world) });
-  } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
+  } else if (kind === 'timeout' && (marks & EventMark.termChange) !== 0) addMark(timeline, event, 'timeout');
   if ((marks & EventMark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
     addCommit(timeline.commits, { at, event: id, server: event.server, index: event.after.volatile.commitIndex });
-  if ((marks & EventMark.role) !== 0 && event.after?.volatile.role.name === 'leader') mark(timeline, event, 'leader');
-  if ((marks & EventMark.violation) !== 0) mark(timeline, event, 'violation');
+  if ((marks & EventMark.roleChange) !== 0 && event.after?.volatile.role.name === 'leader')
+    addMark(timeline, event, 'leader');
+  if ((marks & EventMark.violation) !== 0) addMark(timeline, event, 'violation');
 }
 
 /**
@@ -150,7 +151,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
  * change which configuration is in effect.
  */
 function mayChangeConfiguration({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
-  if (configurations.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
+  if (configurations.items.length > 1 && (marks & (EventMark.roleChange | EventMark.commit)) !== 0) return true;
   // `log.change` is the latest configuration entry in the log.
   return before?.persistent.log.change !== after?.persistent.log.change;
 }
@@ -163,10 +164,10 @@ function addConfiguration({ configurations }: TimelineRecord, world: World, { at
 }
 
 /** Returns the last index that the server compacted in this event (SN-1), or 0 if it took no snapshot. */
-function compactedIndex({ before, after, fired }: SimEvent): Index {
+function compactedIndex({ before, after, firedRules }: SimEvent): Index {
   const snapshotBase = after?.persistent.log.base;
   if (snapshotBase === undefined || snapshotBase === before?.persistent.log.base) return 0;
-  return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? snapshotBase.index : 0;
+  return firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? snapshotBase.index : 0;
 }
 
 /**
@@ -215,7 +216,11 @@ export function forkTimeline(
   };
 }
 
-function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: 'timeout' | 'leader' | 'violation'): void {
+function addMark(
+  timeline: TimelineRecord,
+  { at, id, server }: SimEvent,
+  kind: 'timeout' | 'leader' | 'violation',
+): void {
   pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
 

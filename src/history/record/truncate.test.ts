@@ -14,7 +14,7 @@ import {
   queryTimeline,
 } from '../index.ts';
 import { defaultRun, KEY_EVENT_MARKS, stateHash } from '../../sim/index.ts';
-import { busyHistory } from '../testing/random-histories.ts';
+import { randomCommandHistory } from '../testing/random-histories.ts';
 import { truncateHistory } from './truncate.ts';
 
 /** Collects everything observable about a history, for comparison. */
@@ -48,7 +48,7 @@ describe('a truncated history', () => {
   });
 
   test('continues identically, and accepts commands at its new end', () => {
-    const history = busyHistory(3);
+    const history = randomCommandHistory(3);
     const cutPoint: Moment = endMoment(history);
     advance(history, cutPoint.now + 3000 * MS);
     const finalHash = stateHash(history.world);
@@ -63,7 +63,7 @@ describe('a truncated history', () => {
   });
 
   test('keeps later commands as pending', () => {
-    const history = busyHistory(2);
+    const history = randomCommandHistory(2);
     const end = endMoment(history);
     const finalHash = stateHash(history.world);
     const { run } = history.end;
@@ -74,7 +74,7 @@ describe('a truncated history', () => {
   });
 
   test('is unchanged if the moment is at or past its end', () => {
-    const history = busyHistory(1);
+    const history = randomCommandHistory(1);
     const stateBefore = observe(history);
     expect(truncateHistory(history, endMoment(history))).toBe(false);
     expect(truncateHistory(history, { events: 1e9, now: 1e15 })).toBe(false);

@@ -13,11 +13,10 @@ export type OracleEntry = Log['entries'][number];
  * a safety violation.
  */
 export function allEntries(
-  { ghost, violations }: World,
+  { ghostState, violations }: World,
   { base, entries, length }: Log,
 ): readonly (OracleEntry | undefined)[] {
-  // The safety checker (`ghost`) lists the committed entries in its `ledger`.
-  const committedEntries = violations.length === 0 ? ghost!.ledger.items.map(({ entry }) => entry) : [];
+  const committedEntries = violations.length === 0 ? ghostState!.committedRecords.items.map(({ entry }) => entry) : [];
   return [...Array.from({ length: base.index }, (_, i) => committedEntries[i]), ...entries.slice(0, length)];
 }
 
@@ -41,7 +40,7 @@ type Members = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing
 /**
  * Counts the voters among `ids` and the majority needed. During joint consensus, it reports the group that falls short.
  */
-export function countIn({ voters, outgoing }: Members, ids: readonly number[]) {
+export function countVoters({ voters, outgoing }: Members, ids: readonly number[]) {
   const groups = [voters, outgoing].filter((group) => group.length > 0);
   const counts = groups.map((group) => ({
     agreed: group.filter((id) => ids.includes(id)).length,
@@ -51,7 +50,7 @@ export function countIn({ voters, outgoing }: Members, ids: readonly number[]) {
 }
 
 export function isMajority(members: Members, ids: readonly number[]): boolean {
-  const { agreed, needed } = countIn(members, ids);
+  const { agreed, needed } = countVoters(members, ids);
   return agreed >= needed;
 }
 
@@ -88,8 +87,8 @@ export const serversStoring = (world: World, entry: OracleEntry): number[] =>
 const isIn = (world: World, log: Log, entry: OracleEntry): boolean =>
   JSON.stringify(allEntries(world, log)[entry.index - 1]) === JSON.stringify(entry);
 
-export function isLinkOpen({ cut, nodes }: World, from: number, to: number): boolean {
-  return from === to || cut[from * (nodes.length + 1) + to] === 0;
+export function isLinkOpen({ cutLinks, nodes }: World, from: number, to: number): boolean {
+  return from === to || cutLinks[from * (nodes.length + 1) + to] === 0;
 }
 
 /** Returns the running servers that a running server can both send to and receive from, including itself. */
@@ -128,10 +127,9 @@ export function compareWithLeader(world: World, leader: Node, { server, durable 
 }
 
 /** Returns the term of the entry that is actually committed at an index, or 0 if there is none. */
-export function committedAt({ ghost }: World, index: number): number {
-  // A `claimed` entry was treated as committed by a server, but is not really committed.
-  const row = ghost!.ledger.items.slice(0, ghost!.ledger.length)[index - 1];
-  return row === undefined || row.claimed ? 0 : row.entry.term;
+export function committedAt({ ghostState }: World, index: number): number {
+  const row = ghostState!.committedRecords.items.slice(0, ghostState!.committedRecords.length)[index - 1];
+  return row === undefined || row.isOnlyTreatedAsCommitted ? 0 : row.entry.term;
 }
 
 /** Returns the leaders whose commitIndex covers `index` and that can pass it on to the server. */
@@ -157,17 +155,19 @@ export function commitRequirement(world: World, leader: Node) {
   if (uncommittedEntries.length === 0) return { needs: 'nothing', own: 0, copies: 0, needed: 0 };
   const ownTermEntry = uncommittedEntries.find((entry) => entry?.term === server.persistent.currentTerm);
   if (ownTermEntry === undefined) return { needs: 'ownEntry', own: 0, copies: 0, needed: 0 };
-  const { agreed: copies, needed } = countIn(configurationAt(world, leader), serversStoring(world, ownTermEntry));
+  const { agreed: copies, needed } = countVoters(configurationAt(world, leader), serversStoring(world, ownTermEntry));
   return { needs: copies < needed ? 'copies' : 'answers', own: ownTermEntry.index, copies, needed };
 }
 
 /** A message that was sent, and whether it was lost. */
-export interface SentAppend {
+export interface EndedMessage {
   readonly envelope: Envelope;
   readonly lost: boolean;
 }
-export const endedAppends = (events: Iterable<SimEvent>): SentAppend[] =>
-  [...events].flatMap(({ envelope, lost }) => (envelope === null ? [] : [{ envelope, lost: lost !== null }]));
+export const endedMessagesIn = (events: Iterable<SimEvent>): EndedMessage[] =>
+  [...events].flatMap(({ envelope, lossReason }) =>
+    envelope === null ? [] : [{ envelope, lost: lossReason !== null }],
+  );
 
 /** The entries that servers knew to be committed after these events, as "server index term". */
 export const knownCommits = (events: Iterable<SimEvent>): string[] =>
@@ -180,7 +180,7 @@ export const knownCommits = (events: Iterable<SimEvent>): string[] =>
       .map(({ index, term }) => `${server} ${index} ${term}`);
   });
 
-export function carries({ envelope: { body } }: SentAppend, index: number, term: number): boolean {
+export function carriesEntry({ envelope: { body } }: EndedMessage, index: number, term: number): boolean {
   return (
     body.type === 'AppendEntriesRequest' && body.entries.some((entry) => entry.index === index && entry.term === term)
   );
@@ -203,23 +203,23 @@ export function reasonHolds(world: World, reason: string, id: number, waitingId:
       return node.status === reason;
     case 'cut':
       return !canReachServer;
-    case 'unheard':
+    case 'returnLinkCut':
       return canReachServer && !canReply;
     case 'newerTerm':
       return termOf(node) > term;
     case 'writing':
-      return node.writes.length > 0;
+      return node.pendingWrites.length > 0;
     case 'votedFor':
       return termOf(node) === term && !hasVoted && node.server.persistent.votedFor !== 0;
-    case 'votedUnheard':
+    case 'voteBlockedByCut':
       return hasVoted && !canReply;
     case 'voteLost':
       return hasVoted && canReply;
-    case 'sticky':
+    case 'leaderStickiness':
       return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== 0;
-    case 'snapshotFirst':
+    case 'needsSnapshotFirst':
       return canReachServer && canReply && waitingNode.server.persistent.log.base.index > 0;
     default:
-      return node.status === 'up' || reason === 'answerOnItsWay';
+      return node.status === 'up' || reason === 'responseInFlight';
   }
 }

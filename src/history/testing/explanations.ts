@@ -2,7 +2,7 @@
 import { type EventRow, type Explanation, type History, describeEvent, stepEvent } from '../index.ts';
 import type { SimEvent } from '../../sim/index.ts';
 
-/** Steps until an event has a happening of the kind `what` and satisfies `matches`, and returns that event. */
+/** Steps until an event has an outcome of the kind `what` and satisfies `matches`, and returns that event. */
 export function stepUntil(
   history: History,
   what: string,
@@ -11,18 +11,16 @@ export function stepUntil(
   for (let steps = 0; steps < 5000; steps++) {
     const event = stepEvent(history);
     if (event === null) break;
-    if (matches(event) && describeEvent(event).happenings.some((happening) => happening.what === what)) return event;
+    if (matches(event) && describeEvent(event).outcomes.some((outcome) => outcome.what === what)) return event;
   }
-  throw new Error(`No event had the happening ${what}.`);
+  throw new Error(`No event had the outcome ${what}.`);
 }
 
-/** Formats each link as its server, its main happening and its link kind, such as `S1 crash: silence`. */
+/** Formats each link as its server, its main outcome and its link kind, such as `S1 crash: blockedMessage`. */
 export const summarizeCauses = ({ causes }: Explanation): string[] =>
-  causes.map(
-    ({ row, by: linkKind }) => `${row.server === 0 ? '' : `S${row.server} `}${mainHappeningOf(row)}: ${linkKind}`,
-  );
+  causes.map(({ row, linkKind }) => `${row.server === 0 ? '' : `S${row.server} `}${mainOutcomeOf(row)}: ${linkKind}`);
 
-function mainHappeningOf({ happenings }: EventRow): string {
-  const mainHappening = happenings.find((happening) => happening.what !== 'commanded' || happening.name !== 'deliver')!;
-  return mainHappening.what === 'commanded' ? mainHappening.name : mainHappening.what;
+function mainOutcomeOf({ outcomes }: EventRow): string {
+  const mainOutcome = outcomes.find((outcome) => outcome.what !== 'userCommand' || outcome.name !== 'deliver')!;
+  return mainOutcome.what === 'userCommand' ? mainOutcome.name : mainOutcome.what;
 }

@@ -15,7 +15,7 @@ import {
 import { runWith } from '../../sim/testing/fixtures.ts';
 
 /** Returns a history with `commandCount` random commands, after which all faults are healed. */
-export function busyHistory(seed: number, commandCount = 60, options: Partial<RunOptions> = {}): History {
+export function randomCommandHistory(seed: number, commandCount = 60, options: Partial<RunOptions> = {}): History {
   const random = createRandomSource(seed);
   const run = runWith({ diskLatency: random(1) * 5 * MS }, 1 + random(4), seed);
   const settings = { ...run.options.dials, ...options.dials };
@@ -86,8 +86,8 @@ export function simulateLeaderChurn(
     // Half of the steps issue no command.
     const chosenCommand = commands[random(2 * commands.length - 1)];
     if (chosenCommand !== undefined) issueCommand(history, chosenCommand[0], chosenCommand[1]);
-    if (!world.manual) advance(history, world.now + random(random(1) === 0 ? 20 * MS : 200 * MS));
-    for (let choicesLeft = world.manual ? random(14) : 0; choicesLeft > 0; choicesLeft--) {
+    if (!world.isClockManual) advance(history, world.now + random(random(1) === 0 ? 20 * MS : 200 * MS));
+    for (let choicesLeft = world.isClockManual ? random(14) : 0; choicesLeft > 0; choicesLeft--) {
       const choice = randomChoice(history.world);
       if (choice !== null) issueCommand(history, choice.name, choice.args);
     }

@@ -9,7 +9,7 @@ import { EventMark, type SimEvent } from '../../sim/state/types.ts';
  */
 export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
-  if (input === null || event.before === null || event.uncompacted !== null) return null;
+  if (input === null || event.before === null || event.beforeCompaction !== null) return null;
   const actualSteps = repeatStep(event, input, event.options);
   const publishedSteps = repeatStep(event, input, { ...event.options, rules });
   return (
@@ -22,20 +22,20 @@ export function deviatesFromStandardRules(event: SimEvent): boolean | null {
 function inputOf({
   kind,
   command,
-  refusal: rejection,
-  lost,
+  rejection,
+  lossReason,
   marks,
   timer,
   envelope,
-  written,
+  writtenIndex,
   after,
 }: SimEvent): Input | null {
-  if (rejection !== null || lost !== null || (marks & EventMark.queuedWhilePaused) !== 0) return null;
+  if (rejection !== null || lossReason !== null || (marks & EventMark.queuedWhilePaused) !== 0) return null;
   if (kind === 'boot') return { type: 'start' };
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };
-  // `written` is the last log index on disk, and `writes.written` is the sequence number of the completed write.
-  if (written > 0) return { type: 'written', write: after!.volatile.writes.written, lastIndex: written };
+  // `writes.written` is the sequence number of the completed write.
+  if (writtenIndex > 0) return { type: 'written', write: after!.volatile.writes.written, lastIndex: writtenIndex };
   if (envelope === null) return null;
   const { from, body } = envelope;
   if (body.type === 'ClientRequest') return { type: 'clientRequest', request: body.request, command: body.command };

@@ -12,7 +12,7 @@ export type ScriptStep = CommandCall | number;
 export function playScript(history: History, steps: readonly ScriptStep[]): History {
   for (const step of steps) {
     if (typeof step === 'number') advance(history, history.world.now + step * MS);
-    else if (issueCommand(history, step[0], step[1]).refusal !== null)
+    else if (issueCommand(history, step[0], step[1]).rejection !== null)
       throw new Error(`The command ${step[0]} was rejected.`);
   }
   return history;
@@ -22,17 +22,17 @@ export const scriptedHistory = (steps: readonly ScriptStep[], seed = 1): History
   playScript(createHistory(defaultRun(seed)), [1, ['timeout', { server: 1 }], 60, ...steps]);
 
 /** Writes `value` to the key x at server `target`. */
-export const set = (value: string, target: number, client = 1): ScriptStep => [
+export const writeX = (value: string, target: number, client = 1): ScriptStep => [
   'write',
   { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },
 ];
 /** Reads the key x. The mode 'usual' means the run's default read mode. */
-export const get = (readMode: ReadModeId | 'usual', target: number): ScriptStep => [
+export const readX = (readMode: ReadModeId | 'usual', target: number): ScriptStep => [
   'read',
   { key: 'x', way: readMode, target },
 ];
 export const changeSetting = (id: SettingId, value: number): ScriptStep => ['setDial', { dial: id, value }];
-export const ruleOff = (rule: MutantId): ScriptStep => ['setRule', { rule, state: 'off' }];
+export const disableRule = (rule: MutantId): ScriptStep => ['setRule', { rule, state: 'off' }];
 export const ISOLATE_LEADER: ScriptStep = [
   'partition',
   {
@@ -44,23 +44,23 @@ export const ISOLATE_LEADER: ScriptStep = [
 ];
 
 /** C2 writes at a new leader, and then C1 reads at the old leader. */
-export const readAtOldLeader = (readMode: ReadModeId | 'usual'): ScriptStep[] => [
-  set('1', 1),
+export const readAtOldLeaderScript = (readMode: ReadModeId | 'usual'): ScriptStep[] => [
+  writeX('1', 1),
   60,
   ISOLATE_LEADER,
   ['timeout', { server: 3 }],
   30,
-  set('2', 3, 2),
+  writeX('2', 3, 2),
   45,
-  get(readMode, 1),
+  readX(readMode, 1),
   30,
 ];
 
 /** The response to an increment is lost, and C1 retries it. */
-export const INCREMENT_AGAIN: readonly ScriptStep[] = [
+export const RETRIED_INCREMENT_SCRIPT: readonly ScriptStep[] = [
   changeSetting('retries', 1),
   changeSetting('clientTimeout', 100 * MS),
-  set('1', 1),
+  writeX('1', 1),
   100,
   ['write', { op: 'increment', key: 'x', value: '', target: 1 }],
   12,
@@ -71,7 +71,7 @@ export const INCREMENT_AGAIN: readonly ScriptStep[] = [
 ];
 
 /** Four automatic clients on a network with message loss and a partition. */
-export const busyClients = (readMode: ReadModeId, retries: number): ScriptStep[] => [
+export const automaticClientsScript = (readMode: ReadModeId, retries: number): ScriptStep[] => [
   ['setReads', { way: readMode }],
   changeSetting('clients', 4),
   changeSetting('writeRate', 12),

@@ -28,21 +28,21 @@ const isAnswered = (operation: HistoryOperation): boolean =>
 const endOf = (operation: HistoryOperation): number => operation.return ?? Infinity;
 
 /**
- * Whether the history of one key has a valid order. Operations that are not `trusted` may be omitted, and their results
+ * Whether the history of one key has a valid order. Operations that are not enforced may be omitted, and their results
  * are ignored.
  */
 export function hasOrder(
   history: readonly HistoryOperation[],
   value: RegisterValue,
-  trusted = history.filter(isAnswered),
+  enforcedOperations = history.filter(isAnswered),
 ): boolean {
-  if (trusted.length === 0) return true;
+  if (enforcedOperations.length === 0) return true;
   return history.some((first) => {
-    if (trusted.some((other) => endOf(other) < first.call)) return false;
+    if (enforcedOperations.some((other) => endOf(other) < first.call)) return false;
     const [nextValue, ...results] = execute(first, value);
-    if (trusted.includes(first) ? !matchesResults(first, results) : nextValue === value) return false;
+    if (enforcedOperations.includes(first) ? !matchesResults(first, results) : nextValue === value) return false;
     const isRemaining = (other: HistoryOperation): boolean => other !== first && endOf(other) >= first.call;
-    return hasOrder(history.filter(isRemaining), nextValue, trusted.filter(isRemaining));
+    return hasOrder(history.filter(isRemaining), nextValue, enforcedOperations.filter(isRemaining));
   });
 }
 

@@ -9,32 +9,32 @@ import type { StandaloneQuery } from '../engine/standalone-search.ts';
 export interface Claim extends StandaloneQuery {
   /** The claim in one sentence. */
   readonly statement: string;
-  /** For `never`, a run that reaches the goal refutes the claim. For `can`, such a run proves it. */
-  readonly kind: 'never' | 'can';
+  /** For `unreachable`, a run that reaches the goal refutes the claim. For `reachable`, such a run proves it. */
+  readonly kind: 'unreachable' | 'reachable';
 }
 
 /** Delivers the current request from one server to another, and then its reply. */
-export const exchange = (from: ServerId, to: ServerId): ScriptedStep => ({
+export const exchangeRpc = (from: ServerId, to: ServerId): ScriptedStep => ({
   do: 'request',
-  flight: { from, to },
-  answer: 'arrives',
+  rpc: { from, to },
+  replyFate: 'arrives',
 });
 
 /** Makes a server time out and exchange RequestVote with these voters. */
 export const campaign = (server: ServerId, ...voters: readonly ServerId[]): readonly ScriptedStep[] => [
   { do: 'timeout', server },
-  ...voters.map((to) => exchange(server, to)),
+  ...voters.map((to) => exchangeRpc(server, to)),
 ];
 
 export const clientWrite = (server: ServerId): readonly ScriptedStep[] => [{ do: 'write', server }];
 
 /** Replicates the leader's log to these followers. Three exchanges each allow for up to two rejections. */
 export const replicate = (from: ServerId, ...followers: readonly ServerId[]): readonly ScriptedStep[] =>
-  followers.flatMap((to) => Array.from({ length: 3 }, () => exchange(from, to)));
+  followers.flatMap((to) => Array.from({ length: 3 }, () => exchangeRpc(from, to)));
 
 export const restart = (server: ServerId): readonly ScriptedStep[] => [{ do: 'restart', server }];
 
 /** Sends the current request from one server to another, and leaves it in flight. */
 export const sendDelayed = (from: ServerId, to: ServerId): readonly ScriptedStep[] => [
-  { do: 'send', flight: { from, to } },
+  { do: 'send', rpc: { from, to } },
 ];

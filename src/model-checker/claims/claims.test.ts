@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type ServerSpec, type MutantId, serverFromSpec } from '../../raft/index.ts';
-import type { CommitGhost } from '../engine/commit-ghost.ts';
+import type { CommitGhostState } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { createInitialCluster } from '../engine/initial-cluster.ts';
 import { runStandaloneSearch } from '../engine/standalone-search.ts';
@@ -13,23 +13,23 @@ const initialCluster = { servers: 3 };
 describe('invariant claims', { tags: ['slow'] }, () => {
   const invariants = Object.entries(INVARIANT_CLAIMS);
   /** Returns the id of the first invariant that the step violates. A step that changes nothing is skipped. */
-  const firstViolatedInvariant = (step: ModelStep<CommitGhost>): string | undefined =>
+  const firstViolatedInvariant = (step: ModelStep<CommitGhostState>): string | undefined =>
     step.after === step.before ? undefined : invariants.find(([, { isViolatedBy }]) => isViolatedBy(step))?.[0];
 
   test.each([
-    ['the four terms that Figure 8 needs', { term: 4, entries: 1 }],
-    ['three terms and two entries', { term: 3, entries: 2, steps: 11 }],
-    ['one delayed message', { term: 2, entries: 1, flights: 1, steps: 11 }],
+    ['the four terms that Figure 8 needs', { term: 4, maxLogLength: 1 }],
+    ['three terms and two entries', { term: 3, maxLogLength: 2, steps: 11 }],
+    ['one delayed message', { term: 2, maxLogLength: 1, messagesInFlight: 1, steps: 11 }],
   ])('no run violates an invariant with %s', (_, bounds) => {
     const { run } = runStandaloneSearch({
-      start: initialCluster,
+      initialCluster,
       bounds: extendedBounds(bounds),
       matchesStep: (step) => firstViolatedInvariant(step) !== undefined,
     });
     expect(run && `${firstViolatedInvariant(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
 
-  /** For each invariant, a broken rule that violates it. This shows that the search can detect a violation. */
+  /** For each invariant, a disabled rule that violates it. This shows that the search can detect a violation. */
   const VIOLATING_RULES: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',
@@ -48,19 +48,22 @@ describe('invariant claims', { tags: ['slow'] }, () => {
     'stale-requests-change-nothing': 'acceptsOldLeader',
   };
 
-  test.each(Object.entries(VIOLATING_RULES))('%s is violated with the broken rule %s', (claim, rule) => {
+  test.each(Object.entries(VIOLATING_RULES))('%s is violated with the disabled rule %s', (claim, rule) => {
     const isViolation = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].isViolatedBy;
     const servers = rule === 'halfIsEnough' ? 4 : 3;
     const { run } = runStandaloneSearch({
-      start: { servers, unsafe: [rule] },
-      bounds: { term: 3, entries: 2, steps: 10 },
+      initialCluster: { servers, disabledRules: [rule] },
+      bounds: { term: 3, maxLogLength: 2, steps: 10 },
       matchesStep: isViolation,
     });
     expect(run).not.toBeNull();
   });
 
   /** Builds an artificial step that changes one server from `before` to `after`. */
-  const artificialStep = (before: Omit<ServerSpec, 'id'>, after: Omit<ServerSpec, 'id'>): ModelStep<CommitGhost> => {
+  const artificialStep = (
+    before: Omit<ServerSpec, 'id'>,
+    after: Omit<ServerSpec, 'id'>,
+  ): ModelStep<CommitGhostState> => {
     const clusterWith = (spec: Omit<ServerSpec, 'id'>) => {
       return {
         ...createInitialCluster(initialCluster),
@@ -82,6 +85,6 @@ describe('invariant claims', { tags: ['slow'] }, () => {
 
 test.each(Object.entries(CLAIMS))('a search confirms the claim %s', (_, claim) => {
   const { run } = runStandaloneSearch({ ...claim, bounds: extendedBounds(claim.bounds) });
-  if (claim.kind === 'can') expect(run, claim.statement).not.toBeNull();
+  if (claim.kind === 'reachable') expect(run, claim.statement).not.toBeNull();
   else expect(run && runText(run), claim.statement).toBeNull();
 });

@@ -1,4 +1,4 @@
-/** Claims about a leader that has been replaced but doesn't know it yet. `ghost.committed` is the committed log. */
+/** Claims about a leader that has been replaced but doesn't know it yet. `ghostState` is what no single server knows. */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
@@ -13,20 +13,20 @@ export const DEPOSED_LEADER_CLAIMS = {
   'a-deposed-leader-can-commit': {
     statement:
       'A leader can advance commitIndex to an entry from its own term even after another server has been elected in a later term.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: STEPS_THAT_DEPOSE_S1,
-    bounds: { term: 2, entries: 1 },
+    bounds: { term: 2, maxLogLength: 1 },
     matchesState: (after) => isLeading(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
     dependsOnServerIds: true,
   },
   'two-leaders-can-commit': {
     statement:
       'Two servers that are leaders at the same time can both advance commitIndex, but they never treat different entries at the same index as committed.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, 4, 5)],
-    bounds: { term: 2, entries: 2 },
+    bounds: { term: 2, maxLogLength: 2 },
     matchesStep: ({ before, after }) =>
       after.servers.every(({ volatile }, i) => i > 1 || volatile.role.name === 'leader') &&
       after.servers[0]!.volatile.commitIndex > before.servers[0]!.volatile.commitIndex,
@@ -35,10 +35,10 @@ export const DEPOSED_LEADER_CLAIMS = {
   'stale-leader-cannot-commit-new-entries': {
     statement:
       'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
-    kind: 'never',
-    start: { servers: 5 },
+    kind: 'unreachable',
+    initialCluster: { servers: 5 },
     setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1)],
-    bounds: { term: 2, entries: 2, steps: 8 },
+    bounds: { term: 2, maxLogLength: 2, steps: 8 },
     matchesState: (after) =>
       after.servers.some(
         ({ persistent, volatile }) =>
@@ -49,11 +49,11 @@ export const DEPOSED_LEADER_CLAIMS = {
   'later-leader-can-commit-stale-entry': {
     statement:
       'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1), ...replicate(1, 3)],
-    bounds: { term: 3, entries: 3, participants: [3, 4, 5] },
-    matchesState: (after) => termAt(after.ghost.committed, 2) === 1,
+    bounds: { term: 3, maxLogLength: 3, participants: [3, 4, 5] },
+    matchesState: (after) => termAt(after.ghostState.committedLog, 2) === 1,
     dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -1,4 +1,4 @@
-/** Claims about elections. `ghost.leaders` holds the leader of each term, and `ghost.committed` the committed log. */
+/** Claims about elections. `ghostState` holds facts about the run that no single server knows. */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
 import { type Claim, campaign } from './claim.ts';
@@ -8,57 +8,58 @@ const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), 
 export const ELECTION_CLAIMS = {
   'half-is-not-a-majority': {
     statement: 'A group of exactly half the servers is too small to elect a leader or commit a new entry.',
-    kind: 'never',
-    start: { servers: 4 },
+    kind: 'unreachable',
+    initialCluster: { servers: 4 },
     setupSteps: campaign(1, 2, 3),
-    bounds: { term: 3, entries: 2, participants: [1, 2] },
-    matchesStep: (step) => electedIn(step).length > 0 || step.after.ghost.committed.length > 0,
+    bounds: { term: 3, maxLogLength: 2, participants: [1, 2] },
+    matchesStep: (step) => electedIn(step).length > 0 || step.after.ghostState.committedLog.length > 0,
   },
   'majority-stays-available': {
     statement:
       'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: campaign(1, 2, 3),
-    bounds: { term: 2, entries: 1, participants: [3, 4, 5] },
-    matchesState: (after) => after.ghost.committed.length > 0,
+    bounds: { term: 2, maxLogLength: 1, participants: [3, 4, 5] },
+    matchesState: (after) => after.ghostState.committedLog.length > 0,
   },
   'a-tie-has-no-leader': {
     statement: 'If the votes in a four-server cluster are split two to two, that term never has a leader.',
-    kind: 'never',
-    start: { servers: 4 },
+    kind: 'unreachable',
+    initialCluster: { servers: 4 },
     setupSteps: SPLIT_VOTE,
-    bounds: { term: 2, entries: 0 },
-    matchesState: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
+    bounds: { term: 2, maxLogLength: 0 },
+    matchesState: (after) =>
+      after.ghostState.leaderByTerm[1] !== undefined && after.ghostState.leaderByTerm[1] !== NOBODY,
   },
   'a-later-term-ends-a-tie': {
     statement: 'After a split vote, a leader can be elected in the next term.',
-    kind: 'can',
-    start: { servers: 4 },
+    kind: 'reachable',
+    initialCluster: { servers: 4 },
     setupSteps: SPLIT_VOTE,
-    bounds: { term: 2, entries: 0 },
-    matchesState: (after) => after.ghost.leaders.length > 2,
+    bounds: { term: 2, maxLogLength: 0 },
+    matchesState: (after) => after.ghostState.leaderByTerm.length > 2,
   },
   'fifth-vote-breaks-a-tie': {
     statement: 'If two candidates have two votes each, the fifth server’s vote can still elect one of them.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: SPLIT_VOTE,
-    bounds: { term: 1, entries: 0 },
+    bounds: { term: 1, maxLogLength: 0 },
     matchesStep: (step) => electedIn(step).length > 0,
   },
   'two-leaders-in-different-terms': {
     statement: 'Two servers can be leaders at the same time, in different terms.',
-    kind: 'can',
-    start: { servers: 3 },
-    bounds: { term: 2, entries: 0 },
+    kind: 'reachable',
+    initialCluster: { servers: 3 },
+    bounds: { term: 2, maxLogLength: 0 },
     matchesState: (after) => after.servers.filter(isLeading).length > 1,
   },
   'voter-can-have-extra-entries': {
     statement: 'A server can vote for a candidate whose log lacks one of that server’s entries.',
-    kind: 'can',
-    start: { servers: 3 },
-    bounds: { term: 3, entries: 1 },
+    kind: 'reachable',
+    initialCluster: { servers: 3 },
+    bounds: { term: 3, maxLogLength: 1 },
     matchesStep: ({ before, after }) =>
       after.servers.some(({ persistent }, i) => {
         const { votedFor, log } = persistent;
@@ -69,21 +70,22 @@ export const ELECTION_CLAIMS = {
   'delayed-votes-elect-a-stale-leader': {
     statement:
       'Delayed votes can elect a leader for an old term, even though that leader is missing entries that were committed in a later term.',
-    kind: 'can',
-    start: { servers: 3 },
-    bounds: { term: 2, entries: 1, flights: 1 },
+    kind: 'reachable',
+    initialCluster: { servers: 3 },
+    bounds: { term: 2, maxLogLength: 1, messagesInFlight: 1 },
     matchesStep: (step) =>
       electedIn(step).some(
-        ({ persistent }) => !sharePrefix(persistent.log, step.after.ghost.committed, step.after.ghost.committed.length),
+        ({ persistent }) =>
+          !sharePrefix(persistent.log, step.after.ghostState.committedLog, step.after.ghostState.committedLog.length),
       ),
   },
   'voter-can-commit-past-its-candidate': {
     statement:
       'A server can learn that an entry is committed even if the candidate it voted for does not have that entry.',
-    kind: 'can',
-    start: { servers: 5 },
+    kind: 'reachable',
+    initialCluster: { servers: 5 },
     setupSteps: [...campaign(2, 1), ...campaign(3, 4, 5)],
-    bounds: { term: 1, entries: 1 },
+    bounds: { term: 1, maxLogLength: 1 },
     matchesState: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {
         const { votedFor, log } = persistent;
@@ -97,19 +99,19 @@ export const ELECTION_CLAIMS = {
   'one-voter-with-shorter-log-suffices': {
     statement:
       'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the second server can win an election with the third server’s vote.',
-    kind: 'can',
-    start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
-    bounds: { term: 3, entries: 0 },
+    kind: 'reachable',
+    initialCluster: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
+    bounds: { term: 3, maxLogLength: 0 },
     matchesStep: (step) => electedIn(step).some(({ id }) => id === 2),
     dependsOnServerIds: true,
   },
   'least-up-to-date-log-cannot-win': {
     statement:
       'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the third server cannot be the first to win an election.',
-    kind: 'never',
-    start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
-    bounds: { term: 4, entries: 0 },
-    matchesState: (after) => after.ghost.leaders.find((leader) => leader !== NOBODY) === 3,
+    kind: 'unreachable',
+    initialCluster: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
+    bounds: { term: 4, maxLogLength: 0 },
+    matchesState: (after) => after.ghostState.leaderByTerm.find((leader) => leader !== NOBODY) === 3,
     dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

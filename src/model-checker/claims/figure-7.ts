@@ -18,8 +18,8 @@ const termsOf = (log: Log): string => Array.from({ length: log.length }, (_, i) 
 export const FIGURE_7_CLAIMS = {
   'figure-7-can-happen': {
     statement: 'The seven logs in Figure 7 can all exist at the same time.',
-    kind: 'can',
-    start: { servers: 7 },
+    kind: 'reachable',
+    initialCluster: { servers: 7 },
     setupSteps: [
       ...campaign(1, 2, 3, 4),
       ...[...clientWrite(1), ...clientWrite(1), ...clientWrite(1)],
@@ -44,7 +44,7 @@ export const FIGURE_7_CLAIMS = {
       ...campaign(5, 1, 2, 3),
       ...clientWrite(5),
     ],
-    bounds: { term: 7, entries: 12, steps: 1 },
+    bounds: { term: 7, maxLogLength: 12, steps: 1 },
     matchesStep: ({ after }) => after.servers.every(({ persistent }, i) => termsOf(persistent.log) === LOGS[i]),
     dependsOnServerIds: true,
   },

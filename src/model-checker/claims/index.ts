@@ -22,9 +22,9 @@ export function getClaim(id: ClaimId): Claim {
   const { statement, isViolatedBy } = INVARIANT_CLAIMS[id as keyof typeof INVARIANT_CLAIMS];
   return {
     statement,
-    kind: 'never',
-    start: { servers: 3 },
-    bounds: { term: 3, entries: 2 },
+    kind: 'unreachable',
+    initialCluster: { servers: 3 },
+    bounds: { term: 3, maxLogLength: 2 },
     matchesStep: isViolatedBy,
   };
 }

@@ -1,20 +1,20 @@
 /**
- * Claims that hold in every run. A single search from a new cluster checks all of them. `ghost` holds what no single
- * server knows: the leader of each term, and the committed entries.
+ * Claims that hold in every run. A single search from a new cluster checks all of them.
+ * `ghostState` holds what no single server knows: the leader of each term, and the committed entries.
  */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
-import type { CommitGhost } from '../engine/commit-ghost.ts';
+import type { CommitGhostState } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { sharePrefix, countCopies, survivesStep, isUpToDate, isLeading, newestLeader } from '../engine/predicates.ts';
 
 export interface InvariantClaim {
   readonly statement: string;
-  readonly isViolatedBy: (step: ModelStep<CommitGhost>) => boolean;
+  readonly isViolatedBy: (step: ModelStep<CommitGhostState>) => boolean;
 }
 
 /** Whether the step changed some server in a way that satisfies `predicate`. */
 const someChangedServer = (
-  step: ModelStep<CommitGhost>,
+  step: ModelStep<CommitGhostState>,
   predicate: (before: ModelStep['before']['servers'][number], after: ModelStep['before']['servers'][number]) => boolean,
 ): boolean =>
   step.after.servers.some(
@@ -26,7 +26,7 @@ export const INVARIANT_CLAIMS = {
     statement: 'No term ever has two leaders.',
     isViolatedBy: ({ after }) =>
       after.servers.some(
-        (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+        (server) => isLeading(server) && after.ghostState.leaderByTerm[server.persistent.currentTerm] !== server.id,
       ),
   },
   'one-vote-per-term': {
@@ -87,7 +87,7 @@ export const INVARIANT_CLAIMS = {
       const leader = newestLeader(after);
       return (
         leader !== undefined &&
-        !sharePrefix(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
+        !sharePrefix(leader.persistent.log, after.ghostState.committedLog, lastIndex(after.ghostState.committedLog))
       );
     },
   },
@@ -95,7 +95,7 @@ export const INVARIANT_CLAIMS = {
     statement: 'No two servers ever treat different entries at the same index as committed.',
     isViolatedBy: ({ after }) =>
       after.servers.some(
-        ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghost.committed, volatile.commitIndex),
+        ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghostState.committedLog, volatile.commitIndex),
       ),
   },
   'commit-index-grows': {
@@ -114,7 +114,7 @@ export const INVARIANT_CLAIMS = {
     isViolatedBy: (step) =>
       someChangedServer(
         step,
-        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(step.before.ghost.committed),
+        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(step.before.ghostState.committedLog),
       ),
   },
   'leaders-only-append': {
@@ -162,7 +162,7 @@ export const INVARIANT_CLAIMS = {
         )
           return false;
         if (choice.do === 'write') return choice.server !== id;
-        const message = 'flight' in choice ? choice.flight.message : null;
+        const message = 'rpc' in choice ? choice.rpc.message : null;
         return message?.type !== 'AppendEntriesRequest' || message.entries.length === 0;
       });
     },
@@ -179,8 +179,8 @@ export const INVARIANT_CLAIMS = {
     statement:
       'A request from a leader or candidate with a stale term never changes the state of the server that receives it.',
     isViolatedBy: ({ choice, before, after }) => {
-      if (!('answer' in choice)) return false;
-      const { to, message } = choice.flight;
+      if (!('replyFate' in choice)) return false;
+      const { to, message } = choice.rpc;
       return (
         message.term < before.servers[to - 1]!.persistent.currentTerm &&
         after.servers[to - 1] !== before.servers[to - 1]

@@ -11,16 +11,13 @@ export type BudgetKind = 'writes' | 'crashes' | 'snapshots' | 'changes' | 'trans
 export interface EnabledAction {
   readonly choice: ServerChoice | TransferChoice | MembershipChoice;
   readonly input: ModelEvent['input'];
-  readonly cost: BudgetKind | null;
+  readonly budgetKind: BudgetKind | null;
 }
 
 /** Raft never inspects a command, so all writes use this one. Entries differ only by index and term. */
 export const PLACEHOLDER_WRITE = { op: 'set', key: 'x', value: '?' } as const satisfies Command;
 
-export function enabledActions(
-  { server, down: isDown }: ModelNode,
-  model: RaftModel<unknown>,
-): readonly EnabledAction[] {
+export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<unknown>): readonly EnabledAction[] {
   const { options, bounds } = model;
   const { id, persistent, volatile } = server;
   const { role, lastApplied } = volatile;
@@ -28,9 +25,9 @@ export function enabledActions(
   const action = (
     name: ServerChoice['do'],
     input: ModelEvent['input'],
-    cost: BudgetKind | null = null,
+    budgetKind: BudgetKind | null = null,
   ): EnabledAction => {
-    return { choice: { do: name, server: id }, input, cost };
+    return { choice: { do: name, server: id }, input, budgetKind };
   };
   if (isDown) return [action('restart', { type: 'restart' })];
   const actions: EnabledAction[] = [];
@@ -41,9 +38,9 @@ export function enabledActions(
   // The `silence` timer runs while a leader waits for new servers to catch up (`isLevel` is false), and while a
   // follower has recently heard from its leader.
   if (isLeader ? role.extras.catchUp?.isLevel === false : role.name === 'follower' && role.hearsLeader === true) {
-    actions.push(action('silence', { type: 'timeout', timer: 'silence' }));
+    actions.push(action('minElectionTimeout', { type: 'timeout', timer: 'silence' }));
   }
-  if (isLeader && lastIndex(log) < (bounds.entries ?? Infinity)) {
+  if (isLeader && lastIndex(log) < (bounds.maxLogLength ?? Infinity)) {
     // `by` records which server created the entry.
     const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
     actions.push(action('write', { type: 'clientRequest', request: 0, command }, 'writes'));
@@ -53,12 +50,12 @@ export function enabledActions(
     actions.push(action('read', { type: 'read', request: 0, way: readMode }, 'reads'));
   }
   if (bounds.snapshots && lastApplied > log.base.index && lastApplied <= lastIndex(log)) {
-    const data = model.stateAt?.(log, lastApplied) ?? '';
+    const data = model.snapshotDataAt?.(log, lastApplied) ?? '';
     actions.push(action('compact', { type: 'compact', index: lastApplied, data }, 'snapshots'));
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
   if (isLeader && bounds.changes) actions.push(...changesOf(server, model));
-  const crashAction = model.seesCrashes ? 'crash' : 'restart';
+  const crashAction = model.observesCrashes ? 'crash' : 'restart';
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
 }
 
@@ -67,7 +64,11 @@ function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly 
   const currentTarget = volatile.role.name === 'leader' ? volatile.role.extras.transferee : NOBODY;
   return allVotersIn(configurationOf(leader, options))
     .filter((to) => to !== id && to !== currentTarget)
-    .map((to) => ({ choice: { do: 'transfer', server: id, to }, input: { type: 'transfer', to }, cost: 'transfers' }));
+    .map((to) => ({
+      choice: { do: 'transfer', server: id, to },
+      input: { type: 'transfer', to },
+      budgetKind: 'transfers',
+    }));
 }
 
 /** Lists the changes that add or remove one voter (MC-1), or two voters, which needs joint consensus (JC-1). */
@@ -83,7 +84,7 @@ function changesOf(leader: Server, { options, nodes }: RaftModel<unknown>): read
     .map((voters) => ({
       choice: { do: 'changeMembers', server: leader.id, voters },
       input: { type: 'changeMembers', voters, learners: learners.filter((id) => !voters.includes(id)) },
-      cost: 'changes',
+      budgetKind: 'changes',
     }));
 }
 

@@ -12,8 +12,8 @@ import type { SearchGoal, ModelStep } from './types.ts';
 
 export type SearchOutcome<Ghost> =
   | { readonly kind: 'found'; readonly run: readonly ModelStep<Ghost>[] }
-  /** `exhausted` is true if a higher step bound would not reach any new state. */
-  | { readonly kind: 'none'; readonly exhausted: boolean };
+  /** `isExhaustive` is true if a higher step bound would not reach any new state. */
+  | { readonly kind: 'none'; readonly isExhaustive: boolean };
 
 export class BreadthFirstSearch<Ghost> {
   /** All runs with up to this many steps have been checked. */
@@ -22,57 +22,62 @@ export class BreadthFirstSearch<Ghost> {
   outcome: SearchOutcome<Ghost> | null = null;
   private readonly space: StateSpace<Ghost>;
   private readonly goal: SearchGoal<Ghost>;
-  private readonly steps: number;
-  private readonly first: StateRow;
-  private readonly recent: RecentRows;
+  private readonly maxSteps: number;
+  private readonly initialState: StateRow;
+  private readonly recentRows: RecentRows;
   private readonly seen = new FingerprintSet();
   private readonly queue = new RowStore();
   private readonly origins = new RowStore();
   /** The number of the state being expanded, and the index of the step being visited. */
   private readonly origin = new Int32Array(2);
   private goalOrigin: Int32Array | null = null;
-  /** States are numbered in order of discovery. Those at the current depth range from `from` to `to` (exclusive). */
-  private from = 0;
-  private to = 1;
-  private expanded = 0;
+  /** States are numbered in order of discovery. These bound the current depth, and the end is exclusive. */
+  private depthStart = 0;
+  private depthEnd = 1;
+  private expandedCount = 0;
 
-  constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, steps = Infinity, first: StateRow = space.first) {
+  constructor(
+    space: StateSpace<Ghost>,
+    goal: SearchGoal<Ghost>,
+    steps = Infinity,
+    first: StateRow = space.initialState,
+  ) {
     this.space = space;
     this.goal = goal;
-    this.steps = steps;
-    this.first = first;
-    this.recent = new RecentRows(first.length);
+    this.maxSteps = steps;
+    this.initialState = first;
+    this.recentRows = new RecentRows(first.length);
     this.enqueueIfNew(first);
-    if (goal.matchesState?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
-    else if (steps === 0) this.outcome = { kind: 'none', exhausted: false };
+    if (goal.matchesState?.(space.toCluster(first))) this.outcome = { kind: 'found', run: [] };
+    else if (steps === 0) this.outcome = { kind: 'none', isExhaustive: false };
   }
 
   /** The number of distinct states seen so far. */
-  get states(): number {
+  get stateCount(): number {
     return this.seen.size;
   }
 
   /** The fraction of the current depth that has been expanded, from 0 to 1. */
   get depthFraction(): number {
-    return (this.expanded - this.from) / Math.max(1, this.to - this.from);
+    return (this.expandedCount - this.depthStart) / Math.max(1, this.depthEnd - this.depthStart);
   }
 
   /** An estimate of the memory in use. */
-  get bytes(): number {
-    const queuedBytes = (this.states - this.expanded) * this.first.byteLength;
-    return this.seen.bytes + this.states * this.origin.byteLength + queuedBytes + this.space.parts.bytes;
+  get estimatedBytes(): number {
+    const queuedBytes = (this.stateCount - this.expandedCount) * this.initialState.byteLength;
+    return this.seen.bytes + this.stateCount * this.origin.byteLength + queuedBytes + this.space.parts.estimatedBytes;
   }
 
   /** Expands up to `states` more states. Returns the outcome, or null if the search is not finished. */
   advance(states: number): SearchOutcome<Ghost> | null {
-    const state = this.first.slice();
+    const state = this.initialState.slice();
     for (let i = 0; i < states && this.outcome === null; i++) {
-      this.origin[0] = this.expanded;
+      this.origin[0] = this.expandedCount;
       this.origin[1] = 0;
-      this.queue.take(this.expanded++, state);
-      this.space.each(state, this.visit);
+      this.queue.take(this.expandedCount++, state);
+      this.space.forEachStep(state, this.visit);
       if (this.goalOrigin !== null) this.outcome = { kind: 'found', run: this.runTo(this.goalOrigin) };
-      else if (this.expanded === this.to) this.deepen();
+      else if (this.expandedCount === this.depthEnd) this.startNextDepth();
     }
     return this.outcome;
   }
@@ -80,13 +85,12 @@ export class BreadthFirstSearch<Ghost> {
   private readonly visit = (): void => {
     if (this.goalOrigin !== null) return;
     const { space, goal, origin } = this;
-    // `space.next` is the state after the step being visited, and `changes()` says whether it differs.
-    const isNew = space.changes() && this.enqueueIfNew(space.next);
+    const isNew = space.stepChangesState() && this.enqueueIfNew(space.nextState);
     const matchesEvent = goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent);
     if (
       matchesEvent ||
       goal.matchesStep?.(space.currentStep()) ||
-      (isNew && goal.matchesState?.(space.cluster(space.next)))
+      (isNew && goal.matchesState?.(space.toCluster(space.nextState)))
     )
       this.goalOrigin = origin.slice();
     origin[1]!++;
@@ -94,7 +98,7 @@ export class BreadthFirstSearch<Ghost> {
 
   /** Queues the state if it is new, and returns whether it was. */
   private enqueueIfNew(state: StateRow): boolean {
-    if (!this.recent.add(state)) return false;
+    if (!this.recentRows.add(state)) return false;
     const { fingerprints } = this.space.parts;
     fingerprints.compute(state);
     if (!this.seen.add(fingerprints.low, fingerprints.high)) return false;
@@ -103,12 +107,12 @@ export class BreadthFirstSearch<Ghost> {
     return true;
   }
 
-  private deepen(): void {
+  private startNextDepth(): void {
     this.depth++;
-    this.from = this.to;
-    this.to = this.states;
-    const exhausted = this.from === this.to;
-    if (exhausted || this.depth === this.steps) this.outcome = { kind: 'none', exhausted };
+    this.depthStart = this.depthEnd;
+    this.depthEnd = this.stateCount;
+    const isExhaustive = this.depthStart === this.depthEnd;
+    if (isExhaustive || this.depth === this.maxSteps) this.outcome = { kind: 'none', isExhaustive };
   }
 
   /**
@@ -121,7 +125,7 @@ export class BreadthFirstSearch<Ghost> {
       this.origins.read(origin[0]!, origin);
       stepIndexes.unshift(origin[1]!);
     }
-    let state = this.first;
+    let state = this.initialState;
     return stepIndexes.map((stepIndex) => {
       const next = successors(this.space, state)[stepIndex]!;
       state = next.state;

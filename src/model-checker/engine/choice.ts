@@ -22,12 +22,12 @@ export type ModelChoice =
 /**
  * An action at one server.
  * - `timeout`: its election timer expires. A leader checks its quorum instead.
- * - `silence`: the minimum election timeout passes without contact from its leader.
+ * - `minElectionTimeout`: the minimum election timeout passes without contact from its leader.
  * - `restart`: it crashes, unless it is already down, and restarts.
  * - `crash`: it crashes and stays down.
  */
 export interface ServerChoice {
-  readonly do: 'timeout' | 'silence' | 'restart' | 'crash' | 'write' | 'read' | 'compact';
+  readonly do: 'timeout' | 'minElectionTimeout' | 'restart' | 'crash' | 'write' | 'read' | 'compact';
   readonly server: ServerId;
 }
 export interface TransferChoice {
@@ -41,28 +41,28 @@ export interface MembershipChoice {
   readonly voters: readonly ServerId[];
 }
 
-/** What happens to the reply to a request. A `late` reply stays in flight while other steps happen. */
-export type ResponseFate = 'arrives' | 'lost' | 'late';
+/** What happens to the reply to a request. A `delayed` reply stays in flight while other steps happen. */
+export type ResponseFate = 'arrives' | 'lost' | 'delayed';
 
 /** A server sends a request, such as RequestVote or AppendEntries, and the request arrives in the same step. */
 export interface RequestChoice {
   readonly do: 'request';
-  readonly flight: ModelMessage;
-  readonly answer: ResponseFate;
+  readonly rpc: ModelMessage;
+  readonly replyFate: ResponseFate;
 }
 /** A server sends a request, which stays in flight while other steps happen. */
 export interface SendChoice {
   readonly do: 'send';
-  readonly flight: ModelMessage;
+  readonly rpc: ModelMessage;
 }
 /** A message in flight arrives. With `duplicate`, a copy arrives and the original stays in flight. */
 export interface DeliverChoice {
-  readonly do: 'arrive' | 'duplicate';
-  readonly flight: ModelMessage;
-  readonly answer: ResponseFate;
+  readonly do: 'deliver' | 'duplicate';
+  readonly rpc: ModelMessage;
+  readonly replyFate: ResponseFate;
 }
 /** A message in flight is lost, which makes room for another. */
 export interface DropChoice {
-  readonly do: 'lose';
-  readonly flight: ModelMessage;
+  readonly do: 'drop';
+  readonly rpc: ModelMessage;
 }

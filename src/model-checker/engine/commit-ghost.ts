@@ -4,37 +4,38 @@ import { logShape } from './value-shapes.ts';
 import { addShapes, addServers } from './shape.ts';
 import type { GhostObserver } from './types.ts';
 
-export interface CommitGhost {
+export interface CommitGhostState {
   /** The first leader of each term, indexed by term. */
-  readonly leaders: readonly ServerId[];
+  readonly leaderByTerm: readonly ServerId[];
   /** The longest log prefix that any server’s commitIndex has ever covered. */
-  readonly committed: Log;
+  readonly committedLog: Log;
 }
 
-/** Updates the ghost state when a server is elected or advances commitIndex. `describe` adds it to a state's hash. */
-export const commitObserver = (initial: CommitGhost): GhostObserver<CommitGhost> => ({
-  initial,
+/** Updates the ghost state when a server is elected or advances commitIndex. */
+export const commitObserver = (initialState: CommitGhostState): GhostObserver<CommitGhostState> => ({
+  initialState,
   eventKey: ({ id, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
     return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
   },
-  after: ({ leaders, committed }, { after: { server } }) => {
+  nextState: ({ leaderByTerm, committedLog }, { after: { server } }) => {
     const { commitIndex } = server.volatile;
-    const committedPrefix = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
-    return { leaders: recordLeader(leaders, server), committed: committedPrefix };
+    const committedPrefix =
+      commitIndex > committedLog.length ? truncate(server.persistent.log, commitIndex) : committedLog;
+    return { leaderByTerm: recordLeader(leaderByTerm, server), committedLog: committedPrefix };
   },
-  describe: (shape, { leaders, committed }) => {
-    addShapes(shape, logShape(committed));
-    for (const leader of leaders) addServers(shape, leader);
+  addToShape: (shape, { leaderByTerm, committedLog }) => {
+    addShapes(shape, logShape(committedLog));
+    for (const leader of leaderByTerm) addServers(shape, leader);
   },
 });
 
 /** The observer for searches that need no ghost state. */
-export const NO_GHOST: GhostObserver<null> = {
-  initial: null,
+export const NO_GHOST_STATE: GhostObserver<null> = {
+  initialState: null,
   eventKey: () => null,
-  after: () => null,
-  describe: () => {},
+  nextState: () => null,
+  addToShape: () => {},
 };
 
 /**

@@ -12,25 +12,25 @@ export class Fingerprints {
   high = 0;
   /** For each part and server, the two halves of the part's hash for that server. Part 0 represents an empty slot. */
   private hashes: Int32Array;
-  private parts = 1;
-  private readonly servers: number;
-  private readonly fixed: number;
-  private readonly keys: Int32Array;
+  private partCount = 1;
+  private readonly serverCount: number;
+  private readonly symmetryPartId: number;
+  private readonly sortKeys: Int32Array;
   private readonly order: Int32Array;
 
   /** Two servers are interchangeable only if they have the same hash in `fixed`. */
   constructor(servers: number, fixed: HashShape) {
-    this.servers = servers;
+    this.serverCount = servers;
     this.hashes = new Int32Array(2 * servers * 256);
-    this.keys = new Int32Array(servers);
+    this.sortKeys = new Int32Array(servers);
     this.order = new Int32Array(servers);
-    this.fixed = this.register(fixed);
+    this.symmetryPartId = this.register(fixed);
   }
 
   /** Assigns a number to a part of a state, such as a node, a message or the ghost state. */
   register(shape: HashShape): number {
-    const width = 2 * this.servers;
-    const start = this.parts * width;
+    const width = 2 * this.serverCount;
+    const start = this.partCount * width;
     if (start === this.hashes.length) {
       const largerHashes = new Int32Array(2 * start);
       largerHashes.set(this.hashes);
@@ -40,7 +40,7 @@ export class Fingerprints {
       this.hashes[start + offset] = mixLow(shape[0]!, shape[offset + 2] ?? 0);
       this.hashes[start + offset + 1] = mixHigh(shape[1]!, shape[offset + 3] ?? 0);
     }
-    return this.parts++;
+    return this.partCount++;
   }
 
   /**
@@ -50,32 +50,32 @@ export class Fingerprints {
   compute(state: Int32Array): void {
     this.sort(state);
     this.low = this.high = 0;
-    this.add(this.fixed);
+    this.add(this.symmetryPartId);
     for (let i = state.length - 1; i >= 0; i--) if (state[i] !== 0) this.add(state[i]!);
   }
 
   private sort(state: Int32Array): void {
-    const { hashes, servers, keys, order } = this;
-    const width = 2 * servers;
-    for (let server = 0; server < servers; server++) {
-      let key = hashes[this.fixed * width + 2 * server]!;
+    const { hashes, serverCount, sortKeys, order } = this;
+    const width = 2 * serverCount;
+    for (let server = 0; server < serverCount; server++) {
+      let key = hashes[this.symmetryPartId * width + 2 * server]!;
       for (let i = state.length - 1; i >= 0; i--) key = (key + hashes[state[i]! * width + 2 * server]!) | 0;
       let rank = server;
-      for (; rank > 0 && keys[rank - 1]! > key; rank--) {
-        keys[rank] = keys[rank - 1]!;
+      for (; rank > 0 && sortKeys[rank - 1]! > key; rank--) {
+        sortKeys[rank] = sortKeys[rank - 1]!;
         order[rank] = order[rank - 1]!;
       }
-      keys[rank] = key;
+      sortKeys[rank] = key;
       order[rank] = 2 * server;
     }
   }
 
   private add(part: number): void {
-    const { hashes, servers, order } = this;
+    const { hashes, serverCount, order } = this;
     let low = 0;
     let high = 0;
-    for (let rank = 0; rank < servers; rank++) {
-      const offset = part * 2 * servers + order[rank]!;
+    for (let rank = 0; rank < serverCount; rank++) {
+      const offset = part * 2 * serverCount + order[rank]!;
       // The hashes are already well mixed, so one multiplication is enough to make the result depend on their order.
       low = Math.imul(low ^ hashes[offset]!, 0x9e3779b1);
       high = Math.imul(high ^ hashes[offset + 1]!, 0xc2b2ae35);

@@ -4,8 +4,8 @@
  * 1.
  */
 import { type Input, type Options, type Server, type Step, step } from '../../raft/index.ts';
-import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
-import { extrasWith } from '../../raft/core/state.ts';
+import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { mergeExtras } from '../../raft/core/state.ts';
 import type { ModelMessage } from './choice.ts';
 
 export const HEARTBEAT: Input = { type: 'timeout', timer: 'heartbeat' };
@@ -26,7 +26,7 @@ export function heartbeatInSameRound(server: Server, options: Options): Step {
  * second.
  */
 export const isInFirstRound = (server: Server): boolean =>
-  roundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
+  heartbeatRoundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
 
 /** Removes the pending reads and heartbeat rounds that the server had before the search. */
 export function withoutRounds(server: Server): Server {
@@ -36,7 +36,7 @@ export function withoutRounds(server: Server): Server {
   const { rounds: _rounds, ...extras } = role.extras;
   return {
     ...server,
-    volatile: { ...server.volatile, reads: undefined, role: { ...role, extras: extrasWith(extras, {}) } },
+    volatile: { ...server.volatile, reads: undefined, role: { ...role, extras: mergeExtras(extras, {}) } },
   };
 }
 

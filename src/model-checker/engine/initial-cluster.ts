@@ -11,7 +11,7 @@ import {
   truncate,
 } from '../../raft/index.ts';
 import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/options.ts';
-import { type CommitGhost, NO_GHOST } from './commit-ghost.ts';
+import { type CommitGhostState, NO_GHOST_STATE } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
 /** Describes the cluster at the start of a run. Omitted fields default to the state of new servers. */
@@ -20,11 +20,10 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
   /** Each server's log as a list of terms, such as '1 1 4'. */
   readonly logs?: readonly string[];
   /** Each server's currentTerm, in which it has not voted. Defaults to the highest term in any log. */
-  readonly terms?: readonly Term[];
+  readonly currentTerms?: readonly Term[];
   /** The commitIndex of every server, capped at the length of its log. */
-  readonly committed?: number;
-  /** The broken rules to enable. */
-  readonly unsafe?: readonly MutantId[];
+  readonly commitIndex?: number;
+  readonly disabledRules?: readonly MutantId[];
   /** Whether a new leader appends a no-op entry (EL-6). Unlike in the simulator, this is off by default. */
   readonly noop?: boolean;
   /** The maximum number of entries in one AppendEntries request. */
@@ -34,7 +33,7 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
 
 export function initialOptions({
   servers,
-  unsafe = [],
+  disabledRules = [],
   noop = false,
   maxEntries = 64,
   snapshotParts,
@@ -45,30 +44,30 @@ export function initialOptions({
     ...paperOptionsOf({ ...paperOptions, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
-    rules: rulesWith(unsafe),
+    rules: rulesWith(disabledRules),
   };
 }
 
-export function createInitialCluster(start: InitialCluster): ModelCluster<CommitGhost> {
+export function createInitialCluster(start: InitialCluster): ModelCluster<CommitGhostState> {
   const logs = Array.from({ length: start.servers }, (_, i) => termsIn(start.logs?.[i] ?? ''));
   const highestTerm = Math.max(0, ...logs.flat());
   const options = initialOptions(start);
   const servers = logs.map((log, i) => {
-    const currentTerm = start.terms?.[i] ?? highestTerm;
-    const commitIndex = Math.min(start.committed ?? 0, log.length);
+    const currentTerm = start.currentTerms?.[i] ?? highestTerm;
+    const commitIndex = Math.min(start.commitIndex ?? 0, log.length);
     if (currentTerm === 0) return bootServer(i + 1);
     return serverFromSpec({ id: i + 1, currentTerm, log, commitIndex }, options);
   });
   const serverWithHighestCommit = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
   const committedLog = truncate(serverWithHighestCommit.persistent.log, serverWithHighestCommit.volatile.commitIndex);
-  const leaders = Array.from({ length: highestTerm + 1 }, () => NOBODY);
-  const nodes = servers.map((server) => ({ server, down: false, outbox: [] }));
-  return { nodes, servers, flights: [], ghost: { leaders, committed: committedLog } };
+  const leaderByTerm = Array.from({ length: highestTerm + 1 }, () => NOBODY);
+  const nodes = servers.map((server) => ({ server, isDown: false, outbox: [] }));
+  return { nodes, servers, messagesInFlight: [], ghostState: { leaderByTerm, committedLog } };
 }
 
 /** Creates a model without ghost state. */
 export function createPlainModel(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
-  return { options: initialOptions(start), bounds, nodes: createInitialCluster(start).nodes, observer: NO_GHOST };
+  return { options: initialOptions(start), bounds, nodes: createInitialCluster(start).nodes, observer: NO_GHOST_STATE };
 }
 
 const termsIn = (log: string): readonly Term[] => log.split(' ').filter(Boolean).map(Number);

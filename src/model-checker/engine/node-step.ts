@@ -13,12 +13,12 @@ export interface NodeStepResult {
 }
 
 /** Returns the server that handles the input. A restart begins from the state on disk (PS-4). */
-export const serverBeforeInput = ({ server, disk }: ModelNode, { type }: ModelEvent['input']): Server =>
-  type === 'restart' && disk !== undefined ? { ...server, persistent: disk } : server;
+export const serverBeforeInput = ({ server, diskState }: ModelNode, { type }: ModelEvent['input']): Server =>
+  type === 'restart' && diskState !== undefined ? { ...server, persistent: diskState } : server;
 
 export function stepNode(before: ModelNode, input: ModelEvent['input'], options: Options): NodeStepResult {
   const previousServer = serverBeforeInput(before, input);
-  const { server, sent: sentMessages } = stepServer(previousServer, input, options);
+  const { server, sentMessages } = stepServer(previousServer, input, options);
   const isDown = input.type === 'crash';
   const response = sentMessages.find((message) => isResponseTo(message, input));
   const newRequests = sentMessages.filter((message) => message !== response && !isRepeatedByHeartbeat(message, server));
@@ -39,13 +39,13 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
   const diskState =
     volatile.writes.issued > previousServer.volatile.writes.issued
       ? persistent
-      : (before.disk ?? previousServer.persistent);
+      : (before.diskState ?? previousServer.persistent);
   return {
     after: {
       server,
-      down: isDown,
+      isDown,
       outbox: [...outbox.values()],
-      disk: diskState === persistent ? undefined : diskState,
+      diskState: diskState === persistent ? undefined : diskState,
     },
     response,
   };

@@ -1,7 +1,7 @@
 /**
  * Detects messages in flight that can never change a server again, directly or through their reply. Dropping them
  * immediately avoids most network states without losing any server state. The reasoning depends on the rules for terms
- * and votes, so no messages are dropped if one of those rules is broken.
+ * and votes, so no messages are dropped if one of those rules is disabled.
  */
 import { type Index, NOBODY, rules, type Server, type ServerId } from '../../raft/index.ts';
 import { NO_EXTRAS } from '../../raft/core/state.ts';
@@ -15,13 +15,16 @@ const REQUIRED_RULES = ['recovered', 'adoptsTerm', 'staleVote', 'staleReply', 'm
 
 /** Returns null if all messages must be kept. */
 export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
-  const { options, bounds, nodes, seesMessages } = model;
-  // `flights` bounds the messages in flight, and `seesMessages` means that the query can observe every delivery.
-  if (!bounds.flights || seesMessages || REQUIRED_RULES.some((rule) => options.rules[rule] !== rules[rule]))
+  const { options, bounds, nodes, observesDeliveries } = model;
+  if (
+    !bounds.messagesInFlight ||
+    observesDeliveries ||
+    REQUIRED_RULES.some((rule) => options.rules[rule] !== rules[rule])
+  )
     return null;
   const terms = [
     ...nodes.map(({ server }) => server.persistent.currentTerm),
-    ...(model.earlierMessages ?? []).map(({ message }) => message.term),
+    ...(model.preexistingMessages ?? []).map(({ message }) => message.term),
   ];
   const highestTerm = Math.max(bounds.term, ...terms);
   const isBasicRaft = isFigure2(model);

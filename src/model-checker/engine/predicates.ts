@@ -9,7 +9,7 @@ import {
   type Server,
   type ServerId,
 } from '../../raft/index.ts';
-import type { CommitGhost } from './commit-ghost.ts';
+import type { CommitGhostState } from './commit-ghost.ts';
 import type { ModelCluster, ModelStep } from './types.ts';
 
 export const isLeading = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
@@ -19,12 +19,15 @@ export const electedIn = ({ before, after }: ModelStep): readonly Server[] =>
   after.servers.filter((server, i) => isLeading(server) && !isLeading(before.servers[i]!));
 
 /** Returns the leader of the highest term that has had one, or undefined if that leader has stepped down. */
-export function newestLeader({ servers, ghost: { leaders } }: ModelCluster<CommitGhost>): Server | undefined {
-  return servers.find((server) => isLeading(server) && server.persistent.currentTerm === leaders.length - 1);
+export function newestLeader({
+  servers,
+  ghostState: { leaderByTerm },
+}: ModelCluster<CommitGhostState>): Server | undefined {
+  return servers.find((server) => isLeading(server) && server.persistent.currentTerm === leaderByTerm.length - 1);
 }
 
 /**
- * Compares two entries at the same index by term and by creator, because a broken rule can give a term two leaders.
+ * Compares two entries at the same index by term and by creator, because a disabled rule can give a term two leaders.
  */
 export const sameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a !== undefined && b !== undefined && a.term === b.term && creatorOf(a) === creatorOf(b);

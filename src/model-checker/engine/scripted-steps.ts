@@ -6,7 +6,7 @@ import type { SearchGoal, ModelStep } from './types.ts';
 /** A full choice, or a request identified only by its sender and receiver. */
 export type ScriptedStep =
   | ModelChoice
-  | { readonly do: 'request' | 'send'; readonly flight: Omit<ModelMessage, 'message'>; readonly answer?: ResponseFate };
+  | { readonly do: 'request' | 'send'; readonly rpc: Omit<ModelMessage, 'message'>; readonly replyFate?: ResponseFate };
 
 export interface ScriptResult<Ghost> {
   /** The steps taken. The run stops before the first scripted step that is not possible. */
@@ -21,14 +21,14 @@ export interface SuccessorState<Ghost> {
 
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
   const results: SuccessorState<Ghost>[] = [];
-  space.each(state, () => results.push({ step: space.currentStep(), state: space.next.slice() }));
+  space.forEachStep(state, () => results.push({ step: space.currentStep(), state: space.nextState.slice() }));
   return results;
 }
 
 export function followScript<Ghost>(
   space: StateSpace<Ghost>,
   script: readonly ScriptedStep[],
-  startState: StateRow = space.first,
+  startState: StateRow = space.initialState,
 ): ScriptResult<Ghost> {
   const run: ModelStep<Ghost>[] = [];
   let state = startState;

@@ -6,12 +6,12 @@ import type { ModelEvent } from './types.ts';
 
 export interface ServerStepResult {
   readonly server: Server;
-  readonly sent: readonly ModelMessage[];
+  readonly sentMessages: readonly ModelMessage[];
   readonly clientResponses: readonly { readonly request: RequestId; readonly answer: Answer }[];
 }
 
 export function stepServer(before: Server, input: ModelEvent['input'], options: Options): ServerStepResult {
-  const sent: ModelMessage[] = [];
+  const sentMessages: ModelMessage[] = [];
   const clientResponses: ServerStepResult['clientResponses'][number][] = [];
   const inputs = input.type === 'crash' ? [] : [input];
   let server = before;
@@ -21,11 +21,11 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
     server = result.server;
     for (const effect of result.effects) {
       if (effect.type === 'persist') inputs.push({ type: 'written', write: effect.write, lastIndex: effect.lastIndex });
-      else if (effect.type === 'send') sent.push({ from: server.id, to: effect.to, message: effect.message });
+      else if (effect.type === 'send') sentMessages.push({ from: server.id, to: effect.to, message: effect.message });
       else if (effect.type === 'answer') clientResponses.push(effect);
     }
   }
-  return { server, sent, clientResponses };
+  return { server, sentMessages, clientResponses };
 }
 
 /** Whether the sender's next heartbeat would resend this request or a newer version of it. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { rules } from '../../raft/index.ts';
-import { exchange } from '../claims/claim.ts';
+import { exchangeRpc } from '../claims/claim.ts';
 import { BreadthFirstSearch } from './breadth-first-search.ts';
 import { isLeading } from './predicates.ts';
-import type { CommitGhost } from './commit-ghost.ts';
+import type { CommitGhostState } from './commit-ghost.ts';
 import { runStandaloneSearch } from './standalone-search.ts';
 import { StateSpace } from './state-space.ts';
 import { createPlainModel, initialOptions } from './initial-cluster.ts';
@@ -15,17 +15,17 @@ const initialCluster = { servers: 3 };
 
 test('finds a shortest run', () => {
   const { run } = runStandaloneSearch({
-    start: initialCluster,
-    bounds: { term: 2, entries: 0 },
+    initialCluster,
+    bounds: { term: 2, maxLogLength: 0 },
     matchesStep: ({ after }) => after.servers.some(isLeading),
   });
   expect(runText(run!)).toBe('timeout S1, request S1 S2');
 });
 
 test('symmetry reduction shrinks the state space of three servers more than fivefold', () => {
-  const bounds = { term: 2, entries: 1 };
-  expect(runStandaloneSearch({ start: initialCluster, bounds }).states).toBeLessThan(
-    runStandaloneSearch({ start: initialCluster, bounds, dependsOnServerIds: true }).states / 5,
+  const bounds = { term: 2, maxLogLength: 1 };
+  expect(runStandaloneSearch({ initialCluster, bounds }).stateCount).toBeLessThan(
+    runStandaloneSearch({ initialCluster, bounds, dependsOnServerIds: true }).stateCount / 5,
   );
 });
 
@@ -36,7 +36,7 @@ const voteRequest = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastL
 test.each<[string, Partial<RaftModel<unknown>>]>([
   ['a server that the query names', { namedServers: [2] }],
   ['a server that does not participate', withBounds({ participants: [2, 3] })],
-  ['a message from before the start', { earlierMessages: [{ from: 3, to: 2, message: voteRequest }] }],
+  ['a message from before the start', { preexistingMessages: [{ from: 3, to: 2, message: voteRequest }] }],
   [
     'PreVote, CheckQuorum and leader stickiness',
     { options: { ...plainModel.options, preVote: true, checkQuorum: true, stickiness: true } },
@@ -69,27 +69,32 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
 
 test('a search gives the same result in slices, and distinguishes reaching the step bound from exhausting all states', () => {
   const createSearch = (steps?: number) =>
-    new BreadthFirstSearch(new StateSpace(createPlainModel(initialCluster, { term: 2, entries: 1 })), {}, steps);
+    new BreadthFirstSearch(new StateSpace(createPlainModel(initialCluster, { term: 2, maxLogLength: 1 })), {}, steps);
   const [unslicedSearch, slicedSearch, threeStepSearch] = [createSearch(), createSearch(), createSearch(3)];
-  expect(unslicedSearch.advance(Infinity)).toEqual({ kind: 'none', exhausted: true });
+  expect(unslicedSearch.advance(Infinity)).toEqual({ kind: 'none', isExhaustive: true });
   while (slicedSearch.advance(7) === null) expect(slicedSearch.depthFraction).toBeLessThan(1);
-  expect([slicedSearch.states, slicedSearch.depth]).toEqual([unslicedSearch.states, unslicedSearch.depth]);
-  expect([threeStepSearch.advance(Infinity), threeStepSearch.depth]).toEqual([{ kind: 'none', exhausted: false }, 3]);
+  expect([slicedSearch.stateCount, slicedSearch.depth]).toEqual([unslicedSearch.stateCount, unslicedSearch.depth]);
+  expect([threeStepSearch.advance(Infinity), threeStepSearch.depth]).toEqual([
+    { kind: 'none', isExhaustive: false },
+    3,
+  ]);
 });
 
-test('a broken rule lets the search find a violation that the correct rules prevent', () => {
+test('a disabled rule lets the search find a violation that the correct rules prevent', () => {
   expect(initialOptions(initialCluster).rules).toBe(rules);
-  const hasTwoLeadersInTerm = ({ after }: ModelStep<CommitGhost>) =>
+  const hasTwoLeadersInTerm = ({ after }: ModelStep<CommitGhostState>) =>
     after.servers.some(
-      (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+      (server) => isLeading(server) && after.ghostState.leaderByTerm[server.persistent.currentTerm] !== server.id,
     );
-  const query = { bounds: { term: 1, entries: 0 }, matchesStep: hasTwoLeadersInTerm };
-  expect(runStandaloneSearch({ ...query, start: initialCluster }).run).toBeNull();
-  expect(runStandaloneSearch({ ...query, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
+  const query = { bounds: { term: 1, maxLogLength: 0 }, matchesStep: hasTwoLeadersInTerm };
+  expect(runStandaloneSearch({ ...query, initialCluster }).run).toBeNull();
+  expect(
+    runStandaloneSearch({ ...query, initialCluster: { servers: 3, disabledRules: ['votesTwice'] } }).run,
+  ).not.toBeNull();
 });
 
 test('throws if a step of the initial script is not possible', () => {
-  expect(() =>
-    runStandaloneSearch({ start: initialCluster, setupSteps: [exchange(1, 2)], bounds: { term: 1 } }),
-  ).toThrow('Step 1 cannot happen');
+  expect(() => runStandaloneSearch({ initialCluster, setupSteps: [exchangeRpc(1, 2)], bounds: { term: 1 } })).toThrow(
+    'Step 1 cannot happen',
+  );
 });

@@ -4,7 +4,7 @@
  * result.
  */
 import type { Log, Server } from '../../raft/index.ts';
-import { persistentOf, serverOf } from '../../raft/core/state.ts';
+import { createPersistentState, createServerState } from '../../raft/core/state.ts';
 import { enabledActions, type EnabledAction } from './actions.ts';
 import { type ActionBudget, costKey, spendBudget } from './budget.ts';
 import type { ModelMessage } from './choice.ts';
@@ -20,29 +20,29 @@ import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
 export interface NodePart extends ModelNode {
   readonly id: number;
-  enabled: EnabledSteps | null;
+  cachedSteps: EnabledSteps | null;
   /** Caches the effect of each message on this node, by message id. */
-  arrivals: Map<number, NodeTransition> | null;
+  transitionByMessageId: Map<number, NodeTransition> | null;
 }
 export interface MessagePart {
   readonly id: number;
-  readonly flight: ModelMessage;
+  readonly modelMessage: ModelMessage;
   readonly input: ModelEvent['input'];
   /** The indexes of the sender and the receiver in a state row. */
-  readonly from: number;
-  readonly to: number;
+  readonly senderSlot: number;
+  readonly receiverSlot: number;
 }
 export interface GhostPart<Ghost> {
   readonly id: number;
   readonly ghost: Ghost;
   /** By event key, the id of the next ghost. */
-  readonly next: Map<number, number>;
+  readonly nextIdByEventKey: Map<number, number>;
 }
 export interface BudgetPart {
   readonly id: number;
   readonly budget: ActionBudget;
   /** By cost key, the id of the remaining budget, or 0 if the action is not allowed. */
-  readonly next: Map<string, number>;
+  readonly nextIdByCostKey: Map<string, number>;
 }
 
 export interface NodeTransition extends ModelEvent {
@@ -73,14 +73,14 @@ type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
 export class StateParts<Ghost> {
   readonly fingerprints: Fingerprints;
   /** An estimate of the memory that the parts and caches use. */
-  bytes = 0;
+  estimatedBytes = 0;
   private readonly model: RaftModel<Ghost>;
   private readonly reduce: (server: Server) => Server;
   private readonly byId: (Part<Ghost> | null)[] = [null, null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
   private readonly eventKeys = new Map<string | number, number>();
-  private events = 0;
+  private eventCount = 0;
 
   constructor(model: RaftModel<Ghost>) {
     this.model = model;
@@ -93,77 +93,93 @@ export class StateParts<Ghost> {
     return this.byId[id] as Kind;
   }
 
-  node({ server: fullServer, down, disk, outbox }: ModelNode): NodePart {
+  internNode({ server: fullServer, isDown, diskState, outbox }: ModelNode): NodePart {
     const server = this.reduce(fullServer);
-    return this.intern(nodeShape({ server, down, disk, outbox }), (id) => {
-      return { id, server: this.withSharedLog(server), down, disk, outbox, enabled: null, arrivals: null };
+    return this.intern(nodeShape({ server, isDown, diskState, outbox }), (id) => {
+      return {
+        id,
+        server: this.withSharedLog(server),
+        isDown,
+        diskState,
+        outbox,
+        cachedSteps: null,
+        transitionByMessageId: null,
+      };
     });
   }
 
-  flight(modelMessage: ModelMessage): MessagePart {
+  internMessage(modelMessage: ModelMessage): MessagePart {
     const { from, to, message } = modelMessage;
     return this.intern<MessagePart>(messageShape(modelMessage), (id) => ({
       id,
-      flight: modelMessage,
+      modelMessage,
       input: { type: 'message', from, message },
-      from: from - 1,
-      to: to - 1,
+      senderSlot: from - 1,
+      receiverSlot: to - 1,
     }));
   }
 
-  ghost(ghost: Ghost): GhostPart<Ghost> {
+  internGhostState(ghost: Ghost): GhostPart<Ghost> {
     const shape = emptyShape();
     addValue(shape, 'ghost');
-    this.model.observer.describe(shape, ghost);
-    return this.intern(shape, (id) => ({ id, ghost, next: new Map() }));
+    this.model.observer.addToShape(shape, ghost);
+    return this.intern(shape, (id) => ({ id, ghost, nextIdByEventKey: new Map() }));
   }
 
-  budget(budget: ActionBudget): BudgetPart {
+  internBudget(budget: ActionBudget): BudgetPart {
     const shape = emptyShape();
     addValue(shape, Object.values(budget).join());
-    return this.intern(shape, (id) => ({ id, budget, next: new Map() }));
+    return this.intern(shape, (id) => ({ id, budget, nextIdByCostKey: new Map() }));
   }
 
   enabledSteps(node: NodePart): EnabledSteps {
-    if (node.enabled !== null) return node.enabled;
+    if (node.cachedSteps !== null) return node.cachedSteps;
     const actions = enabledActions(node, this.model).map((action): EnabledStep => {
-      const { choice, input, cost } = action;
-      return { choice, input, cost, costKey: costKey(action), transition: this.transition(node, input) };
+      const { choice, input, budgetKind } = action;
+      return { choice, input, budgetKind, costKey: costKey(action), transition: this.transition(node, input) };
     });
-    const sendsHeartbeats = !node.down && node.server.volatile.role.name === 'leader';
+    const sendsHeartbeats = !node.isDown && node.server.volatile.role.name === 'leader';
     const heartbeat = sendsHeartbeats ? this.transition(node, HEARTBEAT) : null;
-    const heartbeatRequests = sendsHeartbeats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
+    const heartbeatRequests = sendsHeartbeats
+      ? stepServer(node.server, HEARTBEAT, this.model.options).sentMessages
+      : [];
     const requests = [
-      ...node.outbox.map((flight) => ({ request: this.flight(flight), heartbeat: null })),
-      ...heartbeatRequests.map((flight) => ({ request: this.flight(flight), heartbeat })),
+      ...node.outbox.map((flight) => ({ request: this.internMessage(flight), heartbeat: null })),
+      ...heartbeatRequests.map((flight) => ({ request: this.internMessage(flight), heartbeat })),
     ];
-    return (node.enabled = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
+    return (node.cachedSteps = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
   }
 
-  arrival(node: NodePart, { id, input }: MessagePart): NodeTransition {
-    let transition = (node.arrivals ??= new Map<number, NodeTransition>()).get(id);
-    if (transition === undefined) node.arrivals.set(id, (transition = this.transition(node, input)));
+  deliveryTransition(node: NodePart, { id, input }: MessagePart): NodeTransition {
+    let transition = (node.transitionByMessageId ??= new Map<number, NodeTransition>()).get(id);
+    if (transition === undefined) node.transitionByMessageId.set(id, (transition = this.transition(node, input)));
     return transition;
   }
 
   ghostAfter(id: number, event: NodeTransition): number {
-    const { ghost, next } = this.partById<GhostPart<Ghost>>(id);
-    let nextGhostId = next.get(event.eventKey);
+    const { ghost, nextIdByEventKey } = this.partById<GhostPart<Ghost>>(id);
+    let nextGhostId = nextIdByEventKey.get(event.eventKey);
     if (nextGhostId === undefined) {
-      const nextGhost = this.model.observer.after(ghost, event);
-      next.set(event.eventKey, (nextGhostId = nextGhost === ghost ? id : this.ghost(nextGhost).id));
-      this.bytes += OBJECT_BYTES.memo;
+      const nextGhost = this.model.observer.nextState(ghost, event);
+      nextIdByEventKey.set(
+        event.eventKey,
+        (nextGhostId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id),
+      );
+      this.estimatedBytes += OBJECT_BYTES.memo;
     }
     return nextGhostId;
   }
 
   /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
-  budgetAfter({ id, budget, next }: BudgetPart, action: EnabledStep): number {
-    if (action.cost === null) return id;
-    let nextBudgetId = next.get(action.costKey);
+  budgetAfter({ id, budget, nextIdByCostKey }: BudgetPart, action: EnabledStep): number {
+    if (action.budgetKind === null) return id;
+    let nextBudgetId = nextIdByCostKey.get(action.costKey);
     if (nextBudgetId === undefined) {
       const remainingBudget = spendBudget(budget, action);
-      next.set(action.costKey, (nextBudgetId = remainingBudget === null ? 0 : this.budget(remainingBudget).id));
+      nextIdByCostKey.set(
+        action.costKey,
+        (nextBudgetId = remainingBudget === null ? 0 : this.internBudget(remainingBudget).id),
+      );
     }
     return nextBudgetId;
   }
@@ -171,15 +187,15 @@ export class StateParts<Ghost> {
   private transition(before: NodePart, input: ModelEvent['input']): NodeTransition {
     const { options, bounds } = this.model;
     const result = stepNode(before, input, options);
-    const nextNode = result.after === before ? before : this.node(result.after);
-    const response = result.response === undefined ? null : this.flight(result.response);
-    const id = this.events++;
+    const nextNode = result.after === before ? before : this.internNode(result.after);
+    const response = result.response === undefined ? null : this.internMessage(result.response);
+    const id = this.eventCount++;
     const eventKey = this.eventKeyOf({ id, input, before, after: nextNode, response });
     const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
     const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
-    this.bytes += OBJECT_BYTES.transition;
+    this.estimatedBytes += OBJECT_BYTES.transition;
     return { id, input, before, after: nextNode, slot: server.id - 1, response, eventKey, isWithinBounds };
   }
 
@@ -195,9 +211,9 @@ export class StateParts<Ghost> {
     const key = shapeKey(logShape(log));
     if (!this.logs.has(key)) {
       this.logs.set(key, log);
-      this.bytes += log.length * OBJECT_BYTES.entry;
+      this.estimatedBytes += log.length * OBJECT_BYTES.entry;
     }
-    return serverOf(id, persistentOf(currentTerm, votedFor, this.logs.get(key)!), volatile);
+    return createServerState(id, createPersistentState(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
 
   private intern<Kind extends Part<Ghost>>(shape: HashShape, createPart: (id: number) => Kind): Kind {
@@ -207,7 +223,7 @@ export class StateParts<Ghost> {
       part = createPart(this.fingerprints.register(shape));
       this.byKey.set(key, part);
       this.byId[part.id] = part;
-      this.bytes += OBJECT_BYTES.part;
+      this.estimatedBytes += OBJECT_BYTES.part;
     }
     return part as Kind;
   }

@@ -2,17 +2,23 @@
  * Clears the server fields that cannot affect a search, so that servers that differ only in those fields are one state.
  */
 import { lastIndex, NOBODY, type Role, type Server } from '../../raft/index.ts';
-import { extrasIn, leaderRoleOf, serverOf, volatileOf, writesOf } from '../../raft/core/state.ts';
+import {
+  leaderExtrasOf,
+  createLeaderRole,
+  createServerState,
+  createVolatileState,
+  createWriteProgress,
+} from '../../raft/core/state.ts';
 import type { RaftModel } from './types.ts';
 
 /** The disk write counters of a server that has not written anything. */
-const NO_WRITES = writesOf(0, 0, 0, 0);
+const NO_WRITES = createWriteProgress(0, 0, 0, 0);
 
 export function createStateReducer({
   options,
   bounds,
   nodes,
-  seesClients,
+  observesClientResponses,
   readMode,
 }: RaftModel<unknown>): (server: Server) => Server {
   // PreVote (PV-2) and follower reads (RI-5) need leaderId. Otherwise it only redirects clients, and a search sends
@@ -28,12 +34,18 @@ export function createStateReducer({
     if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
     const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
     // `pending` holds the client requests that await a response, which matter only if the query observes clients.
-    return leaderRoleOf(role.nextIndex, role.matchIndex, sentIndex, seesClients ? role.pending : [], extrasIn(role));
+    return createLeaderRole(
+      role.nextIndex,
+      role.matchIndex,
+      sentIndex,
+      observesClientResponses ? role.pending : [],
+      leaderExtrasOf(role),
+    );
   }
 
   return (server) => {
     const { commitIndex, lastApplied, leaderId, reads } = server.volatile;
-    const volatile = volatileOf(
+    const volatile = createVolatileState(
       commitIndex,
       lastApplied,
       keepsLeaderId ? leaderId : NOBODY,
@@ -41,6 +53,6 @@ export function createStateReducer({
       NO_WRITES,
       reads,
     );
-    return serverOf(server.id, server.persistent, volatile);
+    return createServerState(server.id, server.persistent, volatile);
   };
 }

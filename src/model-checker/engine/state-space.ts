@@ -17,22 +17,22 @@ import { type ObsoleteMessageTest, obsoleteMessageTest } from './obsolete-messag
 import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts';
 
 export type StateRow = Int32Array;
-type MessageChoiceKind = Extract<ModelChoice, { flight: unknown }>['do'];
+type MessageChoiceKind = Extract<ModelChoice, { rpc: unknown }>['do'];
 const NO_SLOT = -1;
 
 export class StateSpace<Ghost> {
   readonly parts: StateParts<Ghost>;
-  readonly first: StateRow;
+  readonly initialState: StateRow;
   /** The state after the step being visited. The next step overwrites it. */
-  readonly next: StateRow;
+  readonly nextState: StateRow;
   private readonly model: RaftModel<Ghost>;
-  private readonly earlierMessages: readonly MessagePart[];
+  private readonly preexistingMessages: readonly MessagePart[];
   private readonly participates: readonly boolean[];
   private readonly isObsolete: ObsoleteMessageTest | null;
   /** Indexes into a state row. */
-  private readonly ghost: number;
-  private readonly budget: number;
-  private readonly flights: number;
+  private readonly ghostSlot: number;
+  private readonly budgetSlot: number;
+  private readonly firstMessageSlot: number;
 
   // These fields describe the step being visited.
   private state: StateRow;
@@ -40,57 +40,57 @@ export class StateSpace<Ghost> {
   private visit: () => void = () => {};
   private choice: ModelChoice | MessageChoiceKind = 'request';
   private message: MessagePart | null = null;
-  private fate: ResponseFate = 'arrives';
+  private replyFate: ResponseFate = 'arrives';
   private readonly events: NodeTransition[] = [];
   private eventCount = 0;
 
   constructor(model: RaftModel<Ghost>) {
-    const { nodes, observer, bounds, flights = [], earlierMessages = [] } = model;
+    const { nodes, observer, bounds, messagesInFlight = [], preexistingMessages = [] } = model;
     const parts = (this.parts = new StateParts(model));
     this.model = model;
     this.isObsolete = obsoleteMessageTest(model);
-    this.earlierMessages = [...new Set(earlierMessages.map((flight) => parts.flight(flight)))];
+    this.preexistingMessages = [...new Set(preexistingMessages.map((flight) => parts.internMessage(flight)))];
     this.participates = nodes.map(({ server }) => bounds.participants?.includes(server.id) ?? true);
-    this.ghost = nodes.length;
-    this.budget = nodes.length + 1;
-    this.flights = nodes.length + 2;
+    this.ghostSlot = nodes.length;
+    this.budgetSlot = nodes.length + 1;
+    this.firstMessageSlot = nodes.length + 2;
     const initialParts = [
-      ...nodes.map((node) => parts.node(node)),
-      parts.ghost(observer.initial),
-      parts.budget(initialBudget(model)),
-      ...flights.map((flight) => parts.flight(flight)),
+      ...nodes.map((node) => parts.internNode(node)),
+      parts.internGhostState(observer.initialState),
+      parts.internBudget(initialBudget(model)),
+      ...messagesInFlight.map((flight) => parts.internMessage(flight)),
     ];
-    this.state = this.first = new Int32Array(this.flights + (bounds.flights ?? 0));
-    this.first.set(initialParts.map(({ id }) => id));
-    this.next = this.first.slice();
+    this.state = this.initialState = new Int32Array(this.firstMessageSlot + (bounds.messagesInFlight ?? 0));
+    this.initialState.set(initialParts.map(({ id }) => id));
+    this.nextState = this.initialState.slice();
   }
 
   /** Visits every step from `state` within the bounds, always in the same order. Some steps don't change the state. */
-  each(state: StateRow, visit: () => void): void {
+  forEachStep(state: StateRow, visit: () => void): void {
     const { parts } = this;
     this.state = state;
     this.before = null;
     this.visit = visit;
-    const budget = parts.partById<BudgetPart>(state[this.budget]!);
-    for (const flight of this.earlierMessages) this.deliver('arrive', flight, null, NO_SLOT);
-    for (let slot = 0; slot < budget.budget.servers; slot++) {
+    const budget = parts.partById<BudgetPart>(state[this.budgetSlot]!);
+    for (const messagePart of this.preexistingMessages) this.deliver('deliver', messagePart, null, NO_SLOT);
+    for (let slot = 0; slot < budget.budget.serverCount; slot++) {
       if (this.participates[slot]) this.visitStepsFrom(parts.partById<NodePart>(state[slot]!), budget);
     }
-    for (let slot = this.flights; slot < state.length; slot++) {
+    for (let slot = this.firstMessageSlot; slot < state.length; slot++) {
       if (state[slot] === 0) continue;
-      const flight = parts.partById<MessagePart>(state[slot]!);
-      this.deliver('arrive', flight, null, slot);
-      this.deliver('duplicate', flight, null, NO_SLOT);
-      this.beginStep('lose', flight);
-      this.next[slot] = 0;
+      const messagePart = parts.partById<MessagePart>(state[slot]!);
+      this.deliver('deliver', messagePart, null, slot);
+      this.deliver('duplicate', messagePart, null, NO_SLOT);
+      this.beginStep('drop', messagePart);
+      this.nextState[slot] = 0;
       this.endStep();
     }
   }
 
   /** Whether the step that is being visited leads to another state. */
-  changes(): boolean {
-    const { state, next } = this;
-    for (let slot = 0; slot < state.length; slot++) if (state[slot] !== next[slot]) return true;
+  stepChangesState(): boolean {
+    const { state, nextState } = this;
+    for (let slot = 0; slot < state.length; slot++) if (state[slot] !== nextState[slot]) return true;
     return false;
   }
 
@@ -102,59 +102,61 @@ export class StateSpace<Ghost> {
 
   /** Returns the step being visited. */
   currentStep(): ModelStep<Ghost> {
-    const before = (this.before ??= this.cluster(this.state));
-    const after = this.changes() ? this.cluster(this.next) : before;
+    const before = (this.before ??= this.toCluster(this.state));
+    const after = this.stepChangesState() ? this.toCluster(this.nextState) : before;
     return { before, choice: this.currentChoice(), events: this.events.slice(0, this.eventCount), after };
   }
 
-  cluster(state: StateRow): ModelCluster<Ghost> {
+  toCluster(state: StateRow): ModelCluster<Ghost> {
     const { parts } = this;
-    const { budget } = parts.partById<BudgetPart>(state[this.budget]!);
+    const { budget } = parts.partById<BudgetPart>(state[this.budgetSlot]!);
     const nodes = [];
-    for (let slot = 0; slot < budget.servers; slot++) nodes.push(parts.partById<NodePart>(state[slot]!));
-    const flights = [];
-    for (let slot = this.flights; slot < state.length; slot++) {
-      if (state[slot] !== 0) flights.push(parts.partById<MessagePart>(state[slot]!).flight);
+    for (let slot = 0; slot < budget.serverCount; slot++) nodes.push(parts.partById<NodePart>(state[slot]!));
+    const messagesInFlight = [];
+    for (let slot = this.firstMessageSlot; slot < state.length; slot++) {
+      if (state[slot] !== 0) messagesInFlight.push(parts.partById<MessagePart>(state[slot]!).modelMessage);
     }
-    const { ghost } = parts.partById<GhostPart<Ghost>>(state[this.ghost]!);
-    return { nodes, servers: nodes.map(({ server }) => server), flights, ghost };
+    const { ghost: ghostState } = parts.partById<GhostPart<Ghost>>(state[this.ghostSlot]!);
+    return { nodes, servers: nodes.map(({ server }) => server), messagesInFlight, ghostState };
   }
 
   private currentChoice(): ModelChoice {
-    const { choice, message, fate } = this;
+    const { choice, message, replyFate } = this;
     if (typeof choice !== 'string') return choice;
-    const { flight } = message!;
-    return choice === 'send' || choice === 'lose' ? { do: choice, flight } : { do: choice, flight, answer: fate };
+    const { modelMessage } = message!;
+    return choice === 'send' || choice === 'drop'
+      ? { do: choice, rpc: modelMessage }
+      : { do: choice, rpc: modelMessage, replyFate };
   }
 
   private visitStepsFrom(node: NodePart, budget: BudgetPart): void {
     const { actions, requests } = this.parts.enabledSteps(node);
     for (const { request, heartbeat } of requests) {
-      if (!this.participates[request.to]) continue;
+      if (!this.participates[request.receiverSlot]) continue;
       this.deliver('request', request, heartbeat, NO_SLOT);
       const freeSlot = this.findFreeSlot(request, this.state);
       if (freeSlot === NO_SLOT) continue;
       this.beginStep('send', request);
       if (heartbeat !== null) this.apply(heartbeat);
-      this.next[freeSlot] = request.id;
+      this.nextState[freeSlot] = request.id;
       this.endStep();
     }
     for (const action of actions) {
       const remainingBudgetId = this.parts.budgetAfter(budget, action);
-      if (remainingBudgetId === 0 || (action.cost === 'transfers' && this.transfersToDownServer(action.choice)))
+      if (remainingBudgetId === 0 || (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice)))
         continue;
       this.beginStep(action.choice, null);
       this.apply(action.transition);
       // An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything
       // new.
-      if (this.changes()) this.next[this.budget] = remainingBudgetId;
+      if (this.stepChangesState()) this.nextState[this.budgetSlot] = remainingBudgetId;
       this.endStep();
     }
   }
 
   /** Whether the choice transfers leadership to a server that is down. The search skips such transfers. */
   private transfersToDownServer(choice: ModelChoice): boolean {
-    return choice.do === 'transfer' && this.parts.partById<NodePart>(this.state[choice.to - 1]!).down;
+    return choice.do === 'transfer' && this.parts.partById<NodePart>(this.state[choice.to - 1]!).isDown;
   }
 
   /**
@@ -163,51 +165,51 @@ export class StateSpace<Ghost> {
    */
   private deliver(
     choice: MessageChoiceKind,
-    flight: MessagePart,
+    messagePart: MessagePart,
     heartbeat: NodeTransition | null,
     slot: number,
   ): void {
-    const { next } = this;
-    this.beginStep(choice, flight);
-    if (slot !== NO_SLOT) next[slot] = 0;
+    const { nextState } = this;
+    this.beginStep(choice, messagePart);
+    if (slot !== NO_SLOT) nextState[slot] = 0;
     if (heartbeat !== null) this.apply(heartbeat);
-    const arrival = this.arrivalOf(flight);
+    const arrival = this.arrivalOf(messagePart);
     if (arrival === null) return;
     this.apply(arrival);
     const { response } = arrival;
     if (response === null) return this.endStep();
     const reply = this.arrivalOf(response);
     const replyMatters = reply === null || this.visitWithReply(reply);
-    // A lost reply needs its own step if the reply has an effect, or if the query rules out (`avoids`) some steps.
-    if (replyMatters || this.model.avoids !== undefined) this.endStep('lost');
-    const freeSlot = this.findFreeSlot(response, next);
+    // A lost reply needs its own step if the reply has an effect, or if the query rules out some steps.
+    if (replyMatters || this.model.excludesStep !== undefined) this.endStep('lost');
+    const freeSlot = this.findFreeSlot(response, nextState);
     if (freeSlot === NO_SLOT) return;
-    next[freeSlot] = response.id;
-    this.endStep('late');
+    nextState[freeSlot] = response.id;
+    this.endStep('delayed');
   }
 
   /**
    * Visits the step with its reply delivered, and then undoes the reply. Returns whether the reply changed the state.
    */
   private visitWithReply(reply: NodeTransition): boolean {
-    const { next } = this;
-    const node = next[reply.slot]!;
-    const ghost = next[this.ghost]!;
+    const { nextState } = this;
+    const node = nextState[reply.slot]!;
+    const ghost = nextState[this.ghostSlot]!;
     this.apply(reply);
     this.endStep();
-    const replyMatters = next[reply.slot] !== node || next[this.ghost] !== ghost;
-    next[reply.slot] = node;
-    next[this.ghost] = ghost;
+    const replyMatters = nextState[reply.slot] !== node || nextState[this.ghostSlot] !== ghost;
+    nextState[reply.slot] = node;
+    nextState[this.ghostSlot] = ghost;
     this.eventCount--;
     return replyMatters;
   }
 
   /** Returns the effect of delivering the message, or null if it cannot be delivered now. */
-  private arrivalOf(flight: MessagePart): NodeTransition | null {
-    const slot = flight.to;
-    const node = this.parts.partById<NodePart>(this.next[slot]!);
-    if (node.down || !this.participates[slot]) return null;
-    const arrival = this.parts.arrival(node, flight);
+  private arrivalOf(messagePart: MessagePart): NodeTransition | null {
+    const slot = messagePart.receiverSlot;
+    const node = this.parts.partById<NodePart>(this.nextState[slot]!);
+    if (node.isDown || !this.participates[slot]) return null;
+    const arrival = this.parts.deliveryTransition(node, messagePart);
     return arrival.isWithinBounds ? arrival : null;
   }
 
@@ -217,7 +219,7 @@ export class StateSpace<Ghost> {
    */
   private findFreeSlot({ id }: MessagePart, state: StateRow): number {
     let freeSlot = NO_SLOT;
-    for (let slot = state.length - 1; slot >= this.flights; slot--) {
+    for (let slot = state.length - 1; slot >= this.firstMessageSlot; slot--) {
       if (state[slot] === id) return NO_SLOT;
       if (state[slot] === 0) freeSlot = slot;
     }
@@ -225,23 +227,23 @@ export class StateSpace<Ghost> {
   }
 
   private beginStep(choice: ModelChoice | MessageChoiceKind, message: MessagePart | null): void {
-    const { state, next } = this;
-    for (let slot = 0; slot < state.length; slot++) next[slot] = state[slot]!;
+    const { state, nextState } = this;
+    for (let slot = 0; slot < state.length; slot++) nextState[slot] = state[slot]!;
     this.choice = choice;
     this.message = message;
     this.eventCount = 0;
   }
 
   private apply(transition: NodeTransition): void {
-    const { next, ghost } = this;
-    next[transition.slot] = transition.after.id;
-    if (transition.eventKey >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
+    const { nextState, ghostSlot } = this;
+    nextState[transition.slot] = transition.after.id;
+    if (transition.eventKey >= 0) nextState[ghostSlot] = this.parts.ghostAfter(nextState[ghostSlot]!, transition);
     this.events[this.eventCount++] = transition;
   }
 
   private endStep(fate: ResponseFate = 'arrives'): void {
-    this.fate = fate;
-    this.visitWithoutObsolete(this.isObsolete === null ? this.next.length : this.flights);
+    this.replyFate = fate;
+    this.visitWithoutObsolete(this.isObsolete === null ? this.nextState.length : this.firstMessageSlot);
   }
 
   /**
@@ -249,27 +251,32 @@ export class StateSpace<Ghost> {
    * if the reply has a different fate.
    */
   private visitWithoutObsolete(slot: number): void {
-    const { next } = this;
-    for (; slot < next.length; slot++) {
-      const id = next[slot]!;
+    const { nextState } = this;
+    for (; slot < nextState.length; slot++) {
+      const id = nextState[slot]!;
       if (id === 0 || !this.becomesObsolete(slot)) continue;
-      next[slot] = 0;
+      nextState[slot] = 0;
       this.visitWithoutObsolete(slot + 1);
-      next[slot] = id;
+      nextState[slot] = id;
       return;
     }
-    if (!this.model.avoids?.(this.currentStep())) this.visit();
+    if (!this.model.excludesStep?.(this.currentStep())) this.visit();
   }
 
   /** A message can only have become obsolete if it is new, or if the step changed its sender or receiver. */
   private becomesObsolete(slot: number): boolean {
-    const { state, next, parts } = this;
-    const { flight, from, to } = parts.partById<MessagePart>(next[slot]!);
-    if (next[slot] === state[slot] && next[from] === state[from] && next[to] === state[to]) return false;
+    const { state, nextState, parts } = this;
+    const { modelMessage, senderSlot, receiverSlot } = parts.partById<MessagePart>(nextState[slot]!);
+    if (
+      nextState[slot] === state[slot] &&
+      nextState[senderSlot] === state[senderSlot] &&
+      nextState[receiverSlot] === state[receiverSlot]
+    )
+      return false;
     return this.isObsolete!(
-      flight,
-      parts.partById<NodePart>(next[from]!).server,
-      parts.partById<NodePart>(next[to]!).server,
+      modelMessage,
+      parts.partById<NodePart>(nextState[senderSlot]!).server,
+      parts.partById<NodePart>(nextState[receiverSlot]!).server,
     );
   }
 }

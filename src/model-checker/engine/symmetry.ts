@@ -10,7 +10,7 @@ import type { ServerId } from '../../raft/index.ts';
 
 /** Returns a shape in which two servers have the same hash only if swapping their ids leaves the model unchanged. */
 export function symmetryClasses(model: RaftModel<unknown>): HashShape {
-  const { options, bounds, nodes, namedServers = [], earlierMessages = [], newServers: newServerCount = 0 } = model;
+  const { options, bounds, nodes, namedServers = [], preexistingMessages = [], newServerCount = 0 } = model;
   const shape = emptyShape();
   addServers(shape, ...options.voters);
   addServers(shape, ...(bounds.participants ?? []));
@@ -19,8 +19,8 @@ export function symmetryClasses(model: RaftModel<unknown>): HashShape {
   for (const id of [...namedServers, ...futureServers]) addServers(shape, id);
   // For messages sent before the search, fix the id of the server that made the request. Servers that got identical
   // requests from it remain interchangeable.
-  for (const id of new Set(earlierMessages.map(requesterOf))) addServers(shape, id);
-  addShapes(shape, ...earlierMessages.map(shapeWithRequester));
+  for (const id of new Set(preexistingMessages.map(requesterOf))) addServers(shape, id);
+  addShapes(shape, ...preexistingMessages.map(shapeWithRequester));
   return shape;
 }
 

@@ -6,12 +6,12 @@ import type { HashShape } from './shape.ts';
 /** A server together with its environment. Its disk writes complete immediately. */
 export interface ModelNode {
   readonly server: Server;
-  readonly down: boolean;
+  readonly isDown: boolean;
   /**
-   * The state on disk, if it differs from the server's. That happens only between a restart under a broken rule and the
+   * The state on disk, if it differs from the server's. That happens only between a restart with a disabled rule and the
    * next write.
    */
-  readonly disk?: Persistent | undefined;
+  readonly diskState?: Persistent | undefined;
   /**
    * The requests sent in the current role and term that a heartbeat would not resend. Each of them may still arrive.
    */
@@ -23,9 +23,9 @@ export interface ModelCluster<Ghost = unknown> {
   /** In order of server id, starting with S1. */
   readonly nodes: readonly ModelNode[];
   readonly servers: readonly Server[];
-  /** The messages in flight. Always empty if `bounds.flights` is 0. */
-  readonly flights: readonly ModelMessage[];
-  readonly ghost: Ghost;
+  /** The messages in flight. Always empty if `bounds.messagesInFlight` is 0. */
+  readonly messagesInFlight: readonly ModelMessage[];
+  readonly ghostState: Ghost;
 }
 
 /** One input handled by one server. Within a search, equal events are the same object. */
@@ -35,7 +35,7 @@ export interface ModelEvent {
   readonly before: ModelNode;
   readonly after: ModelNode;
   /** The reply, if the input is a request. */
-  readonly response: { readonly flight: ModelMessage } | null;
+  readonly response: { readonly modelMessage: ModelMessage } | null;
 }
 
 /** One choice, its events, and the cluster before and after it. */
@@ -51,7 +51,7 @@ export interface ModelStep<Ghost = unknown> {
  * fewer search states.
  */
 export interface GhostObserver<Ghost> {
-  readonly initial: Ghost;
+  readonly initialState: Ghost;
   /**
    * Returns a cache key, or null if the event never changes the ghost state. Events with the same key must have the
    * same effect. The event's `id` is always a valid key.
@@ -61,22 +61,22 @@ export interface GhostObserver<Ghost> {
    * Returns the ghost state after the event. This must be pure, because its result is cached by ghost state and event
    * key.
    */
-  after(ghost: Ghost, event: ModelEvent): Ghost;
+  nextState(ghost: Ghost, event: ModelEvent): Ghost;
   /** Adds the ghost state to `shape`. Ghost states with equal shapes are treated as equal. */
-  describe(shape: HashShape, ghost: Ghost): void;
+  addToShape(shape: HashShape, ghost: Ghost): void;
 }
 
 /** The limits of a search. Actions are counted from the start of the search. */
 export interface ModelBounds {
   /** The highest term in which a server may start an election. */
   readonly term: Term;
-  /** These four are unlimited by default. `entries` is the log length at which a leader gets no more client writes. */
+  /** These four are unlimited by default. A leader whose log has reached `maxLogLength` gets no more writes. */
   readonly steps?: number;
-  readonly entries?: number;
+  readonly maxLogLength?: number;
   readonly writes?: number;
   readonly crashes?: number;
-  /** These four default to 0. `flights` is the number of messages that may stay in flight between steps. */
-  readonly flights?: number;
+  /** These four default to 0. `messagesInFlight` applies between steps, and `changes` counts membership changes. */
+  readonly messagesInFlight?: number;
   readonly snapshots?: number;
   readonly changes?: number;
   readonly transfers?: number;
@@ -92,33 +92,33 @@ export interface RaftModel<Ghost> {
   readonly bounds: ModelBounds;
   readonly nodes: readonly ModelNode[];
   readonly observer: GhostObserver<Ghost>;
-  /** The messages in flight at the start. They count toward `bounds.flights`. */
-  readonly flights?: readonly ModelMessage[];
+  /** The messages in flight at the start. They count toward `bounds.messagesInFlight`. */
+  readonly messagesInFlight?: readonly ModelMessage[];
   /**
    * Messages sent before the start. Each may arrive at any time and any number of times, so states don't need to store
    * them.
    */
-  readonly earlierMessages?: readonly ModelMessage[];
+  readonly preexistingMessages?: readonly ModelMessage[];
   /** The number of nodes at the end of `nodes` that don't exist until a membership change adds them. */
-  readonly newServers?: number;
+  readonly newServerCount?: number;
   /** The servers that the query refers to by id. Runs that differ only in the ids of other servers count as one. */
   readonly namedServers?: readonly ServerId[];
-  /** Whether entries record their creator. This is needed if a broken rule can give a term two leaders. */
+  /** Whether entries record their creator. This is needed if a disabled rule can give a term two leaders. */
   readonly recordsEntryCreators?: boolean;
   /**
    * Whether the query can observe that a server is down. If not, a crash is modeled as an immediate restart, because an
    * idle server looks the same as a crashed one.
    */
-  readonly seesCrashes?: boolean;
+  readonly observesCrashes?: boolean;
   /** Whether the query can observe message deliveries, including those that change nothing. */
-  readonly seesMessages?: boolean;
+  readonly observesDeliveries?: boolean;
   readonly readMode?: ReadMode;
   /** Whether the query can observe client responses, in which case leaders must keep their pending requests. */
-  readonly seesClients?: boolean;
+  readonly observesClientResponses?: boolean;
   /** Returns the serialized state machine after entry `index`, for a snapshot. */
-  readonly stateAt?: (log: Log, index: Index) => string;
+  readonly snapshotDataAt?: (log: Log, index: Index) => string;
   /** Returns true for steps that the search must not take. */
-  avoids?(step: ModelStep<Ghost>): boolean;
+  excludesStep?(step: ModelStep<Ghost>): boolean;
 }
 
 /**

@@ -40,11 +40,11 @@ export const messageShape = memoizeShape<ModelMessage>((shape, { from, to, messa
   if ('lastConfig' in message) addConfigurationShape(shape, message.lastConfig);
 });
 
-export function nodeShape({ server: { id, persistent, volatile }, down, disk, outbox }: ModelNode): HashShape {
+export function nodeShape({ server: { id, persistent, volatile }, isDown, diskState, outbox }: ModelNode): HashShape {
   const shape = emptyShape();
-  addValue(shape, down, volatile.commitIndex, volatile.lastApplied);
+  addValue(shape, isDown, volatile.commitIndex, volatile.lastApplied);
   for (const server of [id, volatile.leaderId]) addServers(shape, server);
-  for (const { currentTerm, votedFor, log } of [persistent, disk ?? persistent]) {
+  for (const { currentTerm, votedFor, log } of [persistent, diskState ?? persistent]) {
     addValue(shape, currentTerm);
     addServers(shape, votedFor);
     addShapes(shape, logShape(log));

@@ -4,7 +4,7 @@ import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.
 import { isLeading } from '../engine/predicates.ts';
 import { stepServer } from '../engine/server-step.ts';
 import { reachesGoal } from '../engine/scripted-steps.ts';
-import { NO_GHOST } from '../engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelEvent, SearchGoal, ModelStep } from '../engine/types.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import { EventMark, type SimEvent, type World } from '../../sim/index.ts';
@@ -44,12 +44,12 @@ function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): Sea
   // The scope says what the search must be able to observe to detect the condition.
   const scope = SUPPORTED_CONDITIONS[name];
   return {
-    observer: NO_GHOST,
+    observer: NO_GHOST_STATE,
     goal: goalOf(preparedWorld, condition),
     namedServers: args['server'] ? [Number(args['server'])] : [],
-    seesCrashes: scope === 'crashes' || scope === 'cluster',
-    seesMessages: scope === 'messages',
-    seesClients: scope === 'clients',
+    observesCrashes: scope === 'crashes' || scope === 'cluster',
+    observesDeliveries: scope === 'messages',
+    observesClientResponses: scope === 'clients',
   };
 }
 
@@ -58,10 +58,10 @@ export function avoidCondition(target: SearchTarget, preparedWorld: World, condi
   const avoidedTarget = becomesTrueTarget(preparedWorld, condition);
   return {
     ...target,
-    avoids: (step) => reachesGoal(avoidedTarget.goal, step) || target.avoids?.(step) === true,
+    excludesStep: (step) => reachesGoal(avoidedTarget.goal, step) || target.excludesStep?.(step) === true,
     namedServers: [...(target.namedServers ?? []), ...(avoidedTarget.namedServers ?? [])],
-    seesCrashes: Boolean(target.seesCrashes || avoidedTarget.seesCrashes),
-    seesClients: Boolean(target.seesClients || avoidedTarget.seesClients),
+    observesCrashes: Boolean(target.observesCrashes || avoidedTarget.observesCrashes),
+    observesClientResponses: Boolean(target.observesClientResponses || avoidedTarget.observesClientResponses),
   };
 }
 
@@ -74,14 +74,14 @@ function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoa
     };
   }
   const world = createProxyWorld(preparedWorld);
-  const ghost = world.ghost!;
+  const ghost = world.ghostState!;
   const isConditionTrue = predicateFor(name);
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')
     return { matchesEvent: memoizeByEvent((event) => isConditionTrue(world, replayEvent(world, ghost, event), args)) };
 
   const replayIfRelevant = memoizeByEvent((event): SimEvent | null => {
     const simEvent = replayEvent(world, ghost, event);
-    return (simEvent.marks & (EventMark.role | EventMark.vote | EventMark.apply)) === 0 ? null : simEvent;
+    return (simEvent.marks & (EventMark.roleChange | EventMark.vote | EventMark.apply)) === 0 ? null : simEvent;
   });
   const matchesStep = ({ before, events }: ModelStep): boolean => {
     const nodes = before.nodes.slice();

@@ -1,6 +1,6 @@
 /** Search goals for elections: whether a server can win, and whether it can vote for a given candidate. */
 import { isLeading } from '../engine/predicates.ts';
-import { NO_GHOST } from '../engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';
 import type { World } from '../../sim/index.ts';
 import type { ElectionQuery, VoteQuery } from '../types.ts';
@@ -10,9 +10,9 @@ import { existingEntry } from './entry-lookup.ts';
 
 const isElection = ({ before, after }: ModelEvent): boolean => isLeading(after.server) && !isLeading(before.server);
 
-export function winsTarget(
+export function electionWinTarget(
   world: World,
-  { server, term, next: mustWinNext, lacking: missingIndex, lackingTerm: missingTerm }: ElectionQuery,
+  { server, term, mustWinNext, missingEntryIndex: missingIndex, missingEntryTerm: missingTerm }: ElectionQuery,
 ): SearchTarget<null> {
   const missingEntry = missingIndex === undefined ? null : existingEntry(world, missingIndex, missingTerm);
   function isRequestedWin(event: ModelEvent): boolean {
@@ -26,17 +26,17 @@ export function winsTarget(
   const hasOtherWin = ({ events }: ModelStep): boolean =>
     events.some((event) => isElection(event) && !isRequestedWin(event));
   return {
-    observer: NO_GHOST,
+    observer: NO_GHOST_STATE,
     namedServers: [server],
     goal: { matchesEvent: isRequestedWin },
-    ...(mustWinNext && { avoids: hasOtherWin }),
+    ...(mustWinNext && { excludesStep: hasOtherWin }),
   };
 }
 
-export function votesTarget({ server, candidate, term }: VoteQuery): SearchTarget<null> {
+export function voteTarget({ server, candidate, term }: VoteQuery): SearchTarget<null> {
   const hasVoted = ({ servers }: ModelCluster): boolean => {
     const voter = servers[server - 1]?.persistent;
     return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
   };
-  return { observer: NO_GHOST, namedServers: [server, candidate], goal: { matchesState: hasVoted } };
+  return { observer: NO_GHOST_STATE, namedServers: [server, candidate], goal: { matchesState: hasVoted } };
 }

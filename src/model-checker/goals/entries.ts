@@ -1,6 +1,6 @@
 /** Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. */
 import { isLeading } from '../engine/predicates.ts';
-import { NO_GHOST } from '../engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
 import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
@@ -9,31 +9,31 @@ import { itemAt } from '../../sim/util/append-only-list.ts';
 import type { EntryQuery } from '../types.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
 import { entriesAt, existingEntry } from './entry-lookup.ts';
-import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
+import { type SafetyGhostState, safetyObserver } from './safety-observer.ts';
 
-export function entryLost(world: World, { index, term }: EntryQuery): SearchTarget<null> {
+export function entryLostTarget(world: World, { index, term }: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, index, term);
   // The search can't see the entries inside a snapshot, so check here whether an existing snapshot has a different
   // entry.
   // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = compactedLogs.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
-  return { observer: NO_GHOST, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
+  return { observer: NO_GHOST_STATE, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
-/** With a rule off, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
-export function committedLost(world: World): SearchTarget<SafetyGhost> {
+/** With a disabled rule, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
+export function committedEntryLostTarget(world: World): SearchTarget<SafetyGhostState> {
   return {
-    observer: safetyObserver(world, [], ['ledger']),
+    observer: safetyObserver(world, [], ['committedEntries']),
     goal: {
-      matchesState({ servers, ghost: { ghost } }) {
-        // `ledger` lists the committed entries. `guaranteesVoid` is set once a rule was off or a disk lost data.
-        const { items, length } = ghost.ledger;
+      matchesState({ servers, ghostState: { checkerState } }) {
+        const { items, length } = checkerState.committedRecords;
         for (let i = length - 1; i >= 0; i--) {
           const { entry } = items[i]!;
           if (isLost(entry, servers)) return true;
           // If every server has this entry, Log Matching (§5.3) implies that they have all earlier entries too.
-          if (!world.guaranteesVoid && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
+          if (!world.hasLostSafetyGuarantees && servers.every(({ persistent }) => holdsEntry(persistent.log, entry)))
+            break;
         }
         return false;
       },
@@ -41,19 +41,19 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
   };
 }
 
-export function entryOverwritten(world: World, query: EntryQuery): SearchTarget<null> {
+export function entryOverwrittenTarget(world: World, query: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, query.index, query.term);
   return eventTarget(query, (event) => overwrites(event, entry));
 }
 
-export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
-  const matchesStep = ({ before, events }: ModelStep<SafetyGhost>): boolean =>
+export function committedEntryOverwrittenTarget(world: World): SearchTarget<SafetyGhostState> {
+  const matchesStep = ({ before, events }: ModelStep<SafetyGhostState>): boolean =>
     events.some(
       (event) =>
         event.before.server.persistent.log !== event.after.server.persistent.log &&
-        toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
+        toArray(before.ghostState.checkerState.committedRecords).some(({ entry }) => overwrites(event, entry)),
     );
-  return { observer: safetyObserver(world, [], ['ledger']), goal: { matchesStep } };
+  return { observer: safetyObserver(world, [], ['committedEntries']), goal: { matchesStep } };
 }
 
 const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
@@ -61,7 +61,7 @@ const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean
   holdsEntry(before.server.persistent.log, entry) &&
   !holdsEntry(after.server.persistent.log, entry);
 
-export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
+export function entryCommittedTarget(world: World, query: EntryQuery): SearchTarget {
   const { index, server } = query;
   const isEntry = matcherFor(world, query);
   if (server !== undefined) {
@@ -73,19 +73,19 @@ export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
       return asLeader && commitsIndex && isEntry(entryAt(after.persistent.log, index));
     });
   }
-  const target: SearchTarget<SafetyGhost> = {
-    observer: safetyObserver(world, [], ['ledger']),
+  const target: SearchTarget<SafetyGhostState> = {
+    observer: safetyObserver(world, [], ['committedEntries']),
     goal: {
-      matchesState({ ghost: { ghost } }) {
-        const entry = itemAt(ghost.ledger, index - 1)?.entry;
-        return isEntry(entry) && isCommitted({ ...world, ghost }, entry!);
+      matchesState({ ghostState: { checkerState } }) {
+        const entry = itemAt(checkerState.committedRecords, index - 1)?.entry;
+        return isEntry(entry) && isCommitted({ ...world, ghostState: checkerState }, entry!);
       },
     },
   };
   return target;
 }
 
-export function entryApplied(world: World, query: EntryQuery): SearchTarget<null> {
+export function entryAppliedTarget(world: World, query: EntryQuery): SearchTarget<null> {
   const { index, server: requestedServer } = query;
   const isEntry = matcherFor(world, query);
   const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
@@ -105,9 +105,9 @@ export function entryApplied(world: World, query: EntryQuery): SearchTarget<null
 
 /** Looks for an event at the server that the question names, or at any server if it names none. */
 function eventTarget({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
-  if (server === undefined) return { observer: NO_GHOST, goal: { matchesEvent } };
+  if (server === undefined) return { observer: NO_GHOST_STATE, goal: { matchesEvent } };
   const goal = { matchesEvent: (event: ModelEvent) => event.after.server.id === server && matchesEvent(event) };
-  return { observer: NO_GHOST, namedServers: [server], goal };
+  return { observer: NO_GHOST_STATE, namedServers: [server], goal };
 }
 
 /** Returns a test for the query's entry. If no server has the entry yet, a leader of its term may still create it. */

@@ -10,7 +10,7 @@ import { newServersWithin } from '../model.ts';
 import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
 import { withServers, createProxyWorld } from './proxy-world.ts';
-import { type GhostField, type SafetyGhost, safetyObserver } from './safety-observer.ts';
+import { type GhostField, type SafetyGhostState, safetyObserver } from './safety-observer.ts';
 
 type Expectations = Readonly<Record<string, unknown>>;
 
@@ -19,7 +19,7 @@ export function expectationTarget(
   rawExpectations: Expectations,
   isNegated: boolean,
   bounds: ModelCheckBounds,
-): SearchTarget<SafetyGhost> {
+): SearchTarget<SafetyGhostState> {
   const {
     holds: intactProperties = [],
     breaks: propertiesToViolate = [],
@@ -35,24 +35,27 @@ export function expectationTarget(
   for (const id of namedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');
-  // The `ledger` is the list of committed entries.
-  if ('committed' in stateExpectations) ghostFields.push('ledger');
+  if ('committed' in stateExpectations) ghostFields.push('committedEntries');
   const proxy = createProxyWorld(preparedWorld);
   const checks = Object.entries(stateExpectations).map(([name, value]) => ({
     ...findExpectation(name)!,
     value: value as never,
   }));
 
-  function meetsExpectations({ nodes, ghost: { ghost, violatedProperties } }: ModelCluster<SafetyGhost>): boolean {
+  function meetsExpectations({
+    nodes,
+    ghostState: { checkerState, violatedProperties },
+  }: ModelCluster<SafetyGhostState>): boolean {
     if (
       intactProperties.some((id) => violatedProperties.includes(id)) ||
       !propertiesToViolate.every((id) => violatedProperties.includes(id))
     )
       return false;
-    proxy.ghost = ghost;
+    proxy.ghostState = checkerState;
     const world = withServers(proxy, nodes);
     if ('store' in stateExpectations) {
-      for (const node of world.nodes) node.machine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
+      for (const node of world.nodes)
+        node.stateMachine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
     }
     // The supported expectations read only `history.world`, so a stub history is enough.
     // A check returns '' if its expectation is met.
@@ -63,7 +66,7 @@ export function expectationTarget(
     observer: safetyObserver(preparedWorld, [...intactProperties, ...propertiesToViolate], ghostFields),
     goal: { matchesState: (cluster) => meetsExpectations(cluster) !== isNegated },
     namedServers,
-    seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in stateExpectations),
+    observesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in stateExpectations),
   };
 }
 

@@ -12,18 +12,18 @@ import {
   worldAfter,
 } from '../index.ts';
 import { parseQuery } from '../parser/query-parser.ts';
-import { runFrom } from '../problems.ts';
+import { buildRun } from '../problems.ts';
 import { checkQuery, findRun, replayFromStart } from '../testing/queries.ts';
 import { queryText } from '../text.ts';
 
-const withLogs = (...logs: string[]): World => worldAfter(runFrom({ servers: logs.length, logs }));
+const withLogs = (...logs: string[]): World => worldAfter(buildRun({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
 /** S1 can never be elected with its entry 3. */
 const UNELECTABLE_S1 = withLogs('2 3 4', '2 6', '2 6');
 const S3_BEHIND = withLogs('1 1', '1 1', '1');
 const EMPTY_LOGS = withLogs('', '', '');
 const withCommittedEntry = (): World =>
-  worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+  worldAfter(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
 
 function parse(text: string): ModelCheckQuery {
   const parseResult = parseQuery(text);
@@ -40,8 +40,8 @@ function startSearch(world: World, text: string): ModelCheck {
 const worldAfterFoundRun = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
 const isReachable = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
   checkQuery(world, parse(text), { steps: 7, ...bounds }).result?.kind === 'found';
-/** Returns the terms of the committed entries, which the simulator records in `ledger`. */
-const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
+const committedTerms = ({ ghostState }: World): number[] =>
+  toArray(ghostState!.committedRecords).map(({ entry }) => entry.term);
 
 describe('entries', () => {
   test.each([
@@ -77,7 +77,7 @@ describe('entries', () => {
     expect(isReachable(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
   });
 
-  test('a committed entry is overwritten only with a rule off', () => {
+  test('a committed entry is overwritten only with a disabled rule', () => {
     const world = withCommittedEntry();
     expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });

@@ -12,30 +12,30 @@ import { newServersWithin } from '../model.ts';
 import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
 import { avoidCondition, conditionTarget } from './conditions.ts';
-import { votesTarget, winsTarget } from './elections.ts';
+import { voteTarget, electionWinTarget } from './elections.ts';
 import {
-  committedLost,
-  committedOverwritten,
-  entryApplied,
-  entryCommitted,
-  entryLost,
-  entryOverwritten,
+  committedEntryLostTarget,
+  committedEntryOverwrittenTarget,
+  entryAppliedTarget,
+  entryCommittedTarget,
+  entryLostTarget,
+  entryOverwrittenTarget,
 } from './entries.ts';
 import { expectationTarget } from './expectations.ts';
 import { logsTarget } from './logs.ts';
 import { staleReadTarget } from './stale-read.ts';
-import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
+import { type SafetyGhostState, safetyObserver } from './safety-observer.ts';
 
 /** `query` must come from `resolveQuery`. Throws `UnsupportedQueryError`. */
 export function targetForQuery(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
   const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
   const target = targetForGoal(world, query, bounds);
-  const restrictedTarget = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
-  // `without` is a condition that must not become true during the run.
-  return query.without === undefined
+  const restrictedTarget =
+    query.downServers === undefined ? target : keepingDown(target, world, query.downServers, bounds);
+  return query.excludedCondition === undefined
     ? restrictedTarget
-    : avoidCondition(restrictedTarget, world, validateCondition(world, query.without, bounds));
+    : avoidCondition(restrictedTarget, world, validateCondition(world, query.excludedCondition, bounds));
 }
 
 /** Excludes `downServers` from the search. They have already crashed, and this keeps them from restarting. */
@@ -54,31 +54,30 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
   if ('server' in goal) requireServer(world, goal.server, newServersWithin(bounds));
   switch (goal.kind) {
     case 'entryLost':
-      return entryLost(world, goal);
+      return entryLostTarget(world, goal);
     case 'entryOverwritten':
-      return entryOverwritten(world, goal);
+      return entryOverwrittenTarget(world, goal);
     case 'entryCommitted':
-      return entryCommitted(world, goal);
+      return entryCommittedTarget(world, goal);
     case 'entryApplied':
-      return entryApplied(world, goal);
-    case 'committedLost':
-      return committedLost(world);
-    case 'committedOverwritten':
-      return committedOverwritten(world);
-    case 'wins':
-      return winsTarget(world, goal);
-    case 'votes':
+      return entryAppliedTarget(world, goal);
+    case 'committedEntryLost':
+      return committedEntryLostTarget(world);
+    case 'committedEntryOverwritten':
+      return committedEntryOverwrittenTarget(world);
+    case 'winsElection':
+      return electionWinTarget(world, goal);
+    case 'votesFor':
       requireServer(world, goal.candidate, newServersWithin(bounds));
-      return votesTarget(goal);
-    case 'breaks':
+      return voteTarget(goal);
+    case 'violatesProperty':
       return violationTarget(world, goal.property);
     case 'staleRead':
       if (bounds.reads === 0)
         throw new UnsupportedQueryError(
           'Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.',
         );
-      // `way` is the read mode.
-      return staleReadTarget(world, goal.way as ReadMode);
+      return staleReadTarget(world, goal.readMode as ReadMode);
     case 'condition': {
       const condition = validateCondition(world, goal.condition, bounds);
       return condition.name === 'violation'
@@ -86,7 +85,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
         : conditionTarget(world, condition);
     }
     case 'expect':
-      return expectationTarget(world, goal.expect, goal.not === true, bounds);
+      return expectationTarget(world, goal.expect, goal.isNegated === true, bounds);
     case 'logs':
       return logsTarget(world, goal.logs, bounds);
     case 'claim':
@@ -95,29 +94,29 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
 }
 
 function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
-  const { entries = Infinity, participants = voters } = claim.bounds;
+  const { maxLogLength = Infinity, participants = voters } = claim.bounds;
   const assumptions = [];
-  if (entries > 0 && entries < Infinity)
-    assumptions.push(`Clients stop writing once the leader’s log has ${pluralize(entries, 'entry', 'entries')}.`);
+  if (maxLogLength > 0 && maxLogLength < Infinity)
+    assumptions.push(`Clients stop writing once the leader’s log has ${pluralize(maxLogLength, 'entry', 'entries')}.`);
   if (participants !== voters) assumptions.push(`Only ${serverNames(participants)} send and receive messages.`);
-  const observer = commitObserver(clusterAfterScript(claim).ghost);
+  const observer = commitObserver(clusterAfterScript(claim).ghostState);
   return {
     observer,
     goal: claim,
     namedServers: claim.dependsOnServerIds ? voters : [],
-    seesMessages: true,
-    extraBounds: { entries, participants },
+    observesDeliveries: true,
+    extraBounds: { maxLogLength, participants },
     assumptions,
   };
 }
 
-function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhost> {
+function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhostState> {
   // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return {
     observer: safetyObserver(world, properties),
-    goal: { matchesState: ({ ghost }) => ghost.violatedProperties.length > 0 },
+    goal: { matchesState: ({ ghostState }) => ghostState.violatedProperties.length > 0 },
   };
 }
 

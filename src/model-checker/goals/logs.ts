@@ -1,5 +1,5 @@
 /** The search goal for whether the servers can end up with the given logs. */
-import { NO_GHOST } from '../engine/commit-ghost.ts';
+import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelStep } from '../engine/types.ts';
 import { type Log, termAt } from '../../raft/index.ts';
 import { pluralize } from '../../sim/util/english.ts';
@@ -9,7 +9,7 @@ import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 
 export function logsTarget(
-  { nodes, options, guaranteesVoid }: World,
+  { nodes, options, hasLostSafetyGuarantees }: World,
   logs: readonly PlannedLog[],
   { snapshots, writes, changes }: ModelCheckBounds,
 ): SearchTarget {
@@ -28,16 +28,21 @@ export function logsTarget(
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
-  const target = { observer: NO_GHOST, namedServers: nodes.map(({ id }) => id), goal: { matchesState } };
+  const target = { observer: NO_GHOST_STATE, namedServers: nodes.map(({ id }) => id), goal: { matchesState } };
 
   // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
   // prune it.
   const everyEntryNeedsWrite =
-    // No-op entries, broken rules (`guaranteesVoid`), membership changes and starting logs add other entries.
-    !options.noop && !guaranteesVoid && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
+    // No-op entries, disabled rules, membership changes and starting logs add other entries.
+    !options.noop &&
+    !hasLostSafetyGuarantees &&
+    changes === 0 &&
+    nodes.every(({ durable }) => durable.log.length === 0);
   const wastesWrite = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => isPrefixOf(after.servers[choice.server - 1]!.persistent.log, terms));
-  return everyEntryNeedsWrite && writes <= countDistinctEntries(logs) ? { ...target, avoids: wastesWrite } : target;
+  return everyEntryNeedsWrite && writes <= countDistinctEntries(logs)
+    ? { ...target, excludesStep: wastesWrite }
+    : target;
 }
 
 /** Whether the log's terms are a prefix of `terms`. */

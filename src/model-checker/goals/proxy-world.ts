@@ -6,7 +6,7 @@ import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import { serverBeforeInput } from '../engine/node-step.ts';
 import type { ModelEvent, ModelNode } from '../engine/types.ts';
 import { addServerNode } from '../../sim/engine/new-server.ts';
-import { forkGhost, type Ghost } from '../../sim/state/ghost.ts';
+import { forkGhost, type GhostState } from '../../sim/state/ghost.ts';
 import { beginEvent, setEventServer } from '../../sim/state/event-draft.ts';
 import { finishEvent } from '../../sim/engine/event-completion.ts';
 import { stepServer } from '../../sim/engine/raft-driver.ts';
@@ -15,7 +15,7 @@ import { EMPTY_STATE_MACHINE } from '../../sim/state/state-machine.ts';
 import { emptyList } from '../../sim/util/append-only-list.ts';
 import { MAX_NEW_SERVERS } from '../model.ts';
 
-export type ProxyWorld = Omit<World, 'ghost'> & { ghost: Ghost | null };
+export type ProxyWorld = Omit<World, 'ghostState'> & { ghostState: GhostState | null };
 
 export function createProxyWorld(preparedWorld: World): ProxyWorld {
   const world = forkWorld(preparedWorld);
@@ -29,21 +29,26 @@ export function withServers(world: World, nodes: readonly ModelNode[]): World {
   return { ...world, nodes: nodes.map((node) => toWorldNode(world, node)) };
 }
 
-function toWorldNode(world: World, { server, down, disk }: ModelNode): World['nodes'][number] {
+function toWorldNode(world: World, { server, isDown, diskState }: ModelNode): World['nodes'][number] {
   const node = nodeOf(world, server.id);
   node.server = server;
-  node.durable = disk ?? server.persistent;
-  node.status = down ? 'down' : 'up';
+  node.durable = diskState ?? server.persistent;
+  node.status = isDown ? 'down' : 'up';
   return node;
 }
 
 /** Replays a search event in the simulator. Afterward, `world` has the updated ghost state and any violations. */
-export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, keepsAppliedEntries = false): SimEvent {
+export function replayEvent(
+  world: ProxyWorld,
+  ghost: GhostState,
+  event: ModelEvent,
+  keepsAppliedEntries = false,
+): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
   const node = toWorldNode(world, before);
-  node.durableWrite = 0;
-  node.machine = { ...EMPTY_STATE_MACHINE, applied: input.type === 'restart' ? 0 : volatile.lastApplied };
+  node.lastDurableWriteId = 0;
+  node.stateMachine = { ...EMPTY_STATE_MACHINE, lastApplied: input.type === 'restart' ? 0 : volatile.lastApplied };
   node.requests = pendingRequests(event).map(({ request }) => ({
     type: 'ClientRequest',
     client: 1,
@@ -51,11 +56,11 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
     command: PLACEHOLDER_WRITE,
   }));
   // Discards the messages that the previous replay left in flight.
-  world.held = [];
+  world.heldMessages = [];
   world.violations = emptyList();
-  world.ghost = withoutCachedProgress(ghost);
-  if (!keepsAppliedEntries) world.ghost.applied = emptyList();
-  world.ghost.durable[id] = node.durable;
+  world.ghostState = withoutCachedProgress(ghost);
+  if (!keepsAppliedEntries) world.ghostState.firstApplications = emptyList();
+  world.ghostState.durable[id] = node.durable;
 
   const simEvent = beginEvent(world);
   setEventServer(world, node);
@@ -71,7 +76,14 @@ export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, 
   return simEvent;
 }
 
-const ENVELOPE_DEFAULTS = { id: 0, sentAt: 0, deliverAt: 0, sentBy: NO_EVENT, fate: 'arrive', duplicateOf: 0 } as const;
+const ENVELOPE_DEFAULTS = {
+  id: 0,
+  sentAt: 0,
+  deliverAt: 0,
+  sendEventId: NO_EVENT,
+  fate: 'arrive',
+  duplicateOf: 0,
+} as const;
 
 function pendingRequests({ input, before }: ModelEvent): readonly { readonly request: number }[] {
   const { role, reads = [] } = before.server.volatile;
@@ -82,10 +94,10 @@ function pendingRequests({ input, before }: ModelEvent): readonly { readonly req
  * Copies the ghost state and resets its progress in comparing logs, because one ghost state is shared by many states
  * with different logs.
  */
-function withoutCachedProgress(ghost: Ghost): Ghost {
+function withoutCachedProgress(ghost: GhostState): GhostState {
   const fork = forkGhost(ghost);
-  // For each server, `verified` is the index up to which its log is known to match the committed entries.
-  fork.verified.fill(0);
-  for (const { leaders } of fork.terms) for (const { seen: comparedIndexes } of leaders) comparedIndexes.fill(0);
+  fork.committedMatchIndex.fill(0);
+  for (const { leaders } of fork.activeTerms)
+    for (const { examinedIndex: comparedIndexes } of leaders) comparedIndexes.fill(0);
   return fork;
 }

@@ -12,13 +12,13 @@ import {
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
 import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
-import { allTerms, type Ghost, type LeaderGhost } from '../../sim/state/ghost.ts';
+import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
 import type { AppendOnlyList } from '../../sim/util/append-only-list.ts';
 import { replayEvent, createProxyWorld } from './proxy-world.ts';
 
-export interface SafetyGhost {
-  readonly ghost: Ghost;
+export interface SafetyGhostState {
+  readonly checkerState: GhostState;
   /** The violated properties, among those that the query is about. */
   readonly violatedProperties: readonly CheckId[];
 }
@@ -26,19 +26,19 @@ export interface SafetyGhost {
 /**
  * The parts of the ghost state that a search can track.
  * - `leaders`: the leaders of each term.
- * - `ledger`: the committed entries, and the acknowledgments that decide future commits.
- * - `entries`: every entry ever created.
- * - `applied`: the first entry applied at each index.
+ * - `committedEntries`: the committed entries, and the acknowledgments that decide future commits.
+ * - `createdEntries`: every entry ever created.
+ * - `appliedEntries`: the first entry applied at each index.
  */
-export type GhostField = 'leaders' | 'ledger' | 'entries' | 'applied';
+export type GhostField = 'leaders' | 'committedEntries' | 'createdEntries' | 'appliedEntries';
 
 const REQUIRED_FIELDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
   electionSafety: ['leaders'],
   leaderAppendOnly: [],
-  logMatching: ['entries'],
-  leaderCompleteness: ['ledger'],
-  stateMachineSafety: ['applied'],
-  commitRule: ['ledger'],
+  logMatching: ['createdEntries'],
+  leaderCompleteness: ['committedEntries'],
+  stateMachineSafety: ['appliedEntries'],
+  commitRule: ['committedEntries'],
   applyOrder: [],
 };
 
@@ -50,38 +50,40 @@ export function safetyObserver(
   preparedWorld: World,
   properties: readonly CheckId[],
   extraFields: readonly GhostField[] = [],
-): GhostObserver<SafetyGhost> {
+): GhostObserver<SafetyGhostState> {
   const world = createProxyWorld(preparedWorld);
   const trackedFields = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
   const findViolations = (earlierViolations: readonly CheckId[]) =>
     properties.filter(
       (id) =>
         earlierViolations.includes(id) ||
-        toArray(world.violations).some((violation) => violation.check === id && !comparesStates(violation)),
+        toArray(world.violations).some((violation) => violation.check === id && !comparesStateMachines(violation)),
     );
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
   const terms = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
-  // `guaranteesVoid` is set once a rule was off or a disk lost data.
-  const firstTerm = preparedWorld.guaranteesVoid ? 0 : Math.min(...terms);
+  const firstTerm = preparedWorld.hasLostSafetyGuarantees ? 0 : Math.min(...terms);
   return {
-    initial: { ghost: world.ghost!, violatedProperties: findViolations([]) },
+    initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
     eventKey: (event) => (trackedFields.size + properties.length === 0 ? null : eventKey(event, preparedWorld)),
-    after({ ghost, violatedProperties }, event) {
-      replayEvent(world, ghost, event, trackedFields.has('applied'));
-      return { ghost: world.ghost!, violatedProperties: findViolations(violatedProperties) };
+    nextState({ checkerState, violatedProperties }, event) {
+      replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
+      return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
     },
-    describe(shape, { ghost, violatedProperties }) {
+    addToShape(shape, { checkerState, violatedProperties }) {
       addValue(shape, ...violatedProperties);
-      if (trackedFields.has('ledger')) addShapes(shape, entryListShape(ghost.ledger));
-      if (trackedFields.has('applied')) addShapes(shape, entryListShape(ghost.applied));
-      const activeTerms = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
+      if (trackedFields.has('committedEntries')) addShapes(shape, entryListShape(checkerState.committedRecords));
+      if (trackedFields.has('appliedEntries')) addShapes(shape, entryListShape(checkerState.firstApplications));
+      const activeTerms = [...allTerms(checkerState)]
+        .filter(({ term }) => term >= firstTerm)
+        .sort((a, b) => a.term - b.term);
       for (const { term, leaders, entryRanges } of activeTerms) {
-        if (trackedFields.has('entries'))
+        if (trackedFields.has('createdEntries'))
           for (const { created: createdEntries } of entryRanges) addShapes(shape, entryListShape(createdEntries));
-        for (const leader of trackedFields.has('leaders') || trackedFields.has('ledger') ? leaders : []) {
+        for (const leader of trackedFields.has('leaders') || trackedFields.has('committedEntries') ? leaders : []) {
           addValue(shape, term);
           addServers(shape, leader.server);
-          if (trackedFields.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
+          if (trackedFields.has('committedEntries'))
+            describeUncommitted(shape, leader, checkerState.committedRecords.length);
         }
       }
     },
@@ -89,7 +91,7 @@ export function safetyObserver(
 }
 
 /** The search does not track state machine contents. It finds the differing entry earlier, when that entry is applied. */
-const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
+const comparesStateMachines = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
 
 /**
  * Builds a key from the parts of an event that the checks read. An acknowledgment counts even if its sender is
@@ -99,15 +101,15 @@ function eventKey(
   { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
   startWorld: World,
 ): string | number | null {
-  const { to, message } = response?.flight ?? {};
+  const { to, message } = response?.modelMessage ?? {};
   const matchIndex = message?.type === 'AppendEntriesResponse' ? message.matchIndex : 0;
-  const isNewAcknowledgment = matchIndex > startWorld.ghost!.ledger.length;
+  const isNewAcknowledgment = matchIndex > startWorld.ghostState!.committedRecords.length;
   const affectsChecks =
     before.persistent.log !== after.persistent.log ||
     isLeading(before) !== isLeading(after) ||
     before.volatile.commitIndex < after.volatile.commitIndex ||
     before.volatile.lastApplied < after.volatile.lastApplied ||
-    (startWorld.guaranteesVoid && before.persistent.currentTerm !== after.persistent.currentTerm);
+    (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
   // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
   if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
@@ -131,20 +133,19 @@ function checkedStateKey(server: Server): string {
   ].join();
 }
 
-const entryListShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: number; claimed?: boolean }>>(
-  (shape, rows) => {
-    // `claimed` marks an entry that a server treated as committed although it was not.
-    for (const { entry, committedIn = 0, claimed = false } of toArray(rows)) {
-      addValue(shape, committedIn, claimed);
-      addShapes(shape, entryShape(entry));
-    }
-  },
-);
+const entryListShape = memoizeShape<
+  AppendOnlyList<{ entry: Entry; commitTerm?: number; isOnlyTreatedAsCommitted?: boolean }>
+>((shape, rows) => {
+  for (const { entry, commitTerm = 0, isOnlyTreatedAsCommitted = false } of toArray(rows)) {
+    addValue(shape, commitTerm, isOnlyTreatedAsCommitted);
+    addShapes(shape, entryShape(entry));
+  }
+});
 
 /** Committed entries never change in the ghost state, so only the entries after them can distinguish two leaders. */
 function describeUncommitted(
   shape: HashShape,
-  { log, acked: acknowledgedIndexes, configuration }: LeaderGhost,
+  { log, ackedIndex: acknowledgedIndexes, configuration }: LeaderRecord,
   committedCount: Index,
 ): void {
   addConfigurationShape(shape, configuration);

@@ -15,7 +15,7 @@ interface ReadProgress {
   /** The last write that completed before the read began. */
   readonly write: Write;
   /** Whether the read has not started yet, has started, or has returned a stale value. */
-  readonly read: 'toCome' | 'begun' | 'stale';
+  readonly readStatus: 'notStarted' | 'started' | 'stale';
 }
 
 export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<ReadProgress> {
@@ -27,11 +27,11 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
   const responsesIn = ({ before, input }: ModelEvent) =>
     stepServer(before.server, input, world.options).clientResponses;
 
-  function after({ write, read: readStatus }: ReadProgress, event: ModelEvent): ReadProgress {
+  function nextState({ write, readStatus }: ReadProgress, event: ModelEvent): ReadProgress {
     const { log } = event.after.server.persistent;
-    if (event.input.type === 'read') readStatus = 'begun';
+    if (event.input.type === 'read') readStatus = 'started';
     for (const { answer } of responsesIn(event)) {
-      if (answer.status === 'applied' && readStatus === 'toCome') {
+      if (answer.status === 'applied' && readStatus === 'notStarted') {
         const entry = entryAt(log, answer.index);
         if (setsKey(entry) && entry.index >= write.index) write = entry;
       } else if (answer.status === 'read') {
@@ -39,19 +39,19 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
         if (answer.index < write.index || isReplaced) readStatus = 'stale';
       }
     }
-    return { write, read: readStatus };
+    return { write, readStatus };
   }
 
   return {
     readMode,
-    seesClients: true,
+    observesClientResponses: true,
     observer: {
-      initial: { write: lastCompletedWrite(world), read: 'toCome' },
+      initialState: { write: lastCompletedWrite(world), readStatus: 'notStarted' },
       eventKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
-      after,
-      describe: (shape, { write, read: readStatus }) => addValue(shape, write.index, write.term, readStatus),
+      nextState,
+      addToShape: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
     },
-    goal: { matchesState: ({ ghost }) => ghost.read === 'stale' },
+    goal: { matchesState: ({ ghostState }) => ghostState.readStatus === 'stale' },
   };
 }
 
@@ -60,14 +60,15 @@ const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&
   entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
 
-function lastCompletedWrite({ clients, ghost }: World): Write {
-  // `closed` lists the finished operations. A write has no read mode, and an empty `remark` rules out special results
-  // such as a cached response or an expired session.
-  const completedWrites = toArray(clients.closed).filter(
-    ({ outcome, way: readMode, remark }) => outcome === 'done' && readMode === null && remark === '',
+function lastCompletedWrite({ clients, ghostState }: World): Write {
+  // A write has no read mode, and an empty `remark` rules out special results such
+  // as a cached response or an expired session.
+  const completedWrites = toArray(clients.finishedOperations).filter(
+    ({ outcome, readMode, remark }) => outcome === 'done' && readMode === null && remark === '',
   );
-  // `ledger` lists the committed entries, starting with index 1.
-  const entries = completedWrites.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
+  const entries = completedWrites
+    .map(({ index }) => itemAt(ghostState!.committedRecords, index - 1)?.entry)
+    .filter(setsKey);
   return entries.reduce<Write>((latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite), {
     index: 0,
     term: 0,

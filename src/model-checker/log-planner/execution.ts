@@ -1,5 +1,5 @@
 /** Carries out a plan from `plan.ts` as model steps, so that the real protocol confirms the plan. */
-import { exchange } from '../claims/claim.ts';
+import { exchangeRpc } from '../claims/claim.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { type ScriptedStep, followScript } from '../engine/scripted-steps.ts';
 import type { StateSpace, StateRow } from '../engine/state-space.ts';
@@ -18,7 +18,7 @@ export function executePlan(
 ): readonly ModelStep[] | null {
   const run: ModelStep[] = [];
   let state = startState;
-  const currentServer = (id: ServerId) => space.cluster(state).servers[id - 1]!;
+  const currentServer = (id: ServerId) => space.toCluster(state).servers[id - 1]!;
   const logTermsOf = (id: ServerId): PlannedLog => {
     const { entries, length } = currentServer(id).persistent.log;
     return entries.slice(0, length).map(({ term }) => term);
@@ -39,12 +39,12 @@ export function executePlan(
     repeat({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));
     repeat({ do: 'timeout', server: leader }, () => currentServer(leader).persistent.currentTerm >= term);
     for (const voter of voters)
-      repeat(exchange(leader, voter), () => currentServer(voter).persistent.currentTerm >= term);
+      repeat(exchangeRpc(leader, voter), () => currentServer(voter).persistent.currentTerm >= term);
     // A leader sends all of its entries, so replicate to the followers that need shorter logs before writing more.
     const logsToChange = [...logs.entries()].filter(([i, log]) => !isSameLog(log, logTermsOf(i + 1)));
     for (const [i, log] of logsToChange.sort(([, a], [, b]) => a.length - b.length)) {
       repeat({ do: 'write', server: leader }, () => logTermsOf(leader).length >= log.length);
-      repeat(exchange(leader, i + 1), () => isSameLog(logTermsOf(i + 1), log));
+      repeat(exchangeRpc(leader, i + 1), () => isSameLog(logTermsOf(i + 1), log));
     }
   }
   return targetLogs.every((log, i) => isSameLog(log, logTermsOf(i + 1))) ? run : null;

@@ -1,6 +1,6 @@
 /** Builds the query for whether a new cluster can end up with the given logs. */
 import { ELECTIONS_ONLY } from '../bounds.ts';
-import { runFrom } from '../problems.ts';
+import { buildRun } from '../problems.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from '../types.ts';
 import { countDistinctEntries, planLogs, type PlannedLog } from './plan.ts';
 
@@ -19,5 +19,5 @@ export function problemForLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
   // With one entry per request, more logs are possible but runs are longer, so use that only if necessary.
   // The `false` asks for a plan that allows several entries per request.
   const batchOptions = planLogs(logs, bounds.term, false) === null ? { maxEntries: 1 } : {};
-  return { run: runFrom({ servers: logs.length, ...batchOptions }), query: { kind: 'logs', logs }, bounds };
+  return { run: buildRun({ servers: logs.length, ...batchOptions }), query: { kind: 'logs', logs }, bounds };
 }

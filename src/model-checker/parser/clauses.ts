@@ -16,14 +16,14 @@ export function matchQuery(
   const [clause, leadingServers, trailingServers] = DOWN_CLAUSE.exec(normalizedText) ?? [];
   const remainingText = clause === undefined ? normalizedText : normalizedText.replace(clause, '');
   const servers = (leadingServers ?? trailingServers)?.match(/\d+/g)?.map(Number);
-  const downField = servers && { down: [...new Set(servers)] };
+  const downField = servers && { downServers: [...new Set(servers)] };
   const wholeTextGoal = matchMain(remainingText);
   if (wholeTextGoal !== null) return { ...wholeTextGoal, ...downField };
   const [, mainText, excludedText] = /^(.+) (?:before|without) (.+)$/.exec(remainingText) ?? [];
   if (mainText === undefined || excludedText === undefined) return null;
   const goal = matchMain(mainText);
   const excludedCondition = goal && conditionOf(matchGoal(excludedText));
-  return goal && excludedCondition && { ...goal, without: excludedCondition, ...downField };
+  return goal && excludedCondition && { ...goal, excludedCondition, ...downField };
 }
 
 function matchGoal(normalizedText: string): QueryGoal | null {
@@ -38,9 +38,9 @@ function conditionOf(goal: QueryGoal | null): NamedCondition | null {
   switch (goal?.kind) {
     case 'condition':
       return goal.condition;
-    case 'breaks':
+    case 'violatesProperty':
       return { name: 'violation', args: { property: goal.property } };
-    case 'wins': {
+    case 'winsElection': {
       const { kind: _kind, server, ...details } = goal;
       return Object.keys(details).length === 0 ? { name: 'leaderElected', args: { server } } : null;
     }

@@ -59,7 +59,7 @@ export function matchCondition(normalizedText: string): NamedCondition | null {
   const typedStems = stemsOf(normalizedText);
   const matches = ({ stems }: Phrase): boolean =>
     stems.withParticiples === typedStems.withParticiples ||
-    (stems.active !== null && stems.active === typedStems.active);
+    (stems.activeVoice !== null && stems.activeVoice === typedStems.activeVoice);
   return phrases.find(matches)?.condition ?? null;
 }
 
@@ -86,7 +86,7 @@ interface Stems {
   /** Keeps "-ed", because "S3 elects a leader" is not "S3 is elected leader". */
   readonly withParticiples: string;
   /** Drops "-ed" too, so that "S1 has crashed" matches "S1 crashes". Null in the passive voice. */
-  readonly active: string | null;
+  readonly activeVoice: string | null;
 }
 
 function stemsOf(phrase: string): Stems {
@@ -96,6 +96,6 @@ function stemsOf(phrase: string): Stems {
     words.map((word) => word.replace(ending, '').replace(/\d$/, '$& ')).join('');
   return {
     withParticiples: joinWithoutEnding(/(?<=..)(?:y|ing|es|s|e)$/),
-    active: /\b(?:be|get)\b/.test(phrase) ? null : joinWithoutEnding(/(?<=..)(?:ied|y|ing|es|ed|s|e)$/),
+    activeVoice: /\b(?:be|get)\b/.test(phrase) ? null : joinWithoutEnding(/(?<=..)(?:ied|y|ing|es|ed|s|e)$/),
   };
 }

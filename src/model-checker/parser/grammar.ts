@@ -6,8 +6,7 @@ import type { EntryQuery, QueryGoal } from '../types.ts';
 import { LEGACY_READ_MODE_PHRASES } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
-/** `lacking` and `lackingTerm` identify the entry in "can S1 win without entry 3 of term 2". */
-type Field = 'server' | 'candidate' | 'index' | 'term' | 'lacking' | 'lackingTerm';
+type Field = 'server' | 'candidate' | 'index' | 'term' | 'missingEntryIndex' | 'missingEntryTerm';
 /** The numbers in a sentence. A rule reads only the fields that its patterns capture. */
 type Numbers = Readonly<Record<Field, number>>;
 type Rule = readonly [build: (numbers: Numbers) => QueryGoal, ...patterns: string[]];
@@ -25,7 +24,7 @@ const ENTRY = entryPattern('entry', 'index', 'term');
 const INDEX = `index ${numberPattern('index')}`;
 /** Only an existing entry can be lost or overwritten, so in those questions "index 2" means the same as "entry 2". */
 const EXISTING_ENTRY = entryPattern('(?:entry|index)', 'index', 'term');
-const WITHOUT_ENTRY = `(?: without ${entryPattern('(?:entry|index)', 'lacking', 'lackingTerm')})?`;
+const WITHOUT_ENTRY = `(?: without ${entryPattern('(?:entry|index)', 'missingEntryIndex', 'missingEntryTerm')})?`;
 const ELECTED = `${BE}elected(?: as)?(?: new)?(?: leader)?`;
 const WINS = `(?:win(?: election)?|(?:be )?lead|(?:be |become )?(?:new )?leader|${ELECTED})`;
 const WINS_NEXT = `(?:win next election|(?:be|become) next (?:leader|server to win election)|(?:win|${ELECTED}) (?:next|in next election))`;
@@ -55,57 +54,63 @@ const namePattern = (...spellings: string[]): string =>
     )
     .join('|')})`;
 
-const aboutEntry =
+const entryGoal =
   (kind: EntryQuery['kind']) =>
   (numbers: Numbers): QueryGoal => ({ kind, ...numbers });
 const condition = (name: ConditionName, args: CommandArgs = {}): QueryGoal => ({
   kind: 'condition',
   condition: { name, args },
 });
-const atServer =
+const serverConditionGoal =
   (name: ConditionName) =>
   (numbers: Partial<Numbers>): QueryGoal =>
     // Server 0 means any server.
     condition(name, { server: 0, ...numbers });
 
 const RULES: readonly Rule[] = [
-  [aboutEntry('entryLost'), `${EXISTING_ENTRY} ${BE}lost`, `(?:we )?lose ${EXISTING_ENTRY}`],
+  [entryGoal('entryLost'), `${EXISTING_ENTRY} ${BE}lost`, `(?:we )?lose ${EXISTING_ENTRY}`],
   [
-    aboutEntry('entryOverwritten'),
+    entryGoal('entryOverwritten'),
     `${EXISTING_ENTRY} ${OVERWRITTEN}(?: (?:on|at|from) ${SERVER})?`,
     `(?:${SERVER_OR_ANY} )?overwrite (?:its )?${EXISTING_ENTRY}`,
     `${SERVER_OR_ANY} lose (?:its )?${EXISTING_ENTRY}`,
     `${SERVER}'s ${EXISTING_ENTRY} ${OVERWRITTEN}`,
   ],
   [
-    aboutEntry('entryCommitted'),
+    entryGoal('entryCommitted'),
     `${ENTRY} ${BE}committed(?: by ${SERVER})?`,
     `(?:${SERVER_OR_ANY} )?commit ${ENTRY}`,
     `${SERVER} as leader advance commit ?index to cover ${ENTRY}`,
   ],
-  [aboutEntry('entryApplied'), `${ENTRY} ${BE}applied(?: (?:by|on|at) ${SERVER})?`, `${SERVER_OR_ANY} apply ${ENTRY}`],
+  [entryGoal('entryApplied'), `${ENTRY} ${BE}applied(?: (?:by|on|at) ${SERVER})?`, `${SERVER_OR_ANY} apply ${ENTRY}`],
   [
-    atServer('commits'),
+    serverConditionGoal('commits'),
     `${INDEX} ${BE}committed`,
     `${SERVER_OR_ANY} commit ${INDEX}`,
     `(?:${SERVER}(?:'s)? )?commit ?index reach(?:es)? ${numberPattern('index')}`,
     `${SERVER_OR_ANY} advances? (?:its )?commit ?index to ${numberPattern('index')}`,
   ],
-  [() => ({ kind: 'committedLost' }), `${COMMITTED_ENTRY} ${BE}lost`, `(?:we )?lose ${COMMITTED_ENTRY}`],
-  [() => ({ kind: 'committedOverwritten' }), `${COMMITTED_ENTRY} ${OVERWRITTEN}`, `overwrite ${COMMITTED_ENTRY}`],
+  [() => ({ kind: 'committedEntryLost' }), `${COMMITTED_ENTRY} ${BE}lost`, `(?:we )?lose ${COMMITTED_ENTRY}`],
+  [() => ({ kind: 'committedEntryOverwritten' }), `${COMMITTED_ENTRY} ${OVERWRITTEN}`, `overwrite ${COMMITTED_ENTRY}`],
 
-  [(numbers) => ({ kind: 'wins', ...numbers }), `${SERVER} ${WINS}${IN_TERM}${WITHOUT_ENTRY}`],
-  [(numbers) => ({ kind: 'wins', ...numbers, next: true }), `${SERVER} ${WINS_NEXT}${IN_TERM}${WITHOUT_ENTRY}`],
-  [atServer('leaderElected'), `server ${WINS}`, `(?:new )?leader ${BE}elected`, 'elect (?:new )?leader'],
+  [(numbers) => ({ kind: 'winsElection', ...numbers }), `${SERVER} ${WINS}${IN_TERM}${WITHOUT_ENTRY}`],
   [
-    (numbers) => ({ kind: 'votes', ...numbers }),
+    (numbers) => ({ kind: 'winsElection', ...numbers, mustWinNext: true }),
+    `${SERVER} ${WINS_NEXT}${IN_TERM}${WITHOUT_ENTRY}`,
+  ],
+  [serverConditionGoal('leaderElected'), `server ${WINS}`, `(?:new )?leader ${BE}elected`, 'elect (?:new )?leader'],
+  [
+    (numbers) => ({ kind: 'votesFor', ...numbers }),
     `${SERVER} (?:vote for|(?:grants?|gives?) (?:its )?vote to) ${CANDIDATE}${IN_TERM}`,
     `${CANDIDATE} (?:get|receives?) vote (?:from|of) ${SERVER}${IN_TERM}`,
     `${CANDIDATE} (?:get|receives?) ${SERVER}'s vote${IN_TERM}`,
   ],
-  [atServer('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
+  [serverConditionGoal('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
   // `asksFirst` is the condition that a server starts a PreVote round.
-  [atServer('asksFirst'), `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`],
+  [
+    serverConditionGoal('asksFirst'),
+    `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`,
+  ],
   [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
   [() => condition('voteSplits'), existencePattern('split vote'), `vote ${BE}split`],
   [() => condition('candidateTimesOut'), 'candidate start over'],
@@ -117,7 +122,7 @@ const RULES: readonly Rule[] = [
     'two server lead at same time each in its own term',
   ],
   [
-    () => ({ kind: 'breaks', property: 'electionSafety' }),
+    () => ({ kind: 'violatesProperty', property: 'electionSafety' }),
     `(?:one |same |single )?term (?:have )?${TWO_LEADERS}`,
     `${existencePattern(TWO_LEADERS)}(?: ${BE}elected)? ${SAME_TERM}`,
     `two server ${WINS} ${SAME_TERM}`,
@@ -127,20 +132,23 @@ const RULES: readonly Rule[] = [
     `term ${numberPattern('term')} ${BE}reached`,
     `term reach(?:es)? ${numberPattern('term')}`,
   ],
-  [atServer('serverCrashes'), `${SERVER_OR_ANY} (?:fail|fails|failing|go down|goes down|going down|${BE}crashed)`],
-  [atServer('serverRestarts'), `${SERVER_OR_ANY} ${BE}restarted`],
+  [
+    serverConditionGoal('serverCrashes'),
+    `${SERVER_OR_ANY} (?:fail|fails|failing|go down|goes down|going down|${BE}crashed)`,
+  ],
+  [serverConditionGoal('serverRestarts'), `${SERVER_OR_ANY} ${BE}restarted`],
 
   [
-    () => ({ kind: 'breaks', property: 'any' }),
+    () => ({ kind: 'violatesProperty', property: 'any' }),
     ...violationPatterns('(?:(?:any |some )?(?:safety )?(?:property|invariant)|safety|anything)'),
   ],
   ...CHECKS.map(({ id, label }): Rule => [
-    () => ({ kind: 'breaks', property: id }),
+    () => ({ kind: 'violatesProperty', property: id }),
     ...violationPatterns(`${namePattern(label, id)}(?: property)?`),
   ]),
   [() => ({ kind: 'staleRead' }), existencePattern(STALE_READ)],
-  ...READ_MODES.map(({ id, label, how: description }): Rule => [
-    () => ({ kind: 'staleRead', way: id }),
+  ...READ_MODES.map(({ id, label, sentencePhrase: description }): Rule => [
+    () => ({ kind: 'staleRead', readMode: id }),
     `${existencePattern(STALE_READ)} (?:${namePattern(description, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${namePattern(id, label)})`,
   ]),
 ];

@@ -114,7 +114,9 @@ test.each([0, 2])(
       const legacySentence = legacyPhrasesFor(condition)?.[1];
       // The grammar reads these two conditions as the equivalent queries.
       const kind =
-        condition.name === 'violation' ? 'breaks' : condition.name === 'leaderElected' && server > 0 && 'wins';
+        condition.name === 'violation'
+          ? 'violatesProperty'
+          : condition.name === 'leaderElected' && server > 0 && 'winsElection';
       const meaning = kind ? { kind, ...condition.args } : query;
       for (const text of [queryText(query), ...(legacySentence === undefined ? [] : [legacySentence])])
         expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
@@ -122,9 +124,9 @@ test.each([0, 2])(
   },
 );
 
-test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, how: description }) => {
+test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, sentencePhrase: description }) => {
   for (const phrase of [description, `using ${label}`, LEGACY_READ_MODE_PHRASES[id]])
-    expect(parseQuery(`a stale read ${phrase}`)).toEqual({ ok: true, query: { kind: 'staleRead', way: id } });
+    expect(parseQuery(`a stale read ${phrase}`)).toEqual({ ok: true, query: { kind: 'staleRead', readMode: id } });
 });
 
 test.each([

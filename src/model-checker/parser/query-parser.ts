@@ -66,9 +66,9 @@ function readExpectation(input: string): ParsedQuery {
   const expect = { ...(json.value as Record<string, unknown>) };
   function matchMain(mainText: string): QueryGoal | null {
     if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(mainText))
-      return { kind: 'expect', expect, not: false };
+      return { kind: 'expect', expect, isNegated: false };
     return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(mainText)
-      ? { kind: 'expect', expect, not: true }
+      ? { kind: 'expect', expect, isNegated: true }
       : null;
   }
   const query = matchQuery(normalize(`${input.slice(0, start)} {} ${input.slice(end)}`), matchMain);

@@ -79,15 +79,15 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
   const { server, number } = argumentsIn(words.join(' '));
   const index = number || 1;
   const examples: readonly ModelCheckQuery[] = [
-    { kind: 'wins', server: server || 1 },
+    { kind: 'winsElection', server: server || 1 },
     { kind: 'entryLost', index },
-    { kind: 'breaks', property: 'any' },
+    { kind: 'violatesProperty', property: 'any' },
     { kind: 'entryCommitted', index },
     { kind: 'entryOverwritten', index },
-    { kind: 'committedLost' },
-    { kind: 'votes', server: server || 1, candidate: server === 2 ? 1 : 2 },
+    { kind: 'committedEntryLost' },
+    { kind: 'votesFor', server: server || 1, candidate: server === 2 ? 1 : 2 },
     { kind: 'staleRead' },
-    ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'breaks', property: id })),
+    ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'violatesProperty', property: id })),
     ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
   ];
   const typedStems = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));

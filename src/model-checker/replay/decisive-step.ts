@@ -6,21 +6,20 @@ import type { SimEvent } from '../../sim/index.ts';
 import type { WitnessRun } from '../types.ts';
 
 /** `steps` lists the server events of each step. */
-export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisive'] {
-  // `fired` lists the rules that applied in an event. A firing with `off` set is a rule that was turned off.
+export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisiveEvent'] {
   const events = steps.flatMap((stepEvents, step) =>
-    stepEvents.map((event) => ({ step, event, fired: describeEvent(event).fired })),
+    stepEvents.map((event) => ({ step, event, fired: describeEvent(event).firedRules })),
   );
-  for (const { step, event, fired: ruleFirings } of events) {
-    const brokenRule = ruleFirings.find((firing) => firing.off);
-    if (brokenRule !== undefined) return { step, event: event.id, rule: brokenRule.rule };
+  for (const { step: stepIndex, event, fired: ruleFirings } of events) {
+    const disabledRule = ruleFirings.find((firing) => firing.isViolated);
+    if (disabledRule !== undefined) return { stepIndex, event: event.id, rule: disabledRule.rule };
   }
   const election = events.findLast(({ event }) => becomesLeader(event));
   if (election !== undefined) {
     const { event, rule } = findDecisiveElectionEvent(election.event, steps.flat());
-    return { step: steps.findIndex((stepEvents) => stepEvents.includes(event)), event: event.id, rule };
+    return { stepIndex: steps.findIndex((stepEvents) => stepEvents.includes(event)), event: event.id, rule };
   }
   // Name no rule here, because the last rule that fired may have nothing to do with the query.
   const lastEvent = events.at(-1);
-  return lastEvent === undefined ? null : { step: lastEvent.step, event: lastEvent.event.id, rule: null };
+  return lastEvent === undefined ? null : { stepIndex: lastEvent.step, event: lastEvent.event.id, rule: null };
 }

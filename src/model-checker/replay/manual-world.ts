@@ -22,7 +22,7 @@ import {
 export interface PreparedWorld {
   readonly world: World;
   /** The number of commands in the run before it was prepared. */
-  readonly commandsBefore: number;
+  readonly originalCommandCount: number;
   /** One sentence for each simplification that the user should know about. */
   readonly assumptions: readonly string[];
 }
@@ -30,7 +30,8 @@ export interface PreparedWorld {
 /** Returns the world after the run's last command, once all servers have booted. */
 export function worldAfter(run: Run): World {
   const world = createWorld(run);
-  while (world.nextCommand < run.commands.length || world.nodes.some(({ booted }) => !booted)) takeEvent(world);
+  while (world.nextCommandIndex < run.commands.length || world.nodes.some(({ hasBooted }) => !hasBooted))
+    takeEvent(world);
   return world;
 }
 
@@ -41,11 +42,10 @@ export function applyManualCommand<Name extends CommandName>(
   args: CommandInput<Name>,
 ): SimEvent {
   // Dropping a message takes no time, so that the steps are evenly spaced on the timeline.
-  if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
+  if (world.isClockManual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
-  // `refusal` is the reason why the simulator rejected the command.
-  if (event.refusal !== null)
-    throw new Error(`The simulator rejected a step from the model checker: ${commandRejectionText(event.refusal)}`);
+  if (event.rejection !== null)
+    throw new Error(`The simulator rejected a step from the model checker: ${commandRejectionText(event.rejection)}`);
   advanceTo(world, world.now);
   return event;
 }
@@ -56,24 +56,23 @@ export function applyManualCommand<Name extends CommandName>(
  */
 export function prepareWorld(originalWorld: World, downServers: readonly ServerId[] = []): PreparedWorld {
   const world = forkWorld(originalWorld);
-  world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
+  world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommandIndex) };
   const assumptions: string[] = [];
-  if (world.manual) advanceTo(world, world.now);
+  if (world.isClockManual) advanceTo(world, world.now);
   else applyManualCommand(world, 'setClock', { clock: 'manual' });
   // Healing adds no assumption, because the search can drop any message anyway.
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
   if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
-  // `dials` holds the simulator's numeric settings, and `setDial` changes one of them.
-  if (world.dials.compactAfter > 0) {
+  if (world.settings.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
     assumptions.push(
       'Automatic log compaction is turned off, so the search bounds determine how many snapshots the servers can take.',
     );
   }
-  if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
-    if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+  if (world.settings.diskLatency > 0 || world.nodes.some(({ pendingWrites }) => pendingWrites.length > 0)) {
+    if (world.settings.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
     for (const node of world.nodes)
-      while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
+      while (node.pendingWrites.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
     assumptions.push('Pending disk writes finish before the first step, and later disk writes take no time.');
   }
   const pausedNodes = world.nodes.filter(({ status }) => status === 'paused');
@@ -92,9 +91,8 @@ export function prepareWorld(originalWorld: World, downServers: readonly ServerI
   const hasPendingReads = world.nodes.some(
     ({ status, server }) => status === 'up' && server.volatile.reads !== undefined,
   );
-  // Under the manual clock, `held` contains all messages in flight.
-  if (hasPendingReads || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
+  if (hasPendingReads || world.heldMessages.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
     assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }
-  return { world, commandsBefore: originalWorld.nextCommand, assumptions };
+  return { world, originalCommandCount: originalWorld.nextCommandIndex, assumptions };
 }

@@ -11,8 +11,8 @@ import { toEarlierMessage, toModelMessage } from '../model.ts';
 
 /** A future use of a message: the run either delivers it, or is certain to send it. */
 export interface MessageUse {
-  readonly flight: ModelMessage;
-  readonly arrives: boolean;
+  readonly modelMessage: ModelMessage;
+  readonly isDelivered: boolean;
 }
 
 export interface MessageMap {
@@ -30,13 +30,13 @@ const messageKey = (modelMessage: ModelMessage): string =>
 
 export function createMessageMap(world: World): MessageMap {
   const keysById = new Map<MessageId, string>();
-  // Under the manual clock, `held` contains all messages in flight.
-  for (const envelope of world.held) {
+  // Under the manual clock, `heldMessages` contains all messages in flight.
+  for (const envelope of world.heldMessages) {
     const modelMessage = toEarlierMessage(envelope);
     if (modelMessage !== null) keysById.set(envelope.id, messageKey(modelMessage));
   }
-  const copiesOf = (label: string): MessageId[] =>
-    world.held.map(({ id }) => id).filter((id) => keysById.get(id) === label);
+  const copiesOf = (key: string): MessageId[] =>
+    world.heldMessages.map(({ id }) => id).filter((id) => keysById.get(id) === key);
   /**
    * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read
    * (RI-3).
@@ -48,8 +48,8 @@ export function createMessageMap(world: World): MessageMap {
   return {
     hasInFlight: (modelMessage) => copiesOf(messageKey(modelMessage)).length > 0,
     recordSent({ id }, sentMessages) {
-      for (const envelope of world.held) {
-        const modelMessage = envelope.sentBy === id ? toModelMessage(envelope) : null;
+      for (const envelope of world.heldMessages) {
+        const modelMessage = envelope.sendEventId === id ? toModelMessage(envelope) : null;
         const matchingMessage =
           modelMessage &&
           sentMessages.find((other) => messageKey(withoutRound(other)) === messageKey(withoutRound(modelMessage)));
@@ -58,23 +58,22 @@ export function createMessageMap(world: World): MessageMap {
       }
     },
     deliver(modelMessage, laterUses) {
-      const label = messageKey(modelMessage);
-      const [message, ...otherCopies] = copiesOf(label).reverse();
+      const key = messageKey(modelMessage);
+      const [message, ...otherCopies] = copiesOf(key).reverse();
       if (message === undefined)
-        throw new Error(`The model checker sent a message that the simulator did not send: ${label}`);
-      if (otherCopies.length === 0 && laterUses.find((use) => messageKey(use.flight) === label)?.arrives) {
-        // `firstSent` is the id of the copy that the command creates.
-        keysById.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
+        throw new Error(`The model checker sent a message that the simulator did not send: ${key}`);
+      if (otherCopies.length === 0 && laterUses.find((use) => messageKey(use.modelMessage) === key)?.isDelivered) {
+        keysById.set(applyManualCommand(world, 'duplicate', { message }).firstSentMessageId, key);
       }
       return applyManualCommand(world, 'deliver', { message });
     },
     dropUnneeded(laterUses) {
-      const neededLabels = laterUses
-        .filter(({ arrives }) => arrives)
-        .map(({ flight: modelMessage }) => messageKey(modelMessage));
-      for (const { id } of world.held.toReversed()) {
-        const index = neededLabels.indexOf(keysById.get(id) ?? '');
-        if (index >= 0) neededLabels.splice(index, 1);
+      const neededKeys = laterUses
+        .filter(({ isDelivered }) => isDelivered)
+        .map(({ modelMessage }) => messageKey(modelMessage));
+      for (const { id } of world.heldMessages.toReversed()) {
+        const index = neededKeys.indexOf(keysById.get(id) ?? '');
+        if (index >= 0) neededKeys.splice(index, 1);
         else applyManualCommand(world, 'drop', { message: id });
       }
     },

@@ -13,21 +13,21 @@ import { MUTANT_IDS } from '../../raft/mutants/index.ts';
 import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
 import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { prepareWorld, worldAfter } from './manual-world.ts';
-import { type SafetyGhost, safetyObserver } from '../goals/safety-observer.ts';
+import { type SafetyGhostState, safetyObserver } from '../goals/safety-observer.ts';
 import { modelFromWorld } from '../model.ts';
 import { replaySteps } from './replay.ts';
-import { runFrom } from '../problems.ts';
+import { buildRun } from '../problems.ts';
 import { replayFromStart } from '../testing/queries.ts';
 
 function randomWorld(seed: number, random: RandomSource): World {
   // `random(n)` returns an integer from 0 to n, inclusive.
-  const brokenRules = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
+  const disabledRules = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
   const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
     steps: 12,
     servers: 1 + random(4),
-    unsafe: brokenRules,
+    extraDisabledRules: disabledRules,
   });
   const world = createWorld(run);
   for (let eventsLeft = random(500); eventsLeft > 0 && world.violations.length === 0; eventsLeft--) takeEvent(world);
@@ -35,22 +35,22 @@ function randomWorld(seed: number, random: RandomSource): World {
 }
 
 /** Returns a random walk. It favors requests, because otherwise leaders would rarely make progress. */
-function randomWalk(space: StateSpace<unknown>, random: RandomSource): readonly ModelStep<SafetyGhost>[] {
-  const run: ModelStep<SafetyGhost>[] = [];
-  for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.violatedProperties.length;) {
+function randomWalk(space: StateSpace<unknown>, random: RandomSource): readonly ModelStep<SafetyGhostState>[] {
+  const run: ModelStep<SafetyGhostState>[] = [];
+  for (let state = space.initialState; run.length < 40 && !run.at(-1)?.after.ghostState.violatedProperties.length;) {
     const possibleSteps = successors(space, state).filter(({ step }) => step.after !== step.before);
     const kinds = [...new Set(possibleSteps.map(({ step }) => step.choice.do))];
     if (kinds.length === 0) break;
     const kind = random(1) === 0 && kinds.includes('request') ? 'request' : kinds[random(kinds.length - 1)];
     const candidates = possibleSteps.filter(({ step }) => step.choice.do === kind);
     const next = candidates[random(candidates.length - 1)]!;
-    run.push(next.step as ModelStep<SafetyGhost>);
+    run.push(next.step as ModelStep<SafetyGhostState>);
     state = next.state;
   }
   return run;
 }
 
-test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
+test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
   'the simulator agrees with the model on a random walk (seed %i)',
   (seed) => {
     const random = createRandomSource(seed);
@@ -58,7 +58,7 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
     const hashBefore = stateHash(world);
     const preparedWorld = prepareWorld(world);
     const extraBounds = {
-      flights: random(2),
+      messagesInFlight: random(2),
       snapshots: random(2),
       changes: random(2),
       transfers: random(1),
@@ -70,7 +70,7 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
     const target = {
       observer: safetyObserver(preparedWorld.world, properties),
       goal: {},
-      seesCrashes: random(1) === 0,
+      observesCrashes: random(1) === 0,
       readMode,
     };
     const run = randomWalk(new StateSpace(modelFromWorld(preparedWorld.world, bounds, target)), random);
@@ -78,12 +78,14 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))(
     // `replaySteps` compares the server's state in the model and the simulator after every event.
     const violations = toArray(replayFromStart(replaySteps(preparedWorld, run)).violations);
     const violatedProperties = properties.filter((id) => violations.some(({ check }) => check === id));
-    expect((run.at(-1)?.after.ghost ?? target.observer.initial).violatedProperties).toEqual(violatedProperties);
+    expect((run.at(-1)?.after.ghostState ?? target.observer.initialState).violatedProperties).toEqual(
+      violatedProperties,
+    );
     expect(stateHash(world)).toBe(hashBefore);
   },
 );
 
-test('an entry that a broken restart skips stays on disk, so a second restart loses no further entry', () => {
-  const run = runFrom({ servers: 1, logs: ['1 1 1'], unsafe: ['losesTail'] }, [...restart(1), ...restart(1)]);
+test('an entry that a faulty restart skips stays on disk, so a second restart loses no further entry', () => {
+  const run = buildRun({ servers: 1, logs: ['1 1 1'], disabledRules: ['losesTail'] }, [...restart(1), ...restart(1)]);
   expect(worldAfter(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

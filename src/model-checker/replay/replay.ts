@@ -34,13 +34,13 @@ export function replaySteps(
   const messageMap = createMessageMap(world);
   /** For each remaining event, the messages that it delivers or sends. */
   const uses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
-  uses.push(keptMessages.map((modelMessage) => ({ flight: modelMessage, arrives: true })));
+  uses.push(keptMessages.map((modelMessage) => ({ modelMessage, isDelivered: true })));
   if (run.length > 0) messageMap.dropUnneeded(uses.flat());
-  const setupCommands = world.run.commands.slice(prepared.commandsBefore);
+  const setupCommands = world.run.commands.slice(prepared.originalCommandCount);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
   const steps = run.map((step): WitnessStep => {
-    const firstCommandIndex = world.nextCommand;
+    const firstCommandIndex = world.nextCommandIndex;
     events.push(
       step.events.flatMap((event) => {
         uses.shift();
@@ -54,19 +54,22 @@ export function replaySteps(
       end: momentIn(world),
     };
   });
-  return { run: world.run, prepare: setupCommands, start, steps, decisive: findDecisiveStep(events) };
+  return { run: world.run, setupCommands, start, steps, decisiveEvent: findDecisiveStep(events) };
 }
 
 const momentIn = ({ events, now }: World): Moment => ({ events, now });
 
 function usesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
-  if (input === HEARTBEAT && 'flight' in choice) return [{ flight: choice.flight, arrives: false }];
-  const { server, sent: sentMessages } = stepServer(before.server, input, options);
+  if (input === HEARTBEAT && 'rpc' in choice) return [{ modelMessage: choice.rpc, isDelivered: false }];
+  const { server, sentMessages } = stepServer(before.server, input, options);
   const guaranteedSends = sentMessages
     .filter((modelMessage) => !isRepeatedByHeartbeat(modelMessage, server))
-    .map((modelMessage) => ({ flight: modelMessage, arrives: false }));
+    .map((modelMessage) => ({ modelMessage, isDelivered: false }));
   if (input.type !== 'message') return guaranteedSends;
-  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...guaranteedSends];
+  return [
+    { modelMessage: { from: input.from, to: server.id, message: input.message }, isDelivered: true },
+    ...guaranteedSends,
+  ];
 }
 
 /** Whether the event is a heartbeat that would only resend a request that is already in flight. */
@@ -74,7 +77,7 @@ const isRedundantHeartbeat = (
   { input, before, after }: ModelEvent,
   { choice }: ModelStep,
   messageMap: MessageMap,
-): boolean => input === HEARTBEAT && before === after && 'flight' in choice && messageMap.hasInFlight(choice.flight);
+): boolean => input === HEARTBEAT && before === after && 'rpc' in choice && messageMap.hasInFlight(choice.rpc);
 
 function playEvent(
   world: World,
@@ -83,16 +86,16 @@ function playEvent(
   laterUses: readonly MessageUse[],
 ): SimEvent {
   const { input, before, after } = event;
-  const { sent: sentMessages, clientResponses } = stepServer(before.server, input, world.options);
+  const { sentMessages, clientResponses } = stepServer(before.server, input, world.options);
   const simEvent = commandFor(world, messageMap, event, laterUses);
   messageMap.recordSent(simEvent, sentMessages);
   const [modelSummary, simulatorSummary] = [after.server, nodeOf(world, after.server.id).server].map(summarize);
   if (modelSummary !== simulatorSummary)
     throw new Error(`The model checker reached ${modelSummary}, but the simulator reached ${simulatorSummary}.`);
   const servesRead = clientResponses.some(({ answer }) => answer.status === 'read');
-  // Delivers the client responses that this event sent. `held` contains the messages in flight.
-  for (const { id, sentBy, body } of world.held.slice()) {
-    const status = sentBy === simEvent.id && body.type === 'ClientAnswer' ? body.answer.status : null;
+  // Delivers the client responses that this event sent.
+  for (const { id, sendEventId, body } of world.heldMessages.slice()) {
+    const status = sendEventId === simEvent.id && body.type === 'ClientAnswer' ? body.answer.status : null;
     if (status === 'applied' || (status === 'read' && servesRead))
       applyManualCommand(world, 'deliver', { message: id });
   }
@@ -114,10 +117,10 @@ function commandFor(
   laterUses: readonly MessageUse[],
 ): SimEvent {
   const server = before.server.id;
-  // Issues the client command and delivers its request, whose message id is `firstSent`.
+  // Issues the client command and delivers its request.
   const sendClientRequest = (name: 'write' | 'read', args: CommandArgs) =>
     applyManualCommand(world, 'deliver', {
-      message: applyManualCommand(world, name, { ...args, target: server }).firstSent,
+      message: applyManualCommand(world, name, { ...args, target: server }).firstSentMessageId,
     });
   switch (input.type) {
     case 'message':
@@ -148,7 +151,7 @@ function commandFor(
     case 'crash':
       return applyManualCommand(world, input.type, { server });
     default:
-      if (!before.down) applyManualCommand(world, 'crash', { server });
+      if (!before.isDown) applyManualCommand(world, 'crash', { server });
       return applyManualCommand(world, 'restart', { server });
   }
 }
@@ -158,7 +161,7 @@ const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY
 
 function freshValue(world: World): string {
   const writtenValues = new Set(
-    clientHistory(world).recorded.map((operation) => operation.op === 'put' && operation.value),
+    clientHistory(world).checkerOperations.map((operation) => operation.op === 'put' && operation.value),
   );
   return VALUES.find((value) => !writtenValues.has(value)) ?? PLACEHOLDER_WRITE.value;
 }

@@ -4,7 +4,7 @@ import { sameEntry } from '../../raft/core/log.ts';
 import type { NextOutcome } from '../types.ts';
 
 export interface ServerDifference {
-  readonly about: NextOutcome['about'];
+  readonly category: NextOutcome['category'];
   readonly description: string;
 }
 
@@ -14,8 +14,8 @@ export const entriesText = (first: Index, last: Index): string =>
 /** The most important change comes first. */
 export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
   const differences: ServerDifference[] = [];
-  const add = (category: ServerDifference['about'], description: string) =>
-    differences.push({ about: category, description });
+  const add = (category: ServerDifference['category'], description: string) =>
+    differences.push({ category, description });
   const { currentTerm, votedFor, log } = after.persistent;
   const { commitIndex } = after.volatile;
   const [oldRole, newRole] = [before.volatile.role.name, after.volatile.role.name];

@@ -19,11 +19,11 @@ function sentenceOf({ choice, events }: ModelStep, options: Options): string {
     case 'changeMembers':
       return `S${choice.server} is asked to change the configuration to {${choice.voters.map((id) => `S${id}`).join(', ')}}`;
     case 'send':
-      return `${messageName(messageInfo(choice.flight))} is delayed`;
-    case 'lose':
-      return `${messageName(messageInfo(choice.flight))} (${contentOf(choice.flight)}) is lost`;
+      return `${messageName(messageInfo(choice.rpc))} is delayed`;
+    case 'drop':
+      return `${messageName(messageInfo(choice.rpc))} (${contentOf(choice.rpc)}) is lost`;
     case 'request':
-    case 'arrive':
+    case 'deliver':
     case 'duplicate':
       return describeExchange(
         choice,
@@ -45,12 +45,12 @@ function describeServerAction({ do: name, server }: ServerChoice, event: ModelEv
     case 'timeout':
       if (!isLeader) return `S${server} times out${effectClause}`;
       return `S${server} ${options.checkQuorum === true ? 'runs CheckQuorum' : 'aborts its leadership transfer'}${effectClause}`;
-    case 'silence':
+    case 'minElectionTimeout':
       return `S${server} ${isLeader ? 'times out waiting for a new server to catch up' : 'has not heard from its leader for the minimum election timeout'}`;
     case 'crash':
       return `S${server} crashes`;
     case 'restart':
-      return `S${server} ${before.down ? 'restarts' : 'crashes and restarts'}`;
+      return `S${server} ${before.isDown ? 'restarts' : 'crashes and restarts'}`;
     case 'write':
       return before === after
         ? `S${server} rejects a client write`
@@ -62,17 +62,16 @@ function describeServerAction({ do: name, server }: ServerChoice, event: ModelEv
   }
 }
 
-const FATE_SUFFIXES = { arrives: '', lost: '; the reply is lost', late: '; the reply is delayed' } as const;
+const FATE_SUFFIXES = { arrives: '', lost: '; the reply is lost', delayed: '; the reply is delayed' } as const;
 
 function describeExchange(
   choice: RequestChoice | DeliverChoice,
   [arrival, replyEvent]: readonly ModelEvent[],
   options: Options,
 ): string {
-  const { flight: modelMessage } = choice;
+  const { rpc: modelMessage } = choice;
   const effect = replyEvent && effectOf(replyEvent, options);
-  // `choice.answer` says whether the reply arrives, is lost or is delayed.
-  const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${FATE_SUFFIXES[choice.answer]}`;
+  const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${FATE_SUFFIXES[choice.replyFate]}`;
   const name = shortMessageName(messageInfo(modelMessage));
   const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(modelMessage)})`;
   return `S${modelMessage.to} ${describeReception(arrival!, choice.do === 'request' ? null : delayedName, modelMessage, options)}${replyClause}`;
@@ -86,7 +85,7 @@ function describeReception(
   options: Options,
 ): string {
   const { before, input } = arrival;
-  const reply = stepServer(before.server, input, options).sent.find((sentMessage) =>
+  const reply = stepServer(before.server, input, options).sentMessages.find((sentMessage) =>
     isResponseTo(sentMessage, input),
   )?.message;
   const effect = effectOf(arrival, options);

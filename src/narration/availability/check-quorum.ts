@@ -1,21 +1,21 @@
 /** Text for CheckQuorum (diss. §6.2). */
-import type { HappeningOf } from '../../history/describe/happening.ts';
+import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { type RichText, S, say } from '../core/parts.ts';
-import { inConfiguration, oldOrNewLabel, ruleIsOff } from '../core/phrases.ts';
+import { inConfiguration, oldOrNewLabel, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const CHECK_QUORUM_SENTENCES = {
   checksQuorum: (check, me) =>
-    solidMarkSentence(
+    actionSentence(
       'CQ-1',
       say`${S(me)} passes its quorum check and remains the leader`,
       say`${describeContact(me, check)}.`,
     ),
-  resigns: (check, me) =>
-    hollowMarkSentence(
+  stepsDownWithoutQuorum: (check, me) =>
+    rejectionSentence(
       'CQ-1',
       say`${S(me)} fails its quorum check and steps down`,
       say`${describeContact(me, check)}, but a majority requires ${check.needed}.`,
@@ -40,21 +40,24 @@ const heardWithSelfText = (me: ServerId, heardCount: number): RichText =>
  */
 function describeContact(
   me: ServerId,
-  { heard: heardCount, group: configurationLabel, without: excludesSelf }: HappeningOf<'checksQuorum' | 'resigns'>,
+  {
+    responseCount: heardCount,
+    group: configurationLabel,
+    excludesLeader: excludesSelf,
+  }: EventOutcomeOf<'checksQuorum' | 'stepsDownWithoutQuorum'>,
 ): RichText {
   if (configurationLabel === undefined && !excludesSelf) return heardWithSelfText(me, heardCount);
   return say`${heardFromText(me, heardCount)}${inConfiguration(configurationLabel)}${excludesSelf ? EXCLUDING_ITSELF : INCLUDING_ITSELF}`;
 }
 
 /**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
- * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
- * reported only during joint consensus. The value `without` is reported if the leader does not count itself.
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server.
+ * The fact `outgoing` is reported only during joint consensus.
+ * The fact `without` is reported if the leader does not count itself.
  */
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
   'CQ-1': {
-    acted: [
+    whenApplied: [
       ...template(
         ['heard', 'needed', 'outgoing'],
         (me, heardCount, majority) =>
@@ -71,7 +74,7 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
           say`${heardWithSelfText(me, heardCount)}, and a majority requires ${majority}, so it remains the leader.`,
       ),
     ],
-    refused: [
+    whenRejected: [
       ...template(
         ['heard', 'needed', 'outgoing'],
         (me, heardCount, majority, isOldConfiguration) =>
@@ -88,11 +91,11 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
           say`${heardWithSelfText(me, heardCount)}, but a majority requires ${majority}, so it steps down.`,
       ),
     ],
-    broken: template(
+    whenDisabled: template(
       ['heard', 'of'],
       (me, heardCount, voterCount) =>
-        say`${S(me)} can count only ${heardCount} of ${voterCount} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
+        say`${S(me)} can count only ${heardCount} of ${voterCount} servers as active, but it remains the leader. ${disabledRuleNote('leadsUnheard')}`,
     ),
-    decidedHappenings: ['checksQuorum'],
+    decidedOutcomes: ['checksQuorum'],
   },
 };

@@ -1,23 +1,23 @@
 /** Text for PreVote (diss. §9.6). */
 import type { ServerId, Term } from '../../raft/core/types.ts';
-import { formatSpan } from '../core/numbers.ts';
+import { formatDuration } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import {
   ALREADY_VOTED_REASON,
   inConfiguration,
   oldOrNewLabel,
-  ruleIsOff,
+  disabledRuleNote,
   serverOrItself,
-  startsTerm,
-  tally,
+  becomesCandidateText,
+  quorumProgressText,
 } from '../core/phrases.ts';
-import { LEADER_CONTACT, type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
-import { LEADER_SILENT, whyNoOtherLeader } from './leader-stickiness.ts';
+import { LEADER_CONTACT_KINDS, type RuleNarrations, template } from '../core/rule-templates.ts';
+import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { LEADER_CONTACT_EXPIRED, whyNoOtherLeader } from './leader-stickiness.ts';
 
 export const PREVOTE_SENTENCES = {
-  startsPreVote: ({ term, waited: waitTime, was: previousRole }, me, { isForced }) => {
-    const time = formatSpan(waitTime);
+  startsPreVote: ({ term, waited: waitTime, previousRole }, me, { isUserTriggered }) => {
+    const time = formatDuration(waitTime);
     const timedReasons = {
       follower: say`${S(me)} timed out after ${time} without hearing from a current leader, and it needs a majority of pre-votes to start an election.`,
       preCandidate: say`${S(me)} did not get a majority of pre-votes within ${time}.`,
@@ -28,59 +28,56 @@ export const PREVOTE_SENTENCES = {
       preCandidate: say`${S(me)} timed out before getting a majority of pre-votes.`,
       candidate: say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
     };
-    // `isForced` means that the user fired the timer, so the time waited is not meaningful.
-    const reasons = isForced || waitTime === 0 ? untimedReasons : timedReasons;
-    return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[previousRole]);
+    // The time waited is not meaningful if the user fired the timer.
+    const reasons = isUserTriggered || waitTime === 0 ? untimedReasons : timedReasons;
+    return actionSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[previousRole]);
   },
-  wouldVote: ({ candidate }, me) =>
-    solidMarkSentence(
+  grantsPreVote: ({ candidate }, me) =>
+    actionSentence(
       'PV-2',
       say`${S(me)} grants ${S(candidate)} a pre-vote`,
       say`${S(me)} has not heard from a leader recently, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
     ),
-  deniesPreVote: (rejection, me, { reasonFor }) =>
-    hollowMarkSentence(
+  deniesPreVote: (rejection, me, { rejectionReasonFor }) =>
+    rejectionSentence(
       rejection.rule,
       say`${S(me)} rejects ${S(rejection.candidate)}'s PreVote request`,
-      reasonFor(rejection, rejection.candidate),
+      rejectionReasonFor(rejection, rejection.candidate),
     ),
   countsPreVote: ({ from, granted: isGranted, votes, needed: votesNeeded, group: configurationLabel }, me) =>
-    (isGranted ? solidMarkSentence : hollowMarkSentence)(
+    (isGranted ? actionSentence : rejectionSentence)(
       'PV-4',
       isGranted ? say`${S(me)} receives ${S(from)}'s pre-vote` : say`${S(me)} is denied a pre-vote by ${S(from)}`,
       votes < votesNeeded
-        ? say`${S(me)} ${isGranted ? 'has' : 'currently has'} ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
-        : say`${S(me)} has ${configurationLabel === undefined ? tally(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
+        ? say`${S(me)} ${isGranted ? 'has' : 'currently has'} ${quorumProgressText(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
+        : say`${S(me)} has ${configurationLabel === undefined ? quorumProgressText(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
 export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
-  solidMarkSentence('PV-4', startsTerm(me, term), say`${S(me)} has received pre-votes from a majority.`);
+  actionSentence('PV-4', becomesCandidateText(me, term), say`${S(me)} has received pre-votes from a majority.`);
 
 /**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
- * a rejection in the Events list. `rejectionCauses` are the kinds of earlier event that can explain a rejection.
- * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
- * reported only during joint consensus.
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server.
+ * The fact `outgoing` is reported only during joint consensus.
  */
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-1': {
-    acted: template(
+    whenApplied: template(
       ['term'],
       (me, term) => say`${S(me)}'s election timer expired, so ${S(me)} sends PreVote requests for term ${T(term)}.`,
     ),
   },
   'PV-2': {
-    acted: [
+    whenApplied: [
       ...template(
         ['candidateId', 'term'],
         (me, candidate, term) =>
           say`${S(me)} has not heard from a leader recently and is free to vote in term ${T(term)}, so it grants ${S(candidate)} a pre-vote.`,
       ),
-      ...LEADER_SILENT,
+      ...LEADER_CONTACT_EXPIRED,
     ],
-    refused: [
+    whenRejected: [
       ...template(
         ['candidateId', 'leaderId', 'term'],
         (me, candidate, leader, term) =>
@@ -97,7 +94,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
           say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, so it rejects ${S(candidate)}'s PreVote request.`,
       ),
     ],
-    reason: [
+    rejectionReason: [
       ...template(['leaderId'], (me, leader) => say`${whyNoPreVote(me, leader)}.`),
       ...template(
         ['term', 'currentTerm'],
@@ -106,60 +103,60 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...ALREADY_VOTED_REASON,
     ],
-    rejectionCauses: [...LEADER_CONTACT, 'votes', 'adoptsTerm', 'startsElection'],
-    broken: template(
+    rejectionCauses: [...LEADER_CONTACT_KINDS, 'votes', 'adoptsTerm', 'startsElection'],
+    whenDisabled: template(
       ['candidateId', 'votedFor', 'term'],
       (me, candidate, votedFor, term) =>
-        say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, but it grants ${S(candidate)} a pre-vote. ${ruleIsOff('votesTwice')}`,
+        say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, but it grants ${S(candidate)} a pre-vote. ${disabledRuleNote('votesTwice')}`,
     ),
-    decidedHappenings: ['wouldVote'],
+    decidedOutcomes: ['grantsPreVote'],
   },
   'PV-3': {
-    broken: template(
+    whenDisabled: template(
       ['candidateId', 'askedTerm', 'term'],
       (me, candidate, requestedTerm, term) =>
-        say`${S(candidate)} requested a pre-vote for term ${T(requestedTerm)}, but ${S(me)} replies with term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
+        say`${S(candidate)} requested a pre-vote for term ${T(requestedTerm)}, but ${S(me)} replies with term ${T(term)}. ${disabledRuleNote('preVoteNamesOwnTerm')}`,
     ),
-    decidedHappenings: ['wouldVote'],
+    decidedOutcomes: ['grantsPreVote'],
   },
   'PV-4': {
-    acted: [
+    whenApplied: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, votesNeeded) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')} in the new configuration, as well as a majority of the old one, so it starts an election.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')} in the new configuration, as well as a majority of the old one, so it starts an election.`,
       ),
       ...template(
         ['votes', 'needed'],
         (me, votes, votesNeeded) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}, so it starts an election.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}, so it starts an election.`,
       ),
     ],
-    refused: [
+    whenRejected: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, votesNeeded, isOldConfiguration) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it does not start an election yet.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it does not start an election yet.`,
       ),
       ...template(
         ['votes', 'needed'],
         (me, votes, votesNeeded) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'pre-vote')}, so it does not start an election yet.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}, so it does not start an election yet.`,
       ),
     ],
-    broken: [
+    whenDisabled: [
       ...template(
         ['candidateId'],
         (me, candidate) =>
-          say`${S(me)} resets its election timer when it replies to ${S(candidate)}'s PreVote request. ${ruleIsOff('timerHearsPreVotes')}`,
+          say`${S(me)} resets its election timer when it replies to ${S(candidate)}'s PreVote request. ${disabledRuleNote('timerHearsPreVotes')}`,
       ),
       ...template(
         ['votes', 'of'],
         (me, votes, voterCount) =>
-          say`${S(me)} has only ${votes} of ${voterCount} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+          say`${S(me)} has only ${votes} of ${voterCount} pre-votes, which is not a majority. ${disabledRuleNote('halfIsEnough')}`,
       ),
     ],
-    decidedHappenings: ['wouldVote', 'deniesPreVote', 'startsElection'],
+    decidedOutcomes: ['grantsPreVote', 'deniesPreVote', 'startsElection'],
   },
 };
 

@@ -3,25 +3,25 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ChangeDelayText } from '../core/change-waits.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { startsTerm } from '../core/phrases.ts';
+import { becomesCandidateText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const TRANSFER_SENTENCES = {
   transfersLeadership: ({ to: target }, me) =>
-    solidMarkSentence(
+    actionSentence(
       'LT-1',
       say`${S(me)} starts transferring leadership to ${S(target)}`,
       say`${S(me)} does not accept client commands during the transfer.`,
     ),
   sendsTimeoutNow: ({ to: target }, me) =>
-    solidMarkSentence(
+    actionSentence(
       'LT-3',
       say`${S(me)} sends TimeoutNow to ${S(target)}`,
       say`${S(target)} has every entry in ${S(me)}'s log, so it is ready to start an election.`,
     ),
   abortsTransfer: ({ to: target }, me) =>
-    solidMarkSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimeoutText(me, target)),
+    actionSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimeoutText(me, target)),
 } satisfies Partial<SentenceWriters>;
 
 const transferTimeoutText = (me: ServerId, target: ServerId): RichText =>
@@ -31,10 +31,10 @@ const transferInProgressText = (me: ServerId, target: ServerId): RichText =>
   say`${S(me)} is transferring leadership to ${S(target)}, so it does not accept client commands.`;
 
 export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
-  solidMarkSentence('LT-3', startsTerm(me, term), say`${S(me)} received TimeoutNow from ${S(leader)}.`);
+  actionSentence('LT-3', becomesCandidateText(me, term), say`${S(me)} received TimeoutNow from ${S(leader)}.`);
 
 export const rejectionDuringTransfer = (headline: RichText, me: ServerId, target: ServerId): Sentence =>
-  hollowMarkSentence('LT-1', headline, transferInProgressText(me, target));
+  rejectionSentence('LT-1', headline, transferInProgressText(me, target));
 
 /** The text for a membership change that is waiting for a leadership transfer to end. */
 export const TRANSFER_CHANGE_WAIT = {
@@ -47,14 +47,11 @@ export const TRANSFER_CHANGE_WAIT = {
   },
 } satisfies Partial<Record<RuleId, ChangeDelayText>>;
 
-/**
- * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
- * names the reported values that it needs, and `me` is the server. `reason` explains a rejection in the Events list.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-1': {
-    acted: template(['transferee'], transferInProgressText),
-    refused: [
+    whenApplied: template(['transferee'], transferInProgressText),
+    whenRejected: [
       ...template(['transferee', 'leaderId'], (me, target, leader) =>
         leader === 0
           ? say`${S(me)} is not the leader, so it cannot transfer leadership to ${S(target)}.`
@@ -66,14 +63,14 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
     ],
   },
   'LT-2': {
-    acted: template(['transferee', 'matchIndex'], (me, target, matchIndex) =>
+    whenApplied: template(['transferee', 'matchIndex'], (me, target, matchIndex) =>
       matchIndex === 0
         ? say`${S(me)}'s log is empty, so ${S(target)} is already up to date and can take over.`
         : say`${S(target)} has acknowledged entry ${matchIndex}, the last entry in ${S(me)}'s log, so ${S(target)} can take over.`,
     ),
   },
   'LT-3': {
-    acted: [
+    whenApplied: [
       ...template(
         ['transferee'],
         (me, target) => say`${S(me)} sends TimeoutNow so that ${S(target)} starts an election immediately.`,
@@ -84,15 +81,15 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
           say`${S(me)} received TimeoutNow from ${S(leader)}, so it starts an election without waiting for its election timer.`,
       ),
     ],
-    refused: template(['leaderId', 'term', 'currentTerm'], (me, leader, term, currentTerm) =>
+    whenRejected: template(['leaderId', 'term', 'currentTerm'], (me, leader, term, currentTerm) =>
       term === currentTerm
         ? say`${S(me)} is not following ${S(leader)} in term ${T(term)}, so it ignores ${S(leader)}'s TimeoutNow.`
         : say`${S(me)} is in term ${T(currentTerm)}, so it ignores ${S(leader)}'s TimeoutNow from term ${T(term)}.`,
     ),
-    reason: template([], (me) => say`${S(me)} is not following the server that sent the TimeoutNow.`),
+    rejectionReason: template([], (me) => say`${S(me)} is not following the server that sent the TimeoutNow.`),
   },
   'LT-4': {
-    acted: [
+    whenApplied: [
       ...template(
         ['transferee', 'successor'],
         (me, target, newTarget) =>

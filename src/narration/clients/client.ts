@@ -1,10 +1,10 @@
 /** Text for a client: what it sends, what it receives, and what it knows in the end. No rule of Raft applies to a client. */
 import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { pluralize } from '../../sim/util/english.ts';
-import { formatSpan } from '../core/numbers.ts';
+import { formatDuration } from '../core/numbers.ts';
 import { S, say } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
@@ -15,74 +15,74 @@ const attemptText = (attempt: number): string =>
 
 const RETRY_NOTES = {
   read: 'Repeating a read is harmless.',
-  numbered: 'The retry uses the same sequence number, so the command is executed at most once.',
-  unnumbered: 'Without a session, the command may be executed twice.',
+  writeWithSession: 'The retry uses the same sequence number, so the command is executed at most once.',
+  writeWithoutSession: 'Without a session, the command may be executed twice.',
 } as const;
 
 export const CLIENT_SENTENCES = {
   clientSends: ({ client, to, command, attempt }) =>
-    solidMarkSentence('', say`C${client} sends ${commandName(command)} to ${S(to)}`, [
+    actionSentence('', say`C${client} sends ${commandName(command)} to ${S(to)}`, [
       attempt <= 1 ? 'The client now waits for a response.' : attemptText(attempt),
     ]),
-  clientReads: ({ client, to, key, way: readMode, attempt }) =>
-    solidMarkSentence('', say`C${client} sends ${S(to)} a request to read ${key}`, [
+  clientReads: ({ client, to, key, readMode, attempt }) =>
+    actionSentence('', say`C${client} sends ${S(to)} a request to read ${key}`, [
       attempt <= 1 ? `The read mode is “${readModeOf(readMode).label}”.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }) =>
-    solidMarkSentence(
+    actionSentence(
       '',
       say`C${client} requests a session from ${S(to)}`,
       say`The client needs a session before it can send the command ${commandName(command)}.`,
     ),
   clientQueues: ({ client, command }) =>
-    hollowMarkSentence(
+    rejectionSentence(
       '',
       say`C${client} queues ${commandName(command)}`,
       say`The client is still waiting for its session to open.`,
     ),
-  clientRetries: ({ client, to, command, waited: waitTime, as: retryKind }) =>
-    solidMarkSentence(
+  clientRetries: ({ client, to, command, waited: waitTime, requestKind: retryKind }) =>
+    actionSentence(
       '',
       say`C${client} resends ${commandName(command)} to ${S(to)}`,
-      say`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
+      say`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatDuration(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
   // The client receives a response other than a result or a value.
-  clientHears: ({ client, from, answer }) => {
-    switch (answer) {
+  clientHears: ({ client, from, responseKind }) => {
+    switch (responseKind) {
       case 'notLeader':
-        return hollowMarkSentence(
+        return rejectionSentence(
           '',
           say`C${client} receives a rejection from ${S(from)}`,
           say`${S(from)} did not accept the client's request.`,
         );
       case 'tooLate':
-        return hollowMarkSentence(
+        return rejectionSentence(
           '',
           say`C${client} receives a late response from ${S(from)}`,
           say`The client is no longer waiting for this response.`,
         );
       case 'unknown':
-        return hollowMarkSentence(
+        return rejectionSentence(
           '',
           say`C${client} does not get a result from ${S(from)}`,
           say`${S(from)} is no longer the leader.`,
         );
       case 'registered':
-        return solidMarkSentence(
+        return actionSentence(
           '',
           say`C${client} now has a session`,
           say`The client will give each write a sequence number.`,
         );
       case 'expired':
-        return hollowMarkSentence(
+        return rejectionSentence(
           '',
           say`C${client} learns that its session has expired`,
           say`The state machine did not execute this request.`,
         );
     }
   },
-  // A write ends. `session` is set only if the client's session affected the outcome.
-  clientEnds: ({ client, command, outcome, result, session }) => {
+  // `session` is set only if the client's session affected the outcome.
+  clientFinishesWrite: ({ client, command, outcome, result, session }) => {
     const outcomes = {
       done: [
         `learns that ${commandName(command)} succeeded`,
@@ -103,19 +103,18 @@ export const CLIENT_SENTENCES = {
       none: 'The client could not open a session for the command.',
     };
     const [outcomeText, reason] = outcomes[outcome];
-    return solidMarkSentence('', say`C${client} ${outcomeText}`, [
+    return actionSentence('', say`C${client} ${outcomeText}`, [
       session === undefined ? reason : sessionReasons[session],
     ]);
   },
-  // A read returns a value.
-  clientSees: ({ client, from, key, value, index }) =>
-    solidMarkSentence(
+  clientGetsReadResult: ({ client, from, key, value, index }) =>
+    actionSentence(
       '',
       say`C${client} receives a response saying that ${valueText(key, value)}`,
       say`${S(from)} had ${index === 0 ? 'not applied any entries' : `applied its log through entry ${index}`} when it responded.`,
     ),
-  clientStopsReading: ({ client, key, attempts }) =>
-    solidMarkSentence(
+  clientAbandonsRead: ({ client, key, attempts }) =>
+    actionSentence(
       '',
       say`C${client} gives up on reading ${key}`,
       say`The client did not get a value after ${pluralize(attempts, 'attempt', 'attempts')}.`,

@@ -11,12 +11,12 @@ import { allEvents } from '../../history/testing/client-runs.ts';
 import {
   ISOLATE_LEADER,
   changeSetting,
-  get,
-  INCREMENT_AGAIN,
+  readX,
+  RETRIED_INCREMENT_SCRIPT,
   scriptedHistory,
-  readAtOldLeader,
-  ruleOff,
-  set,
+  readAtOldLeaderScript,
+  disableRule,
+  writeX,
   type ScriptStep,
 } from '../../history/testing/scripted-runs.ts';
 import type { OptionId } from '../../sim/settings/options.ts';
@@ -37,7 +37,7 @@ const NEW_LEADER: readonly ScriptStep[] = [
   changeSetting('jitter', 0),
   onServer('timeout', 2),
   8,
-  get('readIndex', 2),
+  readX('readIndex', 2),
   6,
 ];
 
@@ -51,17 +51,17 @@ function explainToText(history: History, question: ExplanationQuery = { about: '
     : {};
   return {
     title: plainText(explanationTitle(explanation)),
-    missing: [
+    diagnosisLines: [
       ...sentences.map(plainText),
       ...lines.map(({ servers, text }) => `${servers.join()}: ${plainText(text)}`),
     ],
-    story: causalChainText(explanation.causes)
+    causalChain: causalChainText(explanation.causes)
       .map(({ text }) => plainText(text))
       .join('\n'),
   };
 }
 const explainLastEvent = (history: History, matches: (event: SimEvent) => boolean): string =>
-  explainToText(history, { about: 'event', event: allEvents(history).findLast(matches)!.id }).story;
+  explainToText(history, { about: 'event', event: allEvents(history).findLast(matches)!.id }).causalChain;
 
 describe('the explanation of a read', () => {
   test.each([
@@ -72,22 +72,22 @@ describe('the explanation of a read', () => {
     ['lease', 1, "S1's lease is still valid according to its own clock, so it does not contact any other server."],
     ['follower', 2, 'S2 has applied its log through the readIndex that the leader provided.'],
   ] as const)('in mode %s leads back to the write whose value was read', (readMode, server, reason) => {
-    const { title, missing, story } = explainToText(
-      scriptedHistory([...ENABLE_LEASES, set('7', 1, 2), 150, get(readMode, server), 70]),
+    const { title, diagnosisLines, causalChain } = explainToText(
+      scriptedHistory([...ENABLE_LEASES, writeX('7', 1, 2), 150, readX(readMode, server), 70]),
     );
-    expect([title, missing]).toEqual(['C1 receives a response saying that x is 7', []]);
-    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
-    expect(story).toMatch(new RegExp(`S${server} responds to C1 that x is 7[.:] ${reason}`, 'i'));
+    expect([title, diagnosisLines]).toEqual(['C1 receives a response saying that x is 7', []]);
+    expect(causalChain).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
+    expect(causalChain).toMatch(new RegExp(`S${server} responds to C1 that x is 7[.:] ${reason}`, 'i'));
   });
 
   test('says that a lease read falls back to ReadIndex if there is no lease', () => {
-    expect(explainToText(scriptedHistory([get('lease', 1), 60])).story).toMatch(
+    expect(explainToText(scriptedHistory([readX('lease', 1), 60])).causalChain).toMatch(
       /Leader leases are turned off.*a majority has confirmed/s,
     );
   });
 
   describe('says why a waiting lease read has no lease', () => {
-    const readAtIsolatedLeader: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
+    const readAtIsolatedLeader: readonly ScriptStep[] = [ISOLATE_LEADER, readX('lease', 1), 30];
     const disableOption = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
     test.each<[string, readonly ScriptStep[]]>([
       ['Leader leases are turned off.', readAtIsolatedLeader],
@@ -97,63 +97,63 @@ describe('the explanation of a read', () => {
       ],
       [
         "S1's lease expired before a majority renewed it.",
-        [...ENABLE_LEASES, disableOption('checkQuorum'), ISOLATE_LEADER, 400, get('lease', 1), 30],
+        [...ENABLE_LEASES, disableOption('checkQuorum'), ISOLATE_LEADER, 400, readX('lease', 1), 30],
       ],
       [
         'S1 has no lease yet, because a majority has not acknowledged a new round of heartbeats.',
-        [ISOLATE_LEADER, ...ENABLE_LEASES, get('lease', 1), 30],
+        [ISOLATE_LEADER, ...ENABLE_LEASES, readX('lease', 1), 30],
       ],
     ])('%s', (reason, steps) => {
-      expect(explainToText(scriptedHistory(steps)).missing).toContain(reason);
+      expect(explainToText(scriptedHistory(steps)).diagnosisLines).toContain(reason);
     });
 
     test('includes the TimeoutNow that ended the lease, even after the transfer was aborted', () => {
       const abortedTransfer: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], onServer('crash', 2), 1000];
-      const { missing, story } = explainToText(
+      const { diagnosisLines, causalChain } = explainToText(
         scriptedHistory([...ENABLE_LEASES, ...abortedTransfer, ...readAtIsolatedLeader]),
       );
-      expect(missing).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
-      expect(story).toMatch(/^You ask S1 to transfer leadership to S2/);
+      expect(diagnosisLines).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
+      expect(causalChain).toMatch(/^You ask S1 to transfer leadership to S2/);
     });
   });
 
   test('traces a stale read at a deposed leader to the partition, the election and the write', () => {
-    const { title, missing, story } = explainToText(scriptedHistory(readAtOldLeader('leader')));
+    const { title, diagnosisLines, causalChain } = explainToText(scriptedHistory(readAtOldLeaderScript('leader')));
     expect(title).toBe("C1's read of x is stale");
-    expect(missing).toEqual([
+    expect(diagnosisLines).toEqual([
       'Before this read began, C2 knew from its own write that x is 2.',
       'The newer value reflects the log through entry 4, but S1 had applied its log only through entry 2.',
       'S1 had not learned that S3 was elected in a later term.',
     ]);
-    expect(story).toMatch(
+    expect(causalChain).toMatch(
       /S1 appends x=1.*You partition.*S3 becomes the leader of term 2.*C2 learns that x=2 succeeded.*C1 reads x/s,
     );
   });
 
   test('does not call the read stale if the write was still in progress', () => {
-    expect(explainToText(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe(
+    expect(explainToText(scriptedHistory([writeX('1', 1, 2), readX('any', 2), 60])).title).toBe(
       'C1 receives a response saying that x has no value',
     );
   });
 
   test('traces a stale lease read to the leader’s slow clock', () => {
     const slowClock: ScriptStep = ['drift', { server: 1, rate: 10 }];
-    const { missing, story } = explainToText(
-      scriptedHistory([...ENABLE_LEASES, ISOLATE_LEADER, slowClock, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
+    const { diagnosisLines, causalChain } = explainToText(
+      scriptedHistory([...ENABLE_LEASES, ISOLATE_LEADER, slowClock, 450, writeX('2', 3, 2), 70, readX('lease', 1), 30]),
     );
-    expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still considered its lease valid\.$/);
-    expect(story).toMatch(/S1 now holds a lease until.*clock to run at 10%/s);
+    expect(diagnosisLines.at(-1)).toMatch(/^S\d was elected while S1 still considered its lease valid\.$/);
+    expect(causalChain).toMatch(/S1 now holds a lease until.*clock to run at 10%/s);
   });
 
   test.each<[string, readonly ScriptStep[], RegExp]>([
     [
       'a majority',
-      readAtOldLeader('readIndex'),
+      readAtOldLeaderScript('readIndex'),
       /until a majority acknowledges heartbeat round 1\. .* 3,4,5: unreachable from S1$/,
     ],
     [
       'its leader',
-      [ISOLATE_LEADER, get('follower', 2), 50],
+      [ISOLATE_LEADER, readX('follower', 2), 50],
       /^S2 has sent a ReadIndex request to S1\. S1 cannot be sure that/,
     ],
     [
@@ -161,35 +161,40 @@ describe('the explanation of a read', () => {
       NEW_LEADER,
       /until its commitIndex reaches an entry from its current term\. The first entry from this term is entry 2\./,
     ],
-    ['a stalled server', [onServer('stall', 1), get('readIndex', 1), 20], /^S1 is paused/],
+    ['a stalled server', [onServer('stall', 1), readX('readIndex', 1), 20], /^S1 is paused/],
     [
       'entries',
-      [enableOption('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
+      [enableOption('monotonicReads'), ['cut', { a: 1, b: 2 }], writeX('1', 1), 45, readX('any', 2), 15],
       /^S2 must first apply its log through entry 2\..* 2: unreachable from S1$/,
     ],
   ])('says that the read is waiting for %s', (_, steps, reason) => {
-    const { title, missing } = explainToText(scriptedHistory(steps));
+    const { title, diagnosisLines } = explainToText(scriptedHistory(steps));
     expect(title).toBe('C1 has not received a response to “get x” yet');
-    expect(missing.join(' ')).toMatch(reason);
+    expect(diagnosisLines.join(' ')).toMatch(reason);
   });
 
   test('lists the result of the read as the first difference between two branches', () => {
     const [a, b] = (['leader', 'readIndex'] as const).map(
-      (readMode) => scriptedHistory(readAtOldLeader(readMode)).world,
+      (readMode) => scriptedHistory(readAtOldLeaderScript(readMode)).world,
     );
-    expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: pending' });
+    expect(diffWorlds(a!, b!)[0]).toEqual({
+      what: 'clientResponses',
+      servers: [],
+      a: 'C1 get x: 1',
+      b: 'C1 get x: pending',
+    });
   });
 });
 
 describe('the explanation of a write', () => {
   test('traces a retry to the lost response', () => {
-    expect(explainToText(scriptedHistory(INCREMENT_AGAIN)).story).toMatch(
+    expect(explainToText(scriptedHistory(RETRIED_INCREMENT_SCRIPT)).causalChain).toMatch(
       /S1 appends x\+1 as entry 3.*You disconnect C1.*to C1 is lost.*may be executed twice.*S1 appends x\+1 as entry 4/s,
     );
   });
 
   test('traces a duplicate that a session detects to the first attempt', () => {
-    expect(explainToText(scriptedHistory([enableOption('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
+    expect(explainToText(scriptedHistory([enableOption('sessions'), ...RETRIED_INCREMENT_SCRIPT])).causalChain).toMatch(
       /S1 appends x\+1 as entry 4.*same sequence number.*S1 does not execute x\+1 again: entry 5 is a duplicate/s,
     );
   });
@@ -199,36 +204,35 @@ describe('the explanation of a write', () => {
       enableOption('sessions'),
       changeSetting('clientTimeout', 100_000),
       onServer('stall', 2),
-      set('1', 1),
-      set('2', 2),
+      writeX('1', 1),
+      writeX('2', 2),
     ];
-    expect(explainToText(scriptedHistory(twoWrites)).missing).toContain(
+    expect(explainToText(scriptedHistory(twoWrites)).diagnosisLines).toContain(
       'The client requested a session for an earlier write, and this write is queued until that session opens.',
     );
-    const { title, story } = explainToText(scriptedHistory([...twoWrites, 150]));
+    const { title, causalChain } = explainToText(scriptedHistory([...twoWrites, 150]));
     expect(title).toBe('C1 cannot tell whether x=2 took effect');
-    expect(story).toMatch(/You stall S2.*The request from C1 is queued at S2/s);
+    expect(causalChain).toMatch(/You stall S2.*The request from C1 is queued at S2/s);
   });
 
   test('traces a rejected write to the expiration of its session', () => {
     const history = scriptedHistory([
       enableOption('sessions'),
       changeSetting('mostSessions', 1),
-      set('1', 1),
+      writeX('1', 1),
       90,
-      set('2', 1, 2),
+      writeX('2', 1, 2),
       90,
-      set('3', 1),
+      writeX('3', 1),
       45,
     ]);
-    // `served` lists the client requests that the event handled, and `told` is the response to each.
-    expect(explainLastEvent(history, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
+    expect(explainLastEvent(history, ({ servedRequests }) => servedRequests[0]?.response.remark === 'expired')).toMatch(
       /S1 expires session 2.*S1 does not execute x=3\.$/s,
     );
   });
 });
 
-const startsElection = ({ fired: ruleFirings }: SimEvent) => ruleFirings.some(({ rule }) => rule === 'EL-1');
+const startsElection = ({ firedRules: ruleFirings }: SimEvent) => ruleFirings.some(({ rule }) => rule === 'EL-1');
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
   [onServer('stall', 1), startsElection, 'You stall S1. S1 stops sending messages.'],
   [['drift', { server: 1, rate: 10 }], startsElection, '10% of normal speed. S1’s messages now arrive later.'],
@@ -242,7 +246,7 @@ test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
     startsElection,
     '900 ms of delay to the link from S1 to S2. S1’s messages now arrive later.',
   ],
-  [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'drop 100% of its messages'],
+  [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lossReason }) => lossReason !== null, 'drop 100% of its messages'],
 ])('%j appears in the explanation of the event that it causes', (fault, matches, text) => {
   expect(explainLastEvent(scriptedHistory([30, fault, 310]), matches)).toContain(text);
 });
@@ -262,7 +266,7 @@ describe('client rules that are turned off', () => {
   const CASES: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
     [
       'executesRepeats',
-      [enableOption('sessions'), set('1', 1), 90],
+      [enableOption('sessions'), writeX('1', 1), 90],
       'The log entry should include the session ID (2) and the sequence number (1), but S1 leaves them out.',
     ],
     [
@@ -272,7 +276,7 @@ describe('client rules that are turned off', () => {
     ],
     [
       'readsUnconfirmed',
-      [get('readIndex', 1), 50],
+      [readX('readIndex', 1), 50],
       'S1 does not wait for a majority (3 servers) to confirm that it is still the leader.',
     ],
     [
@@ -293,9 +297,9 @@ describe('client rules that are turned off', () => {
     );
   });
 
-  test.each(CASES)('%s is mentioned only when it is off', (id, steps, text) => {
-    expect(eventsOf(scriptedHistory([ruleOff(id), ...steps])).join(' ')).toContain(
-      `${text} The ${MUTANTS[id].short} is turned off.`,
+  test.each(CASES)('%s is mentioned only when it is disabled', (id, steps, text) => {
+    expect(eventsOf(scriptedHistory([disableRule(id), ...steps])).join(' ')).toContain(
+      `${text} The ${MUTANTS[id].requirementName} is turned off.`,
     );
     expect(eventsOf(scriptedHistory(steps)).join(' ')).not.toContain('is turned off');
   });

@@ -18,15 +18,15 @@ function waitText(wait: OperationWait, now: Micros): RichText {
   switch (wait.for) {
     case 'request':
       return say`${arrivalText(say`The request to ${server}`, wait.at - now)}.`;
-    case 'answer':
+    case 'response':
     case 'readIndex':
-      return say`${arrivalText(say`The ${wait.for === 'answer' ? 'response' : 'ReadIndex reply'} from ${server}`, wait.at - now)}.`;
+      return say`${arrivalText(say`The ${wait.for === 'response' ? 'response' : 'ReadIndex reply'} from ${server}`, wait.at - now)}.`;
     // A follower's ReadIndex request is in flight.
-    case 'question':
+    case 'readIndexRequest':
       return say`${arrivalText('The ReadIndex request', wait.at - now)}.`;
     case 'session':
       return say`The client requested a session for an earlier write, and this write is queued until that session opens.`;
-    case 'pause':
+    case 'retryDelay':
       return say`${server} rejected the request without naming a leader, so the client will retry shortly.`;
     case 'resume':
       return say`${server} is paused and cannot respond until it resumes.`;
@@ -38,23 +38,23 @@ function waitText(wait: OperationWait, now: Micros): RichText {
       return say`The link between the client and ${server} is cut.`;
     case 'lost':
       return say`Either the request or its response was lost, and the client cannot tell which.`;
-    case 'questionLost':
+    case 'readIndexRequestLost':
       return say`${server} sent a ReadIndex request, but either the request or its reply was lost.`;
     case 'entry':
-      return say`${server} has appended the command as entry ${wait.number} and will respond once it has applied that entry.`;
+      return say`${server} has appended the command as entry ${wait.indexOrRound} and will respond once it has applied that entry.`;
     case 'commit':
-      return say`${server} cannot tell which entries are committed until its commitIndex reaches an entry from its current term. ${wait.number === 0 ? say`${server} has no entry from this term yet, but the next client write will create one.` : `The first entry from this term is entry ${wait.number}.`}`;
+      return say`${server} cannot tell which entries are committed until its commitIndex reaches an entry from its current term. ${wait.indexOrRound === 0 ? say`${server} has no entry from this term yet, but the next client write will create one.` : `The first entry from this term is entry ${wait.indexOrRound}.`}`;
     case 'round':
-      return say`${server} cannot be sure that it is still the leader until a majority acknowledges heartbeat round ${wait.number}.`;
+      return say`${server} cannot be sure that it is still the leader until a majority acknowledges heartbeat round ${wait.indexOrRound}.`;
     case 'apply':
-      return say`${server} must first apply its log through entry ${wait.number}.`;
+      return say`${server} must first apply its log through entry ${wait.indexOrRound}.`;
   }
 }
 
 function whyBehind(
   server: ServerId,
   newLeader: ServerId,
-  { by: readMode }: StaleReadDiagnosis['answer'],
+  { servedBy: readMode }: StaleReadDiagnosis['response'],
 ): readonly RichText[] {
   if (newLeader === 0) return [];
   return readMode === 'lease'
@@ -63,17 +63,17 @@ function whyBehind(
 }
 
 export const CLIENT_EXPLANATION_TEXT = {
-  noRequests: (client: number): RichText => say`C${client} has not sent any requests yet`,
-  noResponse: ({ client, command }: PendingOperationDiagnosis): RichText =>
+  noRequestsTitle: (client: number): RichText => say`C${client} has not sent any requests yet`,
+  noResponseTitle: ({ client, command }: PendingOperationDiagnosis): RichText =>
     say`C${client} has not received a response to ${commandName(command)} yet`,
   whyNoResponse: (
     {
       client,
-      asked: contactedServer,
-      registers: needsSession,
+      targetServer: contactedServer,
+      isOpeningSession: needsSession,
       wait,
-      noLease: noLeaseReason,
-      until: timeoutAt,
+      noLeaseReason,
+      timeoutAt,
     }: PendingOperationDiagnosis,
     now: Micros,
   ): readonly RichText[] => [
@@ -87,10 +87,11 @@ export const CLIENT_EXPLANATION_TEXT = {
       ? []
       : [say`The client will time out ${formatDue(timeoutAt - now)}.`]),
   ],
-  stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
-  whyStale: ({ server, answer, newer: newerResult, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
-    say`Before this read began, C${newerResult.client} knew from its own ${newerResult.isRead ? 'read' : 'write'} that ${valueText(answer.key, newerResult.value)}.`,
-    say`The newer value reflects the log through entry ${newerResult.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
-    ...whyBehind(server, newLeader, answer),
+  staleReadTitle: ({ response: { client, key } }: StaleReadDiagnosis): RichText =>
+    say`C${client}'s read of ${key} is stale`,
+  whyStale: ({ server, response, newerOperation: newerResult, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
+    say`Before this read began, C${newerResult.client} knew from its own ${newerResult.isRead ? 'read' : 'write'} that ${valueText(response.key, newerResult.value)}.`,
+    say`The newer value reflects the log through entry ${newerResult.index}, but ${S(server)} had ${response.index === 0 ? 'not applied any entries' : `applied its log only through entry ${response.index}`}.`,
+    ...whyBehind(server, newLeader, response),
   ],
 };

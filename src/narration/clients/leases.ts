@@ -1,22 +1,22 @@
 /** Text for leader leases (diss. §6.4.1). */
 import { formatClock } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { ruleIsOff } from '../core/phrases.ts';
+import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { noLeaseText } from './no-lease.ts';
 
 const clockText = (at: number): string => `${formatClock(at)} s`;
 
 export const LEASE_SENTENCES = {
-  renewsLease: ({ round, until: leaseExpiry }, me) =>
-    solidMarkSentence(
+  renewsLease: ({ round, leaseUntil: leaseExpiry }, me) =>
+    actionSentence(
       'LL-1',
       say`${S(me)} now holds a lease until ${clockText(leaseExpiry)} on its own clock`,
       say`A majority has acknowledged heartbeat round ${round}.`,
     ),
   honorsLease: (_, me) =>
-    solidMarkSentence(
+    actionSentence(
       'LL-2',
       say`${S(me)} will not vote until the minimum election timeout has passed`,
       say`A leader may still hold a lease that depends on ${S(me)}.`,
@@ -25,19 +25,15 @@ export const LEASE_SENTENCES = {
 
 const FALLBACK_TEXT = 'The read falls back to ReadIndex.';
 
-/**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
- * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const LEASE_RULE_TEXT: RuleNarrations = {
   'LL-1': {
-    acted: template(
+    whenApplied: template(
       ['round', 'leaseUntil'],
       (me, round, leaseExpiry) =>
         say`A majority has acknowledged heartbeat round ${round}. The lease is measured from the start of that round, so it lasts until ${clockText(leaseExpiry)} on ${S(me)}'s clock.`,
     ),
-    refused: [
+    whenRejected: [
       ...template(['sentTimeoutNow'], (me) => say`${noLeaseText(me, 'sentTimeoutNow')} ${FALLBACK_TEXT}`),
       ...template(['now', 'leaseUntil'], (me, now, leaseExpiry) =>
         leaseExpiry === 0
@@ -47,44 +43,44 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     ],
   },
   'LL-2': {
-    acted: template(
+    whenApplied: template(
       [],
       (me) =>
         say`A leader may still hold a lease that depends on ${S(me)}, so ${S(me)} ignores RequestVote for the minimum election timeout.`,
     ),
-    refused: template(
+    whenRejected: template(
       ['leases'],
       (me, leasesEnabled) =>
         say`${noLeaseText(me, leasesEnabled === 0 ? 'leasesOff' : 'stickinessOff')} ${FALLBACK_TEXT}`,
     ),
-    broken: [
+    whenDisabled: [
       ...template(
         ['restarted'],
         (me) =>
-          say`${S(me)} can vote immediately, although a leader with a lease may still assume that no other server can be elected. ${ruleIsOff('votesAfterRestart')}`,
+          say`${S(me)} can vote immediately, although a leader with a lease may still assume that no other server can be elected. ${disabledRuleNote('votesAfterRestart')}`,
       ),
       ...template(
         [],
         (me) =>
-          say`${S(me)} uses leases even though its followers do not use leader stickiness, so the lease is unsafe. ${ruleIsOff('leasesWithoutLoyalty')}`,
+          say`${S(me)} uses leases even though its followers do not use leader stickiness, so the lease is unsafe. ${disabledRuleNote('leasesWithoutLoyalty')}`,
       ),
     ],
-    decidedHappenings: ['commanded', 'answersRead', 'renewsLease'],
+    decidedOutcomes: ['userCommand', 'servesRead', 'renewsLease'],
   },
   'LL-3': {
-    acted: template(
+    whenApplied: template(
       ['now', 'leaseUntil'],
       (me, now, leaseExpiry) =>
         say`${S(me)}'s clock shows ${clockText(now)} and its lease lasts until ${clockText(leaseExpiry)}, so ${S(me)} serves the read without contacting any other server.`,
     ),
-    refused: template(
+    whenRejected: template(
       ['currentTerm'],
       (me, term) =>
         say`${S(me)} cannot use a lease until its commitIndex reaches an entry from term ${T(term)}. ${FALLBACK_TEXT}`,
     ),
   },
   'LT-5': {
-    acted: template(
+    whenApplied: template(
       [],
       (me) =>
         say`Leader stickiness does not block the target of a leadership transfer, so ${S(me)} gives up its lease for the rest of its term.`,

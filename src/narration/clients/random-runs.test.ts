@@ -29,37 +29,39 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   const events = allEvents(history);
   const rows = events.map((event) => describeEvent(event));
 
-  test('every event has well-formed text, and no rule is reported as off', () => {
+  test('every event has well-formed text, and no rule is reported as violated', () => {
     expect(
       rows.filter(
-        ({ happenings, fired: ruleFirings }) =>
-          happenings.length === 0 || ruleFirings.some(({ off: isRuleOff }) => isRuleOff),
+        ({ outcomes, firedRules: ruleFirings }) =>
+          outcomes.length === 0 || ruleFirings.some(({ isViolated: isRuleOff }) => isRuleOff),
       ),
     ).toEqual([]);
     const texts = rows.flatMap((row) => [
       ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
-      ...row.fired.map((firing) => ruleSentence(firing, row)),
+      ...row.firedRules.map((firing) => ruleSentence(firing, row)),
     ]);
     expect(malformedTextsIn(texts)).toEqual([]);
   });
 
   test('the text of a response names the right client and result', () => {
-    const completedOperations = toArray(history.end.clients.closed).filter(({ outcome }) => outcome === 'done');
+    const completedOperations = toArray(history.end.clients.finishedOperations).filter(
+      ({ outcome }) => outcome === 'done',
+    );
     expect(completedOperations.length).toBeGreaterThan(0);
-    // A write has no read mode. `answeredBy` is the event in which the server responded.
-    for (const { client, way: readMode, result, remark, answeredBy } of completedOperations) {
-      if (!isSentImmediately(events[answeredBy]!)) continue;
+    // A write has no read mode.
+    for (const { client, readMode, result, remark, responseEventId } of completedOperations) {
+      if (!isSentImmediately(events[responseEventId]!)) continue;
       const expected =
         readMode === null
-          ? { what: 'answersClient', result }
-          : { what: 'answersRead', value: remark === 'noValue' ? null : result };
-      expect(rows[answeredBy]!.happenings).toContainEqual(expect.objectContaining({ client, ...expected }));
+          ? { what: 'respondsToClient', result }
+          : { what: 'servesRead', value: remark === 'noValue' ? null : result };
+      expect(rows[responseEventId]!.outcomes).toContainEqual(expect.objectContaining({ client, ...expected }));
     }
     for (const { envelope } of events) {
-      if (envelope?.body.type !== 'ReadIndexResponse' || !isSentImmediately(events[envelope.sentBy]!)) continue;
+      if (envelope?.body.type !== 'ReadIndexResponse' || !isSentImmediately(events[envelope.sendEventId]!)) continue;
       const readIndex = envelope.body.success ? envelope.body.readIndex : null;
-      expect(rows[envelope.sentBy]!.happenings).toContainEqual({
-        what: 'answersFollower',
+      expect(rows[envelope.sendEventId]!.outcomes).toContainEqual({
+        what: 'repliesToReadIndexRequest',
         follower: envelope.to,
         readIndex,
       });
@@ -67,8 +69,8 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   });
 
   test('every client event has an explanation, and only an unsafe read is called stale', () => {
-    for (const { id, marks, served: servedRequests } of events) {
-      if ((marks & (EventMark.client | EventMark.refusal)) === 0 && servedRequests.length === 0) continue;
+    for (const { id, marks, servedRequests } of events) {
+      if ((marks & (EventMark.client | EventMark.ruleRejection)) === 0 && servedRequests.length === 0) continue;
       const { causes, diagnosis, now } = explain(history, { about: 'event', event: id });
       const texts = [
         ...causalChainText(causes).map(({ text }) => text),
@@ -77,42 +79,42 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
       const isComplete =
         causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
       expect({ id, isWhole: isComplete, faults: malformedTextsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
-      // `answer.by` says how the read was served.
-      if (diagnosis?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.answer.by);
+      if (diagnosis?.kind === 'stale')
+        expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.response.servedBy);
     }
   });
 });
 
 /**
  * Returns when a response to the request reaches its client if the user does nothing, or Infinity if none arrives by
- * `until`.
+ * `deadline`.
  */
 function responseArrivalTime({ world }: History, request: number, deadline: number): number {
   const futureWorld = forkWorld(world);
   for (let event = takeEvent(futureWorld); event !== null && event.at <= deadline; event = takeEvent(futureWorld)) {
     const { body } = event.envelope ?? {};
-    if (event.lost === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
+    if (event.lossReason === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
   }
   return Infinity;
 }
 
 test('a response that is said to be in flight arrives on time, and one that is said to be lost never arrives', () => {
   const seenWaits = new Set<string>();
-  const watch = (history: History) => {
-    for (const { id, request } of history.world.clients.open) {
+  const checkOpenOperations = (history: History) => {
+    for (const { id, request } of history.world.clients.pendingOperations) {
       const { diagnosis, now } = explain(history, { about: 'operation', operation: id });
-      if (diagnosis?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
+      if (diagnosis?.kind !== 'operationPending') throw new Error(`Operation ${id} waits without a reason.`);
       const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
       expect(malformedTextsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
-      const { wait, until: deadline } = diagnosis;
+      const { wait, timeoutAt: deadline } = diagnosis;
       seenWaits.add(wait.for);
-      if (wait.for === 'answer') expect(responseArrivalTime(history, request, wait.at)).toBe(wait.at);
+      if (wait.for === 'response') expect(responseArrivalTime(history, request, wait.at)).toBe(wait.at);
       if (['lost', 'cut', 'crashed'].includes(wait.for))
         expect(responseArrivalTime(history, request, deadline)).toBe(Infinity);
     }
   };
-  for (const seed of SEEDS) randomClientHistory(seed, watch);
+  for (const seed of SEEDS) randomClientHistory(seed, checkOpenOperations);
   expect([...seenWaits]).toEqual(
-    expect.arrayContaining(['request', 'answer', 'lost', 'cut', 'entry', 'round', 'resume', 'pause']),
+    expect.arrayContaining(['request', 'response', 'lost', 'cut', 'entry', 'round', 'resume', 'retryDelay']),
   );
 });

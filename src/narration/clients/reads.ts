@@ -2,9 +2,9 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { clientRedirectText, OBSOLETE_RESPONSE_REASON, ruleIsOff, serverOrItself } from '../core/phrases.ts';
+import { clientRedirectText, OBSOLETE_RESPONSE_REASON, disabledRuleNote, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
@@ -24,7 +24,7 @@ const READ_RULES = {
 } as const;
 
 export const READ_SENTENCES = {
-  answersRead: ({ client, key, value, index, by: readMode }, me) => {
+  servesRead: ({ client, key, value, index, servedBy: readMode }, me) => {
     const reasons = {
       any: say`${S(me)} reads its own state machine without contacting any other server.`,
       leader: say`${S(me)} believes that it is the leader and does not check with any other server.`,
@@ -34,7 +34,7 @@ export const READ_SENTENCES = {
       follower: say`${S(me)} has applied its log through the readIndex that the leader provided.`,
       applying: say`${S(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
-    return solidMarkSentence(
+    return actionSentence(
       READ_RULES[readMode],
       say`${S(me)} responds to C${client} that ${valueText(key, value)}`,
       reasons[readMode],
@@ -44,13 +44,13 @@ export const READ_SENTENCES = {
     const reasons = {
       notLeader: notLeaderReasonText(me, leader),
       noReadIndex: say`${S(me)} could not get a readIndex for this read.`,
-      tooMany: say`${S(me)} has too many pending reads, and this read is the oldest.`,
+      tooManyPendingReads: say`${S(me)} has too many pending reads, and this read is the oldest.`,
     };
-    return hollowMarkSentence('CL-1', clientRedirectText(me, client, leader), reasons[cause]);
+    return rejectionSentence('CL-1', clientRedirectText(me, client, leader), reasons[cause]);
   },
-  holdsRead: ({ client, follower, leader, waitsFor, readIndex, round, noLease: noLeaseReason }, me) => {
+  queuesRead: ({ client, follower, leader, waitsFor, readIndex, round, noLeaseReason }, me) => {
     if (waitsFor === 'leader')
-      return solidMarkSentence(
+      return actionSentence(
         'RI-5',
         say`${S(me)} sends a ReadIndex request to ${S(leader)}`,
         say`C${client}'s read must reflect every committed write.`,
@@ -64,107 +64,102 @@ export const READ_SENTENCES = {
       apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', because the client has already seen the state at that index'}.`,
     };
     const headline = say`${S(me)} cannot serve ${possessive} read yet`;
-    if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, reasons.round);
-    if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, reasons.commit);
+    if (waitsFor === 'round') return actionSentence('RI-2', headline, reasons.round);
+    if (waitsFor === 'commit') return rejectionSentence('RI-1', headline, reasons.commit);
     // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
-    return hollowMarkSentence(client === 0 ? 'RI-4' : 'RI-6', headline, reasons.apply);
+    return rejectionSentence(client === 0 ? 'RI-4' : 'RI-6', headline, reasons.apply);
   },
-  countsRound: ({ from, round, lacking: missingReplies, isOld: isFromEarlierRound }, me) =>
-    hollowMarkSentence(
+  countsHeartbeatResponse: ({ from, round, missingResponseCount: missingReplies, isFromEarlierRound }, me) =>
+    rejectionSentence(
       'RI-3',
       say`${S(me)} receives a reply from ${S(from)} but cannot serve the pending read yet`,
       isFromEarlierRound
         ? say`The read needs replies to heartbeat round ${round}, and this reply is for an earlier request.`
         : say`Heartbeat round ${round} needs at least ${missingReplies} more ${plural(missingReplies, 'reply', 'replies')}.`,
     ),
-  answersFollower: ({ follower, readIndex }, me) =>
+  repliesToReadIndexRequest: ({ follower, readIndex }, me) =>
     readIndex === null
-      ? hollowMarkSentence(
+      ? rejectionSentence(
           'RI-5',
           say`${S(me)} rejects ${S(follower)}'s ReadIndex request`,
           say`${S(me)} cannot confirm that it is the leader for the term given in ${S(follower)}'s request.`,
         )
-      : solidMarkSentence(
+      : actionSentence(
           'RI-3',
           say`${S(me)} sends readIndex ${readIndex} to ${S(follower)}`,
           leadershipConfirmedText(me),
         ),
 } satisfies Partial<SentenceWriters>;
 
-/**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
- * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
- * reason.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
-    refused: template(['leaderId'], (me, leader) =>
+    whenRejected: template(['leaderId'], (me, leader) =>
       leader === 0
         ? say`${S(me)} cannot serve the read and does not know which server is the leader.`
         : say`${S(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
     ),
   },
   'RI-1': {
-    refused: template(
+    whenRejected: template(
       ['currentTerm', 'commitIndex'],
       (me, term, index) =>
         say`${S(me)}'s commitIndex (${index}) has not reached an entry from term ${T(term)} and may be too low, so the read must wait.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
+        say`${S(me)} has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term ${T(term)}. ${disabledRuleNote('readsBeforeCommit')}`,
     ),
-    decidedHappenings: ['holdsRead', 'answersRead', 'answersFollower'],
+    decidedOutcomes: ['queuesRead', 'servesRead', 'repliesToReadIndexRequest'],
   },
   'RI-2': {
-    acted: template(
+    whenApplied: template(
       ['readIndex', 'round'],
       (me, index, round) =>
         say`${S(me)} records ${index} as the readIndex. Only replies to heartbeat round ${round} or later count for this read.`,
     ),
   },
   'RI-3': {
-    acted: template(
+    whenApplied: template(
       ['round', 'heard', 'needed'],
       (me, round, heardCount, majority) =>
         say`Heartbeat round ${round} is confirmed by ${pluralize(heardCount, 'voter', 'voters')}, and a majority requires ${majority}, so ${S(me)} was still the leader when the read arrived.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['needed'],
       (me, majority) =>
-        say`${S(me)} does not wait for a majority (${pluralize(majority, 'server', 'servers')}) to confirm that it is still the leader. ${ruleIsOff('readsUnconfirmed')}`,
+        say`${S(me)} does not wait for a majority (${pluralize(majority, 'server', 'servers')}) to confirm that it is still the leader. ${disabledRuleNote('readsUnconfirmed')}`,
     ),
-    decidedHappenings: ['answersRead', 'answersFollower'],
+    decidedOutcomes: ['servesRead', 'repliesToReadIndexRequest'],
   },
   'RI-4': {
-    acted: template(
+    whenApplied: template(
       ['readIndex', 'lastApplied'],
       (me, index, lastApplied) =>
         say`The readIndex is ${index} and ${S(me)}'s lastApplied is ${lastApplied}, so ${S(me)} serves the read.`,
     ),
-    refused: template(
+    whenRejected: template(
       ['readIndex', 'lastApplied'],
       (me, index, lastApplied) =>
         say`The readIndex is ${index}, but ${S(me)}'s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
   'RI-5': {
-    acted: template(
+    whenApplied: template(
       ['leaderId'],
       (me, leader) =>
         say`${S(me)}'s state machine may be out of date, so ${S(me)} requests a readIndex from ${S(leader)}.`,
     ),
-    refused: template(['follower', 'term', 'currentTerm'], (me, follower, term, currentTerm) =>
+    whenRejected: template(['follower', 'term', 'currentTerm'], (me, follower, term, currentTerm) =>
       term === currentTerm
         ? say`${S(me)} is not the leader of term ${T(term)}, so it rejects ${S(follower)}'s ReadIndex request.`
         : say`${S(me)} is in term ${T(currentTerm)}, so it rejects ${S(follower)}'s ReadIndex request from term ${T(term)}.`,
     ),
-    reason: template([], () => OBSOLETE_RESPONSE_REASON),
+    rejectionReason: template([], () => OBSOLETE_RESPONSE_REASON),
   },
   'RI-6': {
-    refused: template(
+    whenRejected: template(
       ['seen', 'lastApplied'],
       (me, seenIndex, lastApplied) =>
         say`The client has already seen entry ${seenIndex}, but ${S(me)}'s lastApplied is only ${lastApplied}, so the read must wait.`,

@@ -4,7 +4,7 @@ import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { commandName, clientRedirectText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
   leader === 0
@@ -15,25 +15,25 @@ export const REQUEST_SENTENCES = {
   appendsCommand: ({ index, command, term, client }, me) =>
     // An empty command is a new leader's no-op entry.
     command === ''
-      ? solidMarkSentence(
+      ? actionSentence(
           'EL-6',
           say`${S(me)} appends a no-op as entry ${index}`,
           say`A new leader starts by appending an entry from its own term.`,
         )
-      : solidMarkSentence(
+      : actionSentence(
           'LR-1',
           say`${S(me)} appends ${commandName(command)} as entry ${index}`,
           say`${S(me)} accepts C${client}'s request because it is the leader of term ${T(term)}.`,
         ),
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined
-      ? hollowMarkSentence(
+      ? rejectionSentence(
           leader === 0 ? 'LR-1' : 'AE-9',
           clientRedirectText(me, client, leader),
           notLeaderReasonText(me, leader),
         )
       : rejectionDuringTransfer(clientRedirectText(me, client, leader), me, transferee),
-  answersClient: ({ client, command, status, result }, me) => {
+  respondsToClient: ({ client, command, status, result }, me) => {
     const responses = {
       unknown: [`the outcome of ${commandName(command)} is unknown`, 'lost its leadership before it applied the entry'],
       applied: [`${commandName(command)} succeeded`, 'has applied the entry to its state machine'],
@@ -45,35 +45,32 @@ export const REQUEST_SENTENCES = {
       expired: [`${commandName(command)} was rejected`, 'can no longer tell whether the command is a duplicate'],
     } as const;
     const [response, reason] = responses[status];
-    return solidMarkSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${reason}.`);
+    return actionSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${reason}.`);
   },
 } satisfies Partial<SentenceWriters>;
 
-/**
- * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
- * names the reported values that it needs, and `me` is the server.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const REQUEST_RULE_TEXT: RuleNarrations = {
   'LR-1': {
-    acted: template(
+    whenApplied: template(
       ['index', 'term'],
       (me, index, term) => say`${S(me)} is the leader of term ${T(term)}, so it appends the command as entry ${index}.`,
     ),
-    refused: template(['leaderId'], (me, leader) =>
+    whenRejected: template(['leaderId'], (me, leader) =>
       leader === 0
         ? say`${S(me)} is not the leader and does not know of one, so it rejects the command.`
         : say`${S(me)} is a follower of ${S(leader)}, so it rejects the command.`,
     ),
   },
   'LR-2': {
-    acted: template(
+    whenApplied: template(
       ['index', 'lastApplied'],
       (me, index, lastApplied) =>
         say`${S(me)} has applied its log through entry ${lastApplied}, so it responds to the client that is waiting for entry ${index}.`,
     ),
   },
   'AE-9': {
-    acted: template(
+    whenApplied: template(
       ['leaderId'],
       (me, leader) =>
         say`${S(me)} believes that ${S(leader)} is the leader, so it redirects the client to ${S(leader)}.`,

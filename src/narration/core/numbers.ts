@@ -10,20 +10,20 @@ export function formatClock(time: Micros): string {
 }
 
 /** Formats a duration: '7.3 ms' below ten milliseconds, '176 ms' below a second, and otherwise '1.288 s'. */
-export function formatSpan(duration: Micros): string {
+export function formatDuration(duration: Micros): string {
   if (duration >= 999_500) return `${formatClock(duration + 500)} s`;
   if (duration >= 10_000 || duration % 1000 === 0) return `${Math.round(duration / 1000)} ms`;
   return `${(Math.round(duration / 100) / 10).toFixed(1)} ms`;
 }
 
 /** Says when something is due: 'in 5 ms', or 'now' if the wait would round to zero. */
-export const formatDue = (timeLeft: Micros): string => (timeLeft < 50 ? 'now' : `in ${formatSpan(timeLeft)}`);
+export const formatDue = (timeLeft: Micros): string => (timeLeft < 50 ? 'now' : `in ${formatDuration(timeLeft)}`);
 
 /** Adds thousands separators: '1,204'. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats the range of entries from 1 to `last`: '1–49,000'. */
-export const formatUpTo = (last: number): string => (last === 1 ? '1' : `1–${formatCount(last)}`);
+export const formatEntryRange = (last: number): string => (last === 1 ? '1' : `1–${formatCount(last)}`);
 
 /** Parts per thousand as a percentage: 125 is '12.5%'. */
 export const formatPerMille = (perMille: number): string =>

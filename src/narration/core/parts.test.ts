@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runScenarioWithHistory } from '../../formats/scenario/index.ts';
 import { SCENARIO_LIBRARY } from '../../content/scenarios/index.ts';
-import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { describeRecordedEvent, eventsFrom } from '../../history/index.ts';
 import { lowercaseFirst, plainText } from './parts.ts';
 import { sentencesOf, spokenSentence } from '../events/event-sentence.ts';
@@ -23,7 +23,7 @@ test.each([
 // Screen readers and the CSV export both use the spoken form.
 test('server and client names are capitalized in the spoken events of the membership scenarios', () => {
   const sentences = SCENARIO_LIBRARY.filter(({ group }) => group === 'membership').flatMap(({ text }) => {
-    const { history } = runScenarioWithHistory(scenarioOf(text));
+    const { history } = runScenarioWithHistory(parseValidScenario(text));
     return [...eventsFrom(history, 0)].flatMap((event) => sentencesOf(describeRecordedEvent(history, event)));
   });
   const texts = sentences.map((sentence) => plainText(spokenSentence(sentence)));

@@ -33,7 +33,7 @@ export const plainText = (parts: RichText): string =>
     .join('');
 
 /** Joins items as in English: "a", "a and b", "a, b and c". */
-export function listOf(items: readonly (TextPart | RichText)[], conjunction: string): RichText {
+export function joinList(items: readonly (TextPart | RichText)[], conjunction: string): RichText {
   return items.flatMap((item, i) => {
     const separator = i === 0 ? '' : i === items.length - 1 ? ` ${conjunction} ` : ', ';
     return say`${separator}${item}`;

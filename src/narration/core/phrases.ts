@@ -5,18 +5,18 @@ import { plural, pluralize, serverNames, serverSet } from '../../sim/util/englis
 import { type RichText, S, say, T, type TextPart } from './parts.ts';
 import { template } from './rule-templates.ts';
 
-export const entries = (from: Index, to: Index): RichText =>
+export const entryRangeText = (from: Index, to: Index): RichText =>
   from === to ? say`entry ${from}` : to === from + 1 ? say`entries ${from} and ${to}` : say`entries ${from} to ${to}`;
 
 /** Continues a sentence that starts with "S1's log". */
-export const logEnd = (index: Index, term: Term): RichText =>
+export const logEndText = (index: Index, term: Term): RichText =>
   index === 0 ? say`is empty` : say`ends with entry ${index} from term ${T(term)}`;
 
 /** Names a server in a sentence whose subject is `me`. */
 export const serverOrItself = (me: ServerId, server: ServerId): TextPart => (me === server ? 'itself' : S(server));
 
-/** The sentence that ends the text of a broken rule: "The election restriction is turned off." */
-export const ruleIsOff = (mutant: MutantId): string => `The ${MUTANTS[mutant].short} is turned off.`;
+/** The sentence that ends the text of a disabled rule: "The election restriction is turned off." */
+export const disabledRuleNote = (rule: MutantId): string => `The ${MUTANTS[rule].requirementName} is turned off.`;
 
 export const OBSOLETE_RESPONSE_REASON = say`The reply belongs to a request that is no longer pending.`;
 
@@ -31,14 +31,14 @@ export const ALREADY_VOTED_REASON = template(
   (me, votedFor, term) => say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}.`,
 );
 
-export const startsTerm = (me: ServerId, term: Term): RichText =>
+export const becomesCandidateText = (me: ServerId, term: Term): RichText =>
   say`${S(me)} becomes a candidate in term ${T(term)} and votes for itself`;
 
 /** Names the half of a joint configuration that a count is about. `outgoing` is 1 for the old configuration. */
 export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
 
 /** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
-export function tally(count: number, quorumSize: number, noun: string): string {
+export function quorumProgressText(count: number, quorumSize: number, noun: string): string {
   if (count > quorumSize) return `${count} ${noun}s, more than the ${quorumSize} it needs`;
   if (count === 0 && quorumSize === 1) return `no ${noun}s but needs 1`;
   const quorumText = `the ${pluralize(quorumSize, noun, `${noun}s`)} it needs`;

@@ -1,14 +1,14 @@
 /** The text that a feature declares for each of its rules, as templates over the values that the rule looked at. */
-import type { Happening } from '../../history/describe/happening.ts';
+import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Facts } from '../../raft/core/reports.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** `facts` names the values that the text mentions, and `say` builds the text from those values, in the same order. */
+/** `buildText` receives the values of the facts in `factNames`, in the same order. */
 export interface RuleTemplate {
-  readonly facts: readonly string[];
-  readonly say: (me: ServerId, ...values: readonly number[]) => RichText;
+  readonly factNames: readonly string[];
+  readonly buildText: (me: ServerId, ...values: readonly number[]) => RichText;
 }
 
 type TextBuilder<Names extends readonly string[]> = (
@@ -18,34 +18,32 @@ type TextBuilder<Names extends readonly string[]> = (
 
 /** Creates a template. The compiler infers the number of parameters of `write` from the names in `facts`. */
 export const template = <const Names extends readonly string[]>(
-  facts: Names,
+  factNames: Names,
   write: TextBuilder<Names>,
-): readonly RuleTemplate[] => [{ facts, say: write as RuleTemplate['say'] }];
+): readonly RuleTemplate[] => [{ factNames, buildText: write as RuleTemplate['buildText'] }];
 
 /** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
 export interface RuleNarration {
-  /**
-   * The text in the Rules panel. `acted` is for when the rule applied, and `refused` for when it rejected something.
-   */
-  readonly acted?: readonly RuleTemplate[];
-  readonly refused?: readonly RuleTemplate[];
+  /** The text in the Rules panel. */
+  readonly whenApplied?: readonly RuleTemplate[];
+  readonly whenRejected?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
-  readonly reason?: readonly RuleTemplate[];
-  /** The earlier happenings that can explain a rejection, most relevant first. */
-  readonly rejectionCauses?: readonly Happening['what'][];
+  readonly rejectionReason?: readonly RuleTemplate[];
+  /** The earlier outcomes that can explain a rejection, most relevant first. */
+  readonly rejectionCauses?: readonly EventOutcome['what'][];
   /** Describes how a server violated the rule while the rule was turned off. */
-  readonly broken?: readonly RuleTemplate[];
-  /** The happenings that the rule decides. If the rule was violated, the `broken` text replaces their reason. */
-  readonly decidedHappenings?: readonly Happening['what'][];
+  readonly whenDisabled?: readonly RuleTemplate[];
+  /** The outcomes that the rule decides. If the rule was violated, the `whenDisabled` text replaces their reason. */
+  readonly decidedOutcomes?: readonly EventOutcome['what'][];
 }
 
 export type RuleNarrations = Readonly<Partial<Record<RuleId, RuleNarration>>>;
 
-/** The happenings that show that a server heard from its leader. */
-export const LEADER_CONTACT: readonly Happening['what'][] = [
-  'hearsHeartbeat',
+/** The outcomes that show that a server heard from its leader. */
+export const LEADER_CONTACT_KINDS: readonly EventOutcome['what'][] = [
+  'receivesHeartbeat',
   'followsLeader',
-  'stores',
+  'storesEntries',
   'alreadyHasEntries',
   'receivesChunk',
 ];
@@ -56,6 +54,6 @@ export function fillTemplate(
   me: ServerId,
   facts: Facts,
 ): RichText | undefined {
-  const match = templates.find((candidate) => candidate.facts.every((name) => facts[name] !== undefined));
-  return match?.say(me, ...match.facts.map((name) => facts[name]!));
+  const match = templates.find((candidate) => candidate.factNames.every((name) => facts[name] !== undefined));
+  return match?.buildText(me, ...match.factNames.map((name) => facts[name]!));
 }

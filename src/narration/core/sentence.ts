@@ -1,7 +1,7 @@
 /**
- * The description of one happening (one thing that a server or client did in an event), as the Events list shows it.
+ * The description of one outcome (one thing that a server or client did in an event), as the Events list shows it.
  */
-import type { Happening } from '../../history/describe/happening.ts';
+import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { RuleReport } from '../../history/describe/types.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -22,32 +22,32 @@ export interface Sentence {
   readonly mark: SentenceMark;
 }
 
-export const solidMarkSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+export const actionSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
   headline,
   reason,
   rule,
   mark: 'solid',
 });
-export const hollowMarkSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+export const rejectionSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
   headline,
   reason,
   rule,
   mark: 'hollow',
 });
 
-/** The event that a happening belongs to. */
+/** The event that an outcome belongs to. */
 export interface SentenceContext {
   readonly fired: readonly RuleReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
-  readonly isForced: boolean;
+  readonly isUserTriggered: boolean;
   /** Explains why a rule rejected the message from `sender`, using the text of the feature that owns the rule. */
-  readonly reasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
+  readonly rejectionReasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }
 
-/** One function for each kind of happening; `me` is the server at which it happened. Headlines are in the present tense. */
+/** One function for each kind of outcome; `me` is the server at which it happened. Headlines are in the present tense. */
 export type SentenceWriters = {
-  readonly [What in Happening['what']]: (
-    happening: Happening & { readonly what: What },
+  readonly [What in EventOutcome['what']]: (
+    outcome: EventOutcome & { readonly what: What },
     me: ServerId,
     context: SentenceContext,
   ) => Sentence;

@@ -2,59 +2,63 @@
 import { pluralize } from '../../sim/util/english.ts';
 import { electionAfterPreVote } from '../availability/prevote.ts';
 import { electionAfterTransfer } from '../availability/transfer.ts';
-import { formatSpan } from '../core/numbers.ts';
+import { formatDuration } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { inConfiguration, oldOrNewLabel, ruleIsOff, serverOrItself, startsTerm, tally } from '../core/phrases.ts';
+import {
+  inConfiguration,
+  oldOrNewLabel,
+  disabledRuleNote,
+  serverOrItself,
+  becomesCandidateText,
+  quorumProgressText,
+} from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const CANDIDATE_SENTENCES = {
   startsElection: (
-    { term, waited: waitTime, again: isRetry, asked: previousLeader, preVoted: wonPreVote },
+    { term, waited: waitTime, isRepeat: isRetry, timeoutNowSender: previousLeader, followsPreVote: wonPreVote },
     me,
-    { isForced },
+    { isUserTriggered },
   ) => {
     if (previousLeader !== undefined) return electionAfterTransfer(me, term, previousLeader);
     if (wonPreVote) return electionAfterPreVote(me, term);
-    // `isForced` means that the user fired the timer, so the time waited is not meaningful.
-    const hasWaitTime = !isForced && waitTime > 0;
+    // The time waited is not meaningful if the user fired the timer.
+    const hasWaitTime = !isUserTriggered && waitTime > 0;
     return isRetry
-      ? solidMarkSentence(
+      ? actionSentence(
           'EL-4',
           say`${S(me)} starts a new election in term ${T(term)} and votes for itself`,
           hasWaitTime
-            ? say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waitTime)}.`
+            ? say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatDuration(waitTime)}.`
             : say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
         )
-      : solidMarkSentence(
+      : actionSentence(
           'EL-1',
-          startsTerm(me, term),
+          becomesCandidateText(me, term),
           hasWaitTime
-            ? say`${S(me)} timed out after ${formatSpan(waitTime)} without hearing from a current leader or granting a vote.`
+            ? say`${S(me)} timed out after ${formatDuration(waitTime)} without hearing from a current leader or granting a vote.`
             : say`${S(me)}'s election timer expired.`,
         );
   },
-  countsVote: (
-    { from, granted: isGranted, votes, needed: votesNeeded, of: voterCount, group: configurationLabel },
-    me,
-  ) => {
-    const tallyText = `${tally(votes, votesNeeded, 'vote')}${inConfiguration(configurationLabel)}`;
+  countsVote: ({ from, granted: isGranted, votes, needed: votesNeeded, voterCount, group: configurationLabel }, me) => {
+    const tallyText = `${quorumProgressText(votes, votesNeeded, 'vote')}${inConfiguration(configurationLabel)}`;
     if (!isGranted)
-      return hollowMarkSentence(
+      return rejectionSentence(
         'EL-3',
         say`${S(me)} is denied a vote by ${S(from)}`,
         say`${S(me)} currently has ${tallyText}.`,
       );
     return votes < votesNeeded
-      ? solidMarkSentence('EL-3', say`${S(me)} has ${tallyText}`, say`${S(from)} voted for ${S(me)}.`)
-      : solidMarkSentence(
+      ? actionSentence('EL-3', say`${S(me)} has ${tallyText}`, say`${S(from)} voted for ${S(me)}.`)
+      : actionSentence(
           'EL-3',
           say`${S(me)} receives ${S(from)}'s vote`,
           say`${S(me)} now has ${votes} of ${voterCount} votes${inConfiguration(configurationLabel)}.`,
         );
   },
-  becomesLeader: ({ term, votes, of: voterCount, both: isJoint }, me) =>
-    solidMarkSentence(
+  becomesLeader: ({ term, votes, voterCount, isJointConsensus: isJoint }, me) =>
+    actionSentence(
       'EL-3',
       say`${S(me)} becomes the leader of term ${T(term)}`,
       isJoint
@@ -66,80 +70,86 @@ export const CANDIDATE_SENTENCES = {
 } satisfies Partial<SentenceWriters>;
 
 /**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server.
- * `decidedHappenings` are the kinds of event that show the `broken` text as their reason. The value `outgoing` is
- * reported only during joint consensus.
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server.
+ * The fact `outgoing` is reported only during joint consensus.
  */
 export const CANDIDATE_RULE_TEXT: RuleNarrations = {
   'EL-1': {
-    acted: [
+    whenApplied: [
       ...template(
         ['currentTerm', 'leaderId'],
-        (me, term, leader) => say`${S(leader)} sent TimeoutNow, so ${startsTerm(me, term)}.`,
+        (me, term, leader) => say`${S(leader)} sent TimeoutNow, so ${becomesCandidateText(me, term)}.`,
       ),
       ...template(
         ['currentTerm', 'votes'],
-        (me, term, votes) => say`With ${pluralize(votes, 'pre-vote', 'pre-votes')}, ${startsTerm(me, term)}.`,
+        (me, term, votes) => say`With ${pluralize(votes, 'pre-vote', 'pre-votes')}, ${becomesCandidateText(me, term)}.`,
       ),
-      ...template(['currentTerm'], (me, term) => say`When its election timer expires, ${startsTerm(me, term)}.`),
+      ...template(
+        ['currentTerm'],
+        (me, term) => say`When its election timer expires, ${becomesCandidateText(me, term)}.`,
+      ),
     ],
   },
   'EL-2': {
-    acted: template([], (me) => say`${S(me)} resets its election timer with a new timeout from the configured range.`),
+    whenApplied: template(
+      [],
+      (me) => say`${S(me)} resets its election timer with a new timeout from the configured range.`,
+    ),
   },
   'EL-3': {
-    acted: [
+    whenApplied: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, votesNeeded) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, votesNeeded) => say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}, so it becomes the leader.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}, so it becomes the leader.`,
       ),
     ],
-    refused: [
+    whenRejected: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, votesNeeded, isOldConfiguration) =>
-          say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it has not won yet.`,
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it has not won yet.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, votesNeeded) => say`${S(me)} has ${tally(votes, votesNeeded, 'vote')}, so it has not won yet.`,
+        (me, votes, votesNeeded) =>
+          say`${S(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}, so it has not won yet.`,
       ),
     ],
-    broken: template(
+    whenDisabled: template(
       ['votes', 'of'],
       (me, votes, voterCount) =>
-        say`${S(me)} has only ${votes} of ${voterCount} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+        say`${S(me)} has only ${votes} of ${voterCount} votes, which is not a majority. ${disabledRuleNote('halfIsEnough')}`,
     ),
-    decidedHappenings: ['countsVote', 'becomesLeader'],
+    decidedOutcomes: ['countsVote', 'becomesLeader'],
   },
   'EL-4': {
-    acted: template(
+    whenApplied: template(
       ['term', 'currentTerm'],
       (me, term, currentTerm) =>
         say`${S(me)} timed out before winning the election for term ${T(term)}, so it starts a new election in term ${T(currentTerm)}.`,
     ),
   },
   'EL-5': {
-    acted: template(
+    whenApplied: template(
       ['currentTerm', 'nextIndex'],
       (me, term, nextIndex) =>
         say`As the new leader of term ${T(term)}, ${S(me)} sets nextIndex to ${nextIndex} and matchIndex to 0 for every follower.`,
     ),
   },
   'EL-6': {
-    acted: template(
+    whenApplied: template(
       ['index', 'term'],
       (me, index, term) => say`${S(me)} begins term ${T(term)} by appending a no-op entry at index ${index}.`,
     ),
   },
   'EL-8': {
-    acted: template(
+    whenApplied: template(
       ['leaderId', 'currentTerm'],
       (me, leader, term) =>
         say`${S(me)} has moved to term ${T(term)}, so it no longer considers ${serverOrItself(me, leader)} the leader.`,

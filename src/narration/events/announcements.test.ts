@@ -3,10 +3,10 @@ import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { violationAlert } from '../state/violation-alert.ts';
 import { messageAccessibleName, serverAccessibleName } from '../state/accessible-names.ts';
-import { formatClock, formatCount, formatPerMille, formatSpan } from '../core/numbers.ts';
+import { formatClock, formatCount, formatPerMille, formatDuration } from '../core/numbers.ts';
 import { speakState } from '../state/spoken-state.ts';
 import { announcementOf } from './announcements.ts';
-import { candidate, cluster, message, server, sides } from '../testing/clusters.ts';
+import { candidate, cluster, message, server, partitionInto } from '../testing/clusters.ts';
 
 describe('number formats', () => {
   test.each([
@@ -20,7 +20,7 @@ describe('number formats', () => {
     [7_340, '7.3 ms'],
     [0, '0 ms'],
     [61_000_000, '61.000 s'],
-  ])('formats %i microseconds as %s', (duration, text) => expect(formatSpan(duration)).toBe(text));
+  ])('formats %i microseconds as %s', (duration, text) => expect(formatDuration(duration)).toBe(text));
   test('a clock time is rounded down', () => expect(formatClock(4_189_999)).toBe('4.189'));
   test('thousands are separated by commas', () =>
     expect([0, 999, 1204, 1_234_567].map(formatCount)).toEqual(['0', '999', '1,204', '1,234,567']));
@@ -36,7 +36,10 @@ const partitionedCluster = cluster(
     candidate(4, 4, [0, 0, 0, 1, 0]),
     server(5, { currentTerm: 3 }),
   ],
-  { network: sides([1, 2], [3, 4, 5]), messages: [message({ id: 1 }), message({ id: 2 }), message({ id: 3 })] },
+  {
+    network: partitionInto([1, 2], [3, 4, 5]),
+    messagesInFlight: [message({ id: 1 }), message({ id: 2 }), message({ id: 3 })],
+  },
 );
 
 describe('the spoken state', () => {
@@ -47,10 +50,9 @@ describe('the spoken state', () => {
   });
   test('includes the branch, its recorded length and the clock mode', () => {
     const view = cluster([server(1), server(2), server(3)], {
-      branch: { number: 2, of: 3, name: 'S5 crashes' },
-      // The time from this state to the end of the recorded run, in microseconds.
-      behind: 1_912_000,
-      manual: true,
+      branch: { number: 2, branchCount: 3, name: 'S5 crashes' },
+      timeBeforeEnd: 1_912_000,
+      isManualClock: true,
     });
     expect(speakState(view)).toMatch(
       /^The simulation is paused at 1\.288 seconds\. Branch 2: S5 crashes\. The run is recorded up to 3\.200 seconds\. The clock is manual, so you choose each event\. The highest term is 0/,
@@ -60,7 +62,9 @@ describe('the spoken state', () => {
     const view = cluster([server(1, { status: 'down' }), server(2, { status: 'paused' }), server(3)], {
       network: { cuts: [[2, 3]], sides: [] },
       playing: true,
-      violations: [{ check: 'logMatching', event: 1, against: -1, servers: [1, 2], index: 2, term: 1, facts: {} }],
+      violations: [
+        { check: 'logMatching', event: 1, conflictingEvent: -1, servers: [1, 2], index: 2, term: 1, facts: {} },
+      ],
     });
     expect(speakState(view)).toBe(
       'The simulation is playing at 1.288 seconds. The highest term is 0. There is no leader. S1 is down. S2 is paused. 1 one-way link is cut. No messages are in flight. The run violates Log Matching.',
@@ -69,11 +73,22 @@ describe('the spoken state', () => {
 });
 
 describe('the announcement of new events', () => {
-  const row = (id: number, marks: number, happenings: EventRow['happenings']): EventRow => ({
-    ...{ id, marks, happenings, at: 0, kind: 'deliver', server: 4, cause: 0, previous: 0, message: 0, fired: [] },
+  const row = (id: number, marks: number, outcomes: EventRow['outcomes']): EventRow => ({
+    ...{
+      id,
+      marks,
+      outcomes,
+      at: 0,
+      kind: 'deliver',
+      server: 4,
+      cause: 0,
+      previousEventAtServer: 0,
+      message: 0,
+      firedRules: [],
+    },
   });
-  const electionWinRow = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
-  const heartbeatRow = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
+  const electionWinRow = row(1, EventMark.roleChange, [{ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 }]);
+  const heartbeatRow = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entryCount: 0 }]);
   test('names the most important event and counts the rest', () => {
     expect(announcementOf([heartbeatRow, electionWinRow], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
     expect(announcementOf([electionWinRow], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
@@ -84,7 +99,15 @@ describe('the announcement of new events', () => {
   });
   test('is an alert for a safety violation', () => {
     expect(
-      violationAlert({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
+      violationAlert({
+        check: 'electionSafety',
+        event: 1,
+        conflictingEvent: 0,
+        servers: [2, 4],
+        index: 0,
+        term: 4,
+        facts: {},
+      }),
     ).toBe('Two leaders in term 4. S2 and S4 were both elected leader in term 4. This violates Election Safety.');
   });
 });
@@ -110,9 +133,9 @@ describe('accessible names', () => {
     );
     const leader = server(1, {
       role: 'leader',
-      heard: [1, 2, 3, 4],
+      respondedServers: [1, 2, 3, 4],
       transferee: 2,
-      sending: [{ to: 3, last: 8, part: 1, of: 4 }],
+      outgoingSnapshots: [{ to: 3, last: 8, chunkNumber: 1, chunkCount: 4 }],
     });
     expect(serverAccessibleName(leader, 3, 0.5)).toContain(
       'recently heard from 4 servers (needs 3), transferring leadership to S2, sending snapshot chunk 1 of 4 to S3, 50% of election timeout left',

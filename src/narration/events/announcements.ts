@@ -8,11 +8,11 @@ import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 /** Event marks, from the most to the least worth announcing. */
 const MARKS_BY_PRIORITY = [
   EventMark.violation,
-  EventMark.role,
+  EventMark.roleChange,
   EventMark.userAction,
   EventMark.commit,
   EventMark.truncate,
-  EventMark.refusal,
+  EventMark.ruleRejection,
   EventMark.vote,
   EventMark.client,
 ];

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Happening } from '../../history/describe/happening.ts';
+import type { EventOutcome } from '../../history/describe/outcome.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, sentencesOf, spokenSentence } from './event-sentence.ts';
-import { row } from '../testing/rows.ts';
+import { eventRow } from '../testing/rows.ts';
 
-type HappeningKind = Happening['what'];
-type Case = readonly [happening: Happening, headline: string, reason: string, rule: string, mark: string];
+type EventOutcomeKind = EventOutcome['what'];
+type Case = readonly [outcome: EventOutcome, headline: string, reason: string, rule: string, mark: string];
 
 const configuration = (voters: readonly number[], outgoing: readonly number[] = []) => ({
   voters,
@@ -14,37 +14,36 @@ const configuration = (voters: readonly number[], outgoing: readonly number[] = 
 });
 
 /**
- * Test cases for every kind of happening (one thing that a server or client did in an event), all at S3. The file does
- * not compile if a kind has no case. Times are in microseconds. `of` is a total, `was` the previous value, and `heard`
- * the number of servers that replied.
+ * Test cases for every kind of outcome (one thing that a server or client did in an event), all at S3. The file does
+ * not compile if a kind has no case. Times are in microseconds.
  */
-const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
+const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
   startsPreVote: [
     [
-      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'follower' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, previousRole: 'follower' },
       'S3 sends PreVote requests for term 4',
       'S3 timed out after 176 ms without hearing from a current leader, and it needs a majority of pre-votes to start an election.',
       'PV-1',
       'solid',
     ],
     [
-      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'preCandidate' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, previousRole: 'preCandidate' },
       'S3 sends PreVote requests for term 4',
       'S3 did not get a majority of pre-votes within 176 ms.',
       'PV-1',
       'solid',
     ],
     [
-      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'candidate' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, previousRole: 'candidate' },
       'S3 sends PreVote requests for term 4',
       'S3 did not win the election for term 3 within 176 ms.',
       'PV-1',
       'solid',
     ],
   ],
-  wouldVote: [
+  grantsPreVote: [
     [
-      { what: 'wouldVote', candidate: 4, term: 4 },
+      { what: 'grantsPreVote', candidate: 4, term: 4 },
       'S3 grants S4 a pre-vote',
       "S3 has not heard from a leader recently, and S4's log is at least as up-to-date as its own.",
       'PV-2',
@@ -82,21 +81,21 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   countsPreVote: [
     [
-      { what: 'countsPreVote', from: 4, granted: true, votes: 2, needed: 3, of: 5, term: 4 },
+      { what: 'countsPreVote', from: 4, granted: true, votes: 2, needed: 3, voterCount: 5, term: 4 },
       "S3 receives S4's pre-vote",
       'S3 has 2 of the 3 pre-votes it needs.',
       'PV-4',
       'solid',
     ],
     [
-      { what: 'countsPreVote', from: 4, granted: true, votes: 3, needed: 3, of: 5, term: 4 },
+      { what: 'countsPreVote', from: 4, granted: true, votes: 3, needed: 3, voterCount: 5, term: 4 },
       "S3 receives S4's pre-vote",
       'S3 has the 3 pre-votes it needs, so it starts an election.',
       'PV-4',
       'solid',
     ],
     [
-      { what: 'countsPreVote', from: 4, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
+      { what: 'countsPreVote', from: 4, granted: false, votes: 1, needed: 3, voterCount: 5, term: 4 },
       'S3 is denied a pre-vote by S4',
       'S3 currently has 1 of the 3 pre-votes it needs.',
       'PV-4',
@@ -130,16 +129,16 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   checksQuorum: [
     [
-      { what: 'checksQuorum', heard: 4, needed: 3 },
+      { what: 'checksQuorum', responseCount: 4, needed: 3 },
       'S3 passes its quorum check and remains the leader',
       'S3 has recently heard from 4 servers, including itself.',
       'CQ-1',
       'solid',
     ],
   ],
-  resigns: [
+  stepsDownWithoutQuorum: [
     [
-      { what: 'resigns', heard: 2, needed: 3, term: 4 },
+      { what: 'stepsDownWithoutQuorum', responseCount: 2, needed: 3, term: 4 },
       'S3 fails its quorum check and steps down',
       'S3 has recently heard from 2 servers, including itself, but a majority requires 3.',
       'CQ-1',
@@ -173,41 +172,41 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
       'solid',
     ],
   ],
-  waitsToChange: [
+  delaysMembershipChange: [
     [
-      { what: 'waitsToChange', rule: 'MC-4', index: 5 },
+      { what: 'delaysMembershipChange', rule: 'MC-4', index: 5 },
       'S3 cannot start the membership change yet',
       "The leader's commitIndex has not reached configuration entry 5.",
       'MC-4',
       'hollow',
     ],
     [
-      { what: 'waitsToChange', rule: 'MC-5', index: 0 },
+      { what: 'delaysMembershipChange', rule: 'MC-5', index: 0 },
       'S3 cannot start the membership change yet',
       "The leader's commitIndex has not reached an entry from its current term.",
       'MC-5',
       'hollow',
     ],
     [
-      { what: 'waitsToChange', rule: 'LT-1', index: 0 },
+      { what: 'delaysMembershipChange', rule: 'LT-1', index: 0 },
       'S3 cannot start the membership change yet',
       'A leadership transfer is in progress.',
       'LT-1',
       'hollow',
     ],
   ],
-  beginsRound: [
+  beginsCatchUpRound: [
     [
-      { what: 'beginsRound', servers: [4], round: 1, upTo: 7 },
+      { what: 'beginsCatchUpRound', servers: [4], round: 1, targetIndex: 7 },
       'S3 starts catch-up round 1 for S4',
       'A new server must receive the log through entry 7 before it becomes a voter.',
       'MC-7',
       'solid',
     ],
   ],
-  endsRounds: [
+  finishesCatchUp: [
     [
-      { what: 'endsRounds', servers: [4, 5], round: 2, upTo: 7 },
+      { what: 'finishesCatchUp', servers: [4, 5], round: 2, targetIndex: 7 },
       'S4 and S5 have caught up',
       'Catch-up round 2, which covered the log through entry 7, finished within an election timeout.',
       'MC-7',
@@ -216,14 +215,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   abortsChange: [
     [
-      { what: 'abortsChange', servers: [4], round: 1, silent: true },
+      { what: 'abortsChange', servers: [4], round: 1, stoppedResponding: true },
       'S3 aborts the membership change',
       'S4 stopped making progress in catch-up round 1.',
       'MC-7',
       'hollow',
     ],
     [
-      { what: 'abortsChange', servers: [4], round: 10, silent: false },
+      { what: 'abortsChange', servers: [4], round: 10, stoppedResponding: false },
       'S3 aborts the membership change',
       'S4 still has not caught up after 10 rounds.',
       'MC-7',
@@ -301,7 +300,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
       'hollow',
     ],
     [
-      { what: 'doesNotCampaign', because: 'newcomer' },
+      { what: 'doesNotCampaign', because: 'newServer' },
       'S3 does not start an election',
       'S3 does not have a configuration yet.',
       'LN-1',
@@ -310,7 +309,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   compacts: [
     [
-      { what: 'compacts', last: 8 },
+      { what: 'compacts', lastIndex: 8 },
       'S3 takes a snapshot of entries 1 to 8',
       "S3 saves the state machine's data and discards the log entries that the snapshot covers.",
       'SN-1',
@@ -319,21 +318,45 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   sendsChunk: [
     [
-      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 1, of: 4, again: false },
+      {
+        what: 'sendsChunk',
+        to: 2,
+        nextIndex: 3,
+        lastIndex: 8,
+        chunkNumber: 1,
+        chunkCount: 4,
+        isRepeat: false,
+      },
       'S3 sends InstallSnapshot to S2',
       'The nextIndex for S2 is 3, but S3 has compacted entries 1 to 8 into a snapshot.',
       'SN-3',
       'solid',
     ],
     [
-      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 3, of: 4, again: false },
+      {
+        what: 'sendsChunk',
+        to: 2,
+        nextIndex: 3,
+        lastIndex: 8,
+        chunkNumber: 3,
+        chunkCount: 4,
+        isRepeat: false,
+      },
       'S3 sends snapshot chunk 3 of 4 to S2',
       'S2 has acknowledged the previous chunk.',
       'SN-5',
       'solid',
     ],
     [
-      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 1, of: 4, again: true },
+      {
+        what: 'sendsChunk',
+        to: 2,
+        nextIndex: 3,
+        lastIndex: 8,
+        chunkNumber: 1,
+        chunkCount: 4,
+        isRepeat: true,
+      },
       'S3 resends snapshot chunk 1 of 4 to S2',
       'S3 has not received an acknowledgment for chunk 1.',
       'SN-5',
@@ -342,23 +365,23 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   receivesChunk: [
     [
-      { what: 'receivesChunk', leader: 1, last: 8, part: 2 },
+      { what: 'receivesChunk', leader: 1, lastIndex: 8, chunkNumber: 2 },
       "S3 receives chunk 2 of S1's snapshot",
       'S3 does not change its log until the last chunk arrives.',
       'SN-5',
       'solid',
     ],
   ],
-  installs: [
+  installsSnapshot: [
     [
-      { what: 'installs', leader: 1, last: 8, removed: 0 },
+      { what: 'installsSnapshot', leader: 1, lastIndex: 8, removedEntryCount: 0 },
       'S3 installs a snapshot of entries 1 to 8',
       'S3 has received the complete snapshot, and its log will continue at index 9.',
       'SN-8',
       'solid',
     ],
     [
-      { what: 'installs', leader: 1, last: 8, removed: 1 },
+      { what: 'installsSnapshot', leader: 1, lastIndex: 8, removedEntryCount: 1 },
       'S3 installs a snapshot of entries 1 to 8',
       'S3 has received the complete snapshot, which replaces its old log.',
       'SN-8',
@@ -367,14 +390,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   needsNoSnapshot: [
     [
-      { what: 'needsNoSnapshot', leader: 1, last: 8, rule: 'SN-7' },
+      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, rule: 'SN-7' },
       "S3 does not need S1's snapshot",
       'S3 already has entry 8, the last entry in the snapshot, so it keeps its log.',
       'SN-7',
       'hollow',
     ],
     [
-      { what: 'needsNoSnapshot', leader: 1, last: 8, rule: 'SN-6' },
+      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, rule: 'SN-6' },
       "S3 does not need S1's snapshot",
       "S3's commitIndex already covers entry 8, the last entry in the snapshot.",
       'SN-6',
@@ -384,28 +407,28 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   boots: [[{ what: 'boots' }, 'S3 boots', 'S3 starts as a follower and waits to hear from a leader.', 'RO-1', 'solid']],
   startsElection: [
     [
-      { what: 'startsElection', term: 4, waited: 176_400, again: false },
+      { what: 'startsElection', term: 4, waited: 176_400, isRepeat: false },
       'S3 becomes a candidate in term 4 and votes for itself',
       'S3 timed out after 176 ms without hearing from a current leader or granting a vote.',
       'EL-1',
       'solid',
     ],
     [
-      { what: 'startsElection', term: 5, waited: 1_288_000, again: true },
+      { what: 'startsElection', term: 5, waited: 1_288_000, isRepeat: true },
       'S3 starts a new election in term 5 and votes for itself',
       'S3 did not win the election for term 4 within 1.288 s.',
       'EL-4',
       'solid',
     ],
     [
-      { what: 'startsElection', term: 4, waited: 0, again: false, preVoted: true },
+      { what: 'startsElection', term: 4, waited: 0, isRepeat: false, followsPreVote: true },
       'S3 becomes a candidate in term 4 and votes for itself',
       'S3 has received pre-votes from a majority.',
       'PV-4',
       'solid',
     ],
     [
-      { what: 'startsElection', term: 4, waited: 0, again: false, asked: 1 },
+      { what: 'startsElection', term: 4, waited: 0, isRepeat: false, timeoutNowSender: 1 },
       'S3 becomes a candidate in term 4 and votes for itself',
       'S3 received TimeoutNow from S1.',
       'LT-3',
@@ -414,21 +437,21 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   sendsHeartbeats: [
     [
-      { what: 'sendsHeartbeats', term: 4, entries: 0 },
+      { what: 'sendsHeartbeats', term: 4, entryCount: 0 },
       'S3 sends heartbeats',
       'S3 is the leader of term 4, and its heartbeats keep followers from starting an election.',
       'AE-6',
       'solid',
     ],
     [
-      { what: 'sendsHeartbeats', term: 4, entries: 2 },
+      { what: 'sendsHeartbeats', term: 4, entryCount: 2 },
       'S3 retries AppendEntries',
       "At least one follower has not yet acknowledged all of S3's entries.",
       'LR-3',
       'solid',
     ],
     [
-      { what: 'sendsHeartbeats', term: 4, entries: 0, alone: true },
+      { what: 'sendsHeartbeats', term: 4, entryCount: 0, hasNoFollowers: true },
       'S3 remains the leader',
       'S3 is the only server, so it has no heartbeats to send.',
       'AE-6',
@@ -437,14 +460,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   votes: [
     [
-      { what: 'votes', candidate: 4, term: 1, again: false },
+      { what: 'votes', candidate: 4, term: 1, isRepeat: false },
       'S3 votes for S4',
       "S3 has no record of another vote in term 1, and S4's log is at least as up-to-date as its own.",
       'RV-3',
       'solid',
     ],
     [
-      { what: 'votes', candidate: 4, term: 1, again: true },
+      { what: 'votes', candidate: 4, term: 1, isRepeat: true },
       'S3 repeats its vote for S4',
       'S3 has already voted for S4 in term 1.',
       'RV-2',
@@ -515,14 +538,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   countsVote: [
     [
-      { what: 'countsVote', from: 2, granted: true, votes: 2, needed: 3, of: 5, term: 4 },
+      { what: 'countsVote', from: 2, granted: true, votes: 2, needed: 3, voterCount: 5, term: 4 },
       'S3 has 2 of the 3 votes it needs',
       'S2 voted for S3.',
       'EL-3',
       'solid',
     ],
     [
-      { what: 'countsVote', from: 2, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
+      { what: 'countsVote', from: 2, granted: false, votes: 1, needed: 3, voterCount: 5, term: 4 },
       'S3 is denied a vote by S2',
       'S3 currently has 1 of the 3 votes it needs.',
       'EL-3',
@@ -531,7 +554,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   becomesLeader: [
     [
-      { what: 'becomesLeader', term: 4, votes: 3, of: 5 },
+      { what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 },
       'S3 becomes the leader of term 4',
       'S3 has 3 of 5 votes.',
       'EL-3',
@@ -540,14 +563,14 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   adoptsTerm: [
     [
-      { what: 'adoptsTerm', term: 4, from: 1, was: 'leader' },
+      { what: 'adoptsTerm', term: 4, from: 1, previousRole: 'leader' },
       'S3 steps down and moves to term 4',
       'S3 saw a higher term in a message from S1.',
       'TM-1',
       'solid',
     ],
     [
-      { what: 'adoptsTerm', term: 4, from: 1, was: 'follower' },
+      { what: 'adoptsTerm', term: 4, from: 1, previousRole: 'follower' },
       'S3 moves to term 4',
       'S3 saw a higher term in a message from S1.',
       'TM-1',
@@ -556,53 +579,53 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   followsLeader: [
     [
-      { what: 'followsLeader', leader: 4, term: 4, was: 'candidate' },
+      { what: 'followsLeader', leader: 4, term: 4, previousRole: 'candidate' },
       'S3 abandons its election and starts following S4',
       'S4 is the leader of term 4.',
       'RO-2',
       'solid',
     ],
     [
-      { what: 'followsLeader', leader: 4, term: 4, was: 'preCandidate' },
+      { what: 'followsLeader', leader: 4, term: 4, previousRole: 'preCandidate' },
       'S3 starts following S4',
       'S4 is the leader of term 4, so S3 stops collecting pre-votes.',
       'RO-2',
       'solid',
     ],
     [
-      { what: 'followsLeader', leader: 4, term: 4, was: 'follower' },
+      { what: 'followsLeader', leader: 4, term: 4, previousRole: 'follower' },
       'S3 starts following S4',
       'S4 is the leader of term 4.',
       'AE-6',
       'solid',
     ],
   ],
-  hearsHeartbeat: [
+  receivesHeartbeat: [
     [
-      { what: 'hearsHeartbeat', leader: 4, term: 4 },
+      { what: 'receivesHeartbeat', leader: 4, term: 4 },
       'S3 receives a heartbeat from S4',
       'S4 is the leader of term 4, so S3 resets its election timer.',
       'AE-6',
       'solid',
     ],
     [
-      { what: 'hearsHeartbeat', leader: 4, term: 4, untimed: true },
+      { what: 'receivesHeartbeat', leader: 4, term: 4, hasNoElectionTimer: true },
       'S3 receives a heartbeat from S4',
       'S4 is the leader of term 4. S3 is not a voter, so it has no election timer to reset.',
       'AE-6',
       'solid',
     ],
   ],
-  stores: [
+  storesEntries: [
     [
-      { what: 'stores', leader: 4, first: 6, last: 6 },
+      { what: 'storesEntries', leader: 4, firstIndex: 6, lastIndex: 6 },
       'S3 appends entry 6 to its log',
       "S3's log matches the leader's through entry 5, so the consistency check passes.",
       'AE-4',
       'solid',
     ],
     [
-      { what: 'stores', leader: 4, first: 1, last: 3 },
+      { what: 'storesEntries', leader: 4, firstIndex: 1, lastIndex: 3 },
       'S3 appends entries 1 to 3 to its log',
       'No entry precedes entry 1, so the consistency check passes.',
       'AE-4',
@@ -611,7 +634,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   alreadyHasEntries: [
     [
-      { what: 'alreadyHasEntries', leader: 4, last: 6 },
+      { what: 'alreadyHasEntries', leader: 4, lastIndex: 6 },
       'S3 leaves its log unchanged',
       "S3 already has the leader's entries through index 6.",
       'AE-8',
@@ -658,25 +681,25 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
       'hollow',
     ],
   ],
-  removes: [
+  deletesEntries: [
     [
-      { what: 'removes', first: 6, last: 7, terms: [3, 3] },
+      { what: 'deletesEntries', firstIndex: 6, lastIndex: 7, terms: [3, 3] },
       'S3 deletes entries 6 and 7 from its log',
       "S3's entry 6, from term 3, conflicts with the leader's entry at that index.",
       'AE-3',
       'solid',
     ],
   ],
-  countsCopy: [
+  countsReplica: [
     [
-      { what: 'countsCopy', from: 2, index: 6, copies: 4, needed: 5 },
+      { what: 'countsReplica', from: 2, index: 6, copies: 4, needed: 5 },
       "S3 receives S2's acknowledgment of entry 6",
       'S3 counts 4 replicas of entry 6.',
       'LR-4',
       'solid',
     ],
     [
-      { what: 'countsCopy', from: 2, index: 0, copies: 5, needed: 3 },
+      { what: 'countsReplica', from: 2, index: 0, copies: 5, needed: 3 },
       'S3 receives an AppendEntries reply from S2',
       'The reply reports success but does not acknowledge any entries.',
       'LR-4',
@@ -685,7 +708,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   lowersNextIndex: [
     [
-      { what: 'lowersNextIndex', follower: 5, nextIndex: 4, was: 5 },
+      { what: 'lowersNextIndex', follower: 5, nextIndex: 4, previousNextIndex: 5 },
       'S3 decreases nextIndex for S5 to 4',
       "S5's log failed the consistency check at prevLogIndex 4.",
       'LR-5',
@@ -694,7 +717,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   commits: [
     [
-      { what: 'commits', first: 6, last: 6, copies: 3, of: 5, term: 4 },
+      { what: 'commits', firstIndex: 6, lastIndex: 6, copies: 3, voterCount: 5, term: 4 },
       'S3 advances commitIndex to 6',
       'S3 knows that 3 of 5 servers store entry 6, which is from its current term (term 4).',
       'CM-1',
@@ -703,16 +726,16 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   learnsCommit: [
     [
-      { what: 'learnsCommit', first: 5, last: 6, leader: 4 },
+      { what: 'learnsCommit', firstIndex: 5, lastIndex: 6, leader: 4 },
       'S3 learns that entries 5 and 6 are committed',
       "S3 advances commitIndex to 6 based on the leaderCommit in S4's AppendEntries.",
       'AE-5',
       'solid',
     ],
   ],
-  mustNotCommit: [
+  cannotCommitOlderTerm: [
     [
-      { what: 'mustNotCommit', index: 4, term: 2, copies: 3 },
+      { what: 'cannotCommitOlderTerm', index: 4, term: 2, copies: 3 },
       'S3 must not advance commitIndex to 4 yet',
       'Entry 4 is stored on a majority, but it is from an earlier term (term 2).',
       'CM-1',
@@ -783,7 +806,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   writesDisk: [
     [
-      { what: 'writesDisk', last: 6 },
+      { what: 'writesDisk', lastIndex: 6 },
       'S3 finishes a disk write',
       "S3's term, its vote, and its log entries through index 6 will now survive a crash.",
       'PS-3',
@@ -813,16 +836,16 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
       'hollow',
     ],
   ],
-  answersClient: [
+  respondsToClient: [
     [
-      { what: 'answersClient', client: 1, command: 'x=8', status: 'applied', result: '' },
+      { what: 'respondsToClient', client: 1, command: 'x=8', status: 'applied', result: '' },
       'S3 responds to C1 that x=8 succeeded',
       'S3 has applied the entry to its state machine.',
       'LR-2',
       'solid',
     ],
     [
-      { what: 'answersClient', client: 1, command: 'x=8', status: 'unknown', result: '' },
+      { what: 'respondsToClient', client: 1, command: 'x=8', status: 'unknown', result: '' },
       'S3 responds to C1 that the outcome of x=8 is unknown',
       'S3 lost its leadership before it applied the entry.',
       'LR-2',
@@ -840,37 +863,37 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   clientHears: [
     [
-      { what: 'clientHears', client: 1, from: 2, command: 'x=8', answer: 'notLeader' },
+      { what: 'clientHears', client: 1, from: 2, command: 'x=8', responseKind: 'notLeader' },
       'C1 receives a rejection from S2',
       "S2 did not accept the client's request.",
       '',
       'hollow',
     ],
     [
-      { what: 'clientHears', client: 1, from: 2, command: '', answer: 'tooLate' },
+      { what: 'clientHears', client: 1, from: 2, command: '', responseKind: 'tooLate' },
       'C1 receives a late response from S2',
       'The client is no longer waiting for this response.',
       '',
       'hollow',
     ],
   ],
-  clientEnds: [
+  clientFinishesWrite: [
     [
-      { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'done', result: '8' },
+      { what: 'clientFinishesWrite', client: 1, command: 'x=8', outcome: 'done', result: '8' },
       'C1 learns that x=8 succeeded',
       'The leader applied the command and returned 8.',
       '',
       'solid',
     ],
     [
-      { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'unknown', result: '' },
+      { what: 'clientFinishesWrite', client: 1, command: 'x=8', outcome: 'unknown', result: '' },
       'C1 cannot tell whether x=8 took effect',
       'The client never received a definite result.',
       '',
       'solid',
     ],
     [
-      { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'gaveUp', result: '' },
+      { what: 'clientFinishesWrite', client: 1, command: 'x=8', outcome: 'gaveUp', result: '' },
       'C1 gives up on x=8',
       'Every server that the client contacted rejected the command, so it had no effect.',
       '',
@@ -879,7 +902,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   clientReads: [
     [
-      { what: 'clientReads', client: 2, to: 4, key: 'x', way: 'lease', attempt: 1 },
+      { what: 'clientReads', client: 2, to: 4, key: 'x', readMode: 'lease', attempt: 1 },
       'C2 sends S4 a request to read x',
       'The read mode is “Lease read”.',
       '',
@@ -906,34 +929,34 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   clientRetries: [
     [
-      { what: 'clientRetries', client: 2, to: 4, command: 'n+1', waited: 0, as: 'unnumbered' },
+      { what: 'clientRetries', client: 2, to: 4, command: 'n+1', waited: 0, requestKind: 'writeWithoutSession' },
       'C2 resends n+1 to S4',
       'The leader stepped down without returning a result. Without a session, the command may be executed twice.',
       '',
       'solid',
     ],
   ],
-  clientSees: [
+  clientGetsReadResult: [
     [
-      { what: 'clientSees', client: 2, from: 4, key: 'x', value: null, index: 0 },
+      { what: 'clientGetsReadResult', client: 2, from: 4, key: 'x', value: null, index: 0 },
       'C2 receives a response saying that x has no value',
       'S4 had not applied any entries when it responded.',
       '',
       'solid',
     ],
   ],
-  clientStopsReading: [
+  clientAbandonsRead: [
     [
-      { what: 'clientStopsReading', client: 2, key: 'x', attempts: 20 },
+      { what: 'clientAbandonsRead', client: 2, key: 'x', attempts: 20 },
       'C2 gives up on reading x',
       'The client did not get a value after 20 attempts.',
       '',
       'solid',
     ],
   ],
-  answersRead: [
+  servesRead: [
     [
-      { what: 'answersRead', client: 2, key: 'x', value: '', index: 5, by: 'log' },
+      { what: 'servesRead', client: 2, key: 'x', value: '', index: 5, servedBy: 'log' },
       'S3 responds to C2 that x is an empty string',
       'S3 has just applied entry 5, which contains the read.',
       'LR-2',
@@ -942,21 +965,21 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   rejectsRead: [
     [
-      { what: 'rejectsRead', client: 2, leader: 3, because: 'tooMany' },
+      { what: 'rejectsRead', client: 2, leader: 3, because: 'tooManyPendingReads' },
       "S3 rejects C2's request",
       'S3 has too many pending reads, and this read is the oldest.',
       'CL-1',
       'hollow',
     ],
   ],
-  holdsRead: [
+  queuesRead: [
     [
       {
-        what: 'holdsRead',
+        what: 'queuesRead',
         client: 2,
         follower: 0,
         leader: 1,
-        noLease: null,
+        noLeaseReason: null,
         waitsFor: 'apply',
         readIndex: 5,
         round: 0,
@@ -967,18 +990,18 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
       'hollow',
     ],
   ],
-  countsRound: [
+  countsHeartbeatResponse: [
     [
-      { what: 'countsRound', from: 2, round: 4, lacking: 1, isOld: true },
+      { what: 'countsHeartbeatResponse', from: 2, round: 4, missingResponseCount: 1, isFromEarlierRound: true },
       'S3 receives a reply from S2 but cannot serve the pending read yet',
       'The read needs replies to heartbeat round 4, and this reply is for an earlier request.',
       'RI-3',
       'hollow',
     ],
   ],
-  answersFollower: [
+  repliesToReadIndexRequest: [
     [
-      { what: 'answersFollower', follower: 2, readIndex: null },
+      { what: 'repliesToReadIndexRequest', follower: 2, readIndex: null },
       "S3 rejects S2's ReadIndex request",
       "S3 cannot confirm that it is the leader for the term given in S2's request.",
       'RI-5',
@@ -987,7 +1010,7 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   renewsLease: [
     [
-      { what: 'renewsLease', round: 4, until: 1_136_363 },
+      { what: 'renewsLease', round: 4, leaseUntil: 1_136_363 },
       'S3 now holds a lease until 1.136 s on its own clock',
       'A majority has acknowledged heartbeat round 4.',
       'LL-1',
@@ -1026,67 +1049,67 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
   ],
   lost: [
     [
-      { what: 'lost', from: 3, to: 4, message: 'voteGranted', why: 'loss' },
+      { what: 'lost', from: 3, to: 4, message: 'voteGranted', lossReason: 'loss' },
       'The vote from S3 is lost',
       'The network drops the message before it reaches S4.',
       'lost',
       'fault',
     ],
     [
-      { what: 'lost', from: 2, to: 7, message: 'stored', why: 'cut' },
+      { what: 'lost', from: 2, to: 7, message: 'stored', lossReason: 'cut' },
       'The AppendEntries reply from S2 is lost',
       'The link from S2 to S7 is cut.',
       'cut',
       'fault',
     ],
     [
-      { what: 'lost', from: 0, to: 7, message: 'clientRequest', why: 'down' },
+      { what: 'lost', from: 0, to: 7, message: 'clientRequest', lossReason: 'down' },
       'The request from C1 is lost',
       'The recipient, S7, is down.',
       'lost',
       'fault',
     ],
     [
-      { what: 'lost', from: 1, to: 2, message: 'append', why: 'dropped' },
+      { what: 'lost', from: 1, to: 2, message: 'append', lossReason: 'dropped' },
       'The AppendEntries from S1 is lost',
       'You drop the message before it reaches S2.',
       'you',
       'fault',
     ],
   ],
-  waits: [
+  queuedWhilePaused: [
     [
-      { what: 'waits', from: 4, message: 'heartbeat' },
+      { what: 'queuedWhilePaused', from: 4, message: 'heartbeat' },
       'The heartbeat from S4 is queued at S3',
       'S3 is paused and will handle the message when it resumes.',
       'slow',
       'solid',
     ],
   ],
-  commanded: [
+  userCommand: [
     [
-      { what: 'commanded', name: 'crash', args: { server: 1 }, refusal: null },
+      { what: 'userCommand', name: 'crash', args: { server: 1 }, rejection: null },
       'You crash S1',
       'The server keeps only the state that it has written to disk.',
       'you',
       'fault',
     ],
     [
-      { what: 'commanded', name: 'restart', args: { server: 1 }, refusal: null },
+      { what: 'userCommand', name: 'restart', args: { server: 1 }, rejection: null },
       'You restart S1',
       'The server comes back as a follower and loads any state that is on its disk.',
       'you',
       'act',
     ],
     [
-      { what: 'commanded', name: 'write', args: { op: 'set', key: 'x', value: '8', target: 0 }, refusal: null },
+      { what: 'userCommand', name: 'write', args: { op: 'set', key: 'x', value: '8', target: 0 }, rejection: null },
       'A client sends x=8 to the server that it believes is the leader',
       'The client waits for a response.',
       'you',
       'solid',
     ],
     [
-      { what: 'commanded', name: 'crash', args: {}, refusal: { reason: 'serverIsDown', facts: { server: 1 } } },
+      { what: 'userCommand', name: 'crash', args: {}, rejection: { reason: 'serverIsDown', facts: { server: 1 } } },
       'The action “Crash” has no effect',
       'S1 is down. Restart it first.',
       'you',
@@ -1097,7 +1120,15 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
     [
       {
         what: 'violates',
-        violation: { check: 'electionSafety', event: 9, against: 4, servers: [2, 4], index: 0, term: 4, facts: {} },
+        violation: {
+          check: 'electionSafety',
+          event: 9,
+          conflictingEvent: 4,
+          servers: [2, 4],
+          index: 0,
+          term: 4,
+          facts: {},
+        },
       },
       'Two leaders in term 4',
       'S2 and S4 were both elected leader in term 4.',
@@ -1109,30 +1140,30 @@ const cases: Readonly<Record<HappeningKind, readonly Case[]>> = {
 const allCases = Object.values(cases).flat();
 
 describe('the text of an event', () => {
-  test.each(allCases)('%o', (happening, headline, reason, rule, mark) => {
-    const sentence = sentenceOf(row([happening]));
+  test.each(allCases)('%o', (outcome, headline, reason, rule, mark) => {
+    const sentence = sentenceOf(eventRow([outcome]));
     expect(plainText(sentence.headline)).toBe(headline);
     expect(plainText(sentence.reason)).toBe(reason);
     expect([sentence.rule, sentence.mark]).toEqual([rule, mark]);
   });
 
-  test('an event without happenings says that nothing changed', () => {
-    expect(plainText(sentenceOf(row([])).headline)).toBe('Nothing changes at S3');
+  test('an event without outcomes says that nothing changed', () => {
+    expect(plainText(sentenceOf(eventRow([])).headline)).toBe('Nothing changes at S3');
   });
 
-  test('the first happening describes the event, and the others are listed after it', () => {
-    const twoHappenings = row([
-      { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' },
-      { what: 'votes', candidate: 4, term: 4, again: false },
+  test('the first outcome describes the event, and the others are listed after it', () => {
+    const twoOutcomes = eventRow([
+      { what: 'adoptsTerm', term: 4, from: 4, previousRole: 'leader' },
+      { what: 'votes', candidate: 4, term: 4, isRepeat: false },
     ]);
-    expect(sentencesOf(twoHappenings).map(({ rule }) => rule)).toEqual(['TM-1', 'RV-3']);
-    expect(plainText(sentenceOf(twoHappenings).headline)).toBe('S3 steps down and moves to term 4');
+    expect(sentencesOf(twoOutcomes).map(({ rule }) => rule)).toEqual(['TM-1', 'RV-3']);
+    expect(plainText(sentenceOf(twoOutcomes).headline)).toBe('S3 steps down and moves to term 4');
   });
 
   test('an entry is said to need more replicas only if the commit rule (CM-1) reports that', () => {
-    const happening = { what: 'countsCopy', from: 2, index: 6, copies: 4, needed: 5 } as const;
+    const outcome = { what: 'countsReplica', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
-    const sentence = sentenceOf({ ...row([happening]), fired: [{ rule: 'CM-1', verdict: 'refused', facts }] });
+    const sentence = sentenceOf({ ...eventRow([outcome]), firedRules: [{ rule: 'CM-1', verdict: 'refused', facts }] });
     expect(plainText(spokenSentence(sentence))).toBe(
       'S3 cannot advance commitIndex to 6 yet: it counts 4 replicas of entry 6 but needs 5.',
     );
@@ -1140,71 +1171,71 @@ describe('the text of an event', () => {
   });
 
   test('stepping down is the headline, unless the user triggered the event', () => {
-    const vote = { what: 'votes', candidate: 4, term: 4, again: false } as const;
-    const stepDown = { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' } as const;
-    expect(plainText(sentenceOf(row([vote, stepDown])).headline)).toBe('S3 steps down and moves to term 4');
-    const deletion = { what: 'removes', first: 6, last: 7, terms: [3, 3] } as const;
-    const sentence = sentenceOf(row([deletion, stepDown]));
+    const vote = { what: 'votes', candidate: 4, term: 4, isRepeat: false } as const;
+    const stepDown = { what: 'adoptsTerm', term: 4, from: 4, previousRole: 'leader' } as const;
+    expect(plainText(sentenceOf(eventRow([vote, stepDown])).headline)).toBe('S3 steps down and moves to term 4');
+    const deletion = { what: 'deletesEntries', firstIndex: 6, lastIndex: 7, terms: [3, 3] } as const;
+    const sentence = sentenceOf(eventRow([deletion, stepDown]));
     expect(plainText(sentence.headline)).toBe('S3 steps down and deletes entries 6 and 7 from its log');
     expect(sentence.rule).toBe('AE-3');
-    const command = { what: 'commanded', name: 'deliver', args: { message: 7 }, refusal: null } as const;
-    expect(plainText(sentenceOf(row([command, stepDown])).headline)).toBe('You deliver message m7');
-    expect(plainText(spokenSentence(sentenceOf(row([command, vote]))))).toBe(
+    const command = { what: 'userCommand', name: 'deliver', args: { message: 7 }, rejection: null } as const;
+    expect(plainText(sentenceOf(eventRow([command, stepDown])).headline)).toBe('You deliver message m7');
+    expect(plainText(spokenSentence(sentenceOf(eventRow([command, vote]))))).toBe(
       'You deliver message m7: S3 votes for S4.',
     );
-    expect(sentenceOf(row([command, vote])).rule).toBe('RV-3');
+    expect(sentenceOf(eventRow([command, vote])).rule).toBe('RV-3');
   });
 
   test('says so when a server adopts the term of a reply that it otherwise ignores', () => {
     const lateReply = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
     const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
-    const [sentence] = sentencesOf({ ...row([lateReply]), fired: ruleFirings });
+    const [sentence] = sentencesOf({ ...eventRow([lateReply]), firedRules: ruleFirings });
     expect(plainText(sentence!.headline)).toBe("S3 adopts the term in S2's reply but otherwise ignores it");
   });
 
-  test('a leader is not said to adopt a term if that rule is off', () => {
+  test('a leader is not said to adopt a term if that rule is disabled', () => {
     const rejection = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
     const facts = { sender: 2, term: 7, currentTerm: 5 };
-    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts, off: true }] as const;
-    const sentence = sentenceOf({ ...row([rejection]), fired: ruleFirings });
+    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts, isViolated: true }] as const;
+    const sentence = sentenceOf({ ...eventRow([rejection]), firedRules: ruleFirings });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2's reply carries term 7, but S3 stays in term 5\./);
   });
 
-  test.each<[Happening, string]>([
-    [{ what: 'startsElection', term: 2, waited: 1000, again: false }, "S3's election timer expired."],
+  test.each<[EventOutcome, string]>([
+    [{ what: 'startsElection', term: 2, waited: 1000, isRepeat: false }, "S3's election timer expired."],
     [
-      { what: 'startsElection', term: 2, waited: 1000, again: true },
+      { what: 'startsElection', term: 2, waited: 1000, isRepeat: true },
       'S3 timed out before winning the election for term 1.',
     ],
     [
-      { what: 'startsPreVote', term: 2, waited: 1000, was: 'preCandidate' },
+      { what: 'startsPreVote', term: 2, waited: 1000, previousRole: 'preCandidate' },
       'S3 timed out before getting a majority of pre-votes.',
     ],
     [
       { what: 'losesLeaderContact', leader: 1, waited: 1000, rule: 'CQ-3' },
       "S3's waiting period (the minimum election timeout) has ended.",
     ],
-  ])('gives no duration for a timer that the user fired: %j', (happening, reason) => {
-    expect(plainText(sentenceOf(row([happening], { kind: 'command' })).reason)).toBe(reason);
+  ])('gives no duration for a timer that the user fired: %j', (outcome, reason) => {
+    expect(plainText(sentenceOf(eventRow([outcome], { kind: 'command' })).reason)).toBe(reason);
   });
 
   test('cites fast log backtracking (LR-6) when the leader skipped a whole term', () => {
     const event = {
-      ...row([{ what: 'lowersNextIndex', follower: 5, nextIndex: 2, was: 6 }]),
-      fired: [{ rule: 'LR-6', verdict: 'acted', facts: {} }],
+      ...eventRow([{ what: 'lowersNextIndex', follower: 5, nextIndex: 2, previousNextIndex: 6 }]),
+      firedRules: [{ rule: 'LR-6', verdict: 'acted', facts: {} }],
     } as const;
     expect(sentenceOf(event).rule).toBe('LR-6');
   });
 
   test('terms and servers are marked, so that a view can draw them', () => {
-    const { headline } = sentenceOf(row([{ what: 'becomesLeader', term: 12, votes: 3, of: 5 }]));
+    const { headline } = sentenceOf(eventRow([{ what: 'becomesLeader', term: 12, votes: 3, voterCount: 5 }]));
     expect(headline).toEqual([{ server: 3 }, ' becomes the leader of term ', { term: 12 }]);
   });
 });
 
 describe('the spoken form', () => {
-  const sentences = allCases.map(([happening]) => sentenceOf(row([happening])));
+  const sentences = allCases.map(([outcome]) => sentenceOf(eventRow([outcome])));
   const spokenTexts = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
   test.each(spokenTexts)('%s', (text) => {
     expect(text).not.toMatch(/!|simply|undefined|NaN|  /);
@@ -1212,8 +1243,8 @@ describe('the spoken form', () => {
   });
 
   test("uses a pronoun for the headline's subject if the headline names no other server", () => {
-    const spokenTextOf = (happening: Happening) => plainText(spokenSentence(sentenceOf(row([happening]))));
-    expect(spokenTextOf({ what: 'becomesLeader', term: 4, votes: 3, of: 5 })).toBe(
+    const spokenTextOf = (outcome: EventOutcome) => plainText(spokenSentence(sentenceOf(eventRow([outcome]))));
+    expect(spokenTextOf({ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 })).toBe(
       'S3 becomes the leader of term 4: it has 3 of 5 votes.',
     );
     expect(spokenTextOf({ what: 'applies', index: 2, command: 'x=1' })).toBe(
@@ -1223,7 +1254,7 @@ describe('the spoken form', () => {
 
   test('joins the headline and a one-sentence reason with a colon', () => {
     const rejection = sentenceOf(
-      row([{ what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
+      eventRow([{ what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
     );
     expect(plainText(spokenSentence(rejection))).toBe(
       "S3 rejects S2's RequestVote: S3 has already voted for S4 in term 1.",

@@ -1,5 +1,5 @@
-/** Describes an event: chooses its most relevant happening, and lets the happening's feature write the sentence. */
-import type { Happening } from '../../history/describe/happening.ts';
+/** Describes an event: chooses its most relevant outcome, and lets the outcome's feature write the sentence. */
+import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -13,19 +13,16 @@ import { RULE_TEXT, SENTENCES } from './features.ts';
 /** Actions that trigger an event that could also have happened by itself. */
 const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
 
-/** Describes the most relevant happening of the event. */
+/** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {
-  const [firstHappening] = row.happenings;
-  if (firstHappening === undefined)
-    return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
-  // `was` is the server's role before it adopted the term.
-  const stepDown = row.happenings.find((happening) => happening.what === 'adoptsTerm' && happening.was === 'leader');
-  const sentence = sentenceOfHappening(firstHappening, row);
+  const [firstOutcome] = row.outcomes;
+  if (firstOutcome === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
+  const stepDown = row.outcomes.find((outcome) => outcome.what === 'adoptsTerm' && outcome.previousRole === 'leader');
+  const sentence = sentenceOfOutcome(firstOutcome, row);
   if (
-    // A `commanded` happening is a user's command, and its `refusal` is null if the command was accepted.
-    firstHappening.what === 'commanded' &&
-    firstHappening.refusal === null &&
-    TRIGGER_COMMANDS.has(firstHappening.name)
+    firstOutcome.what === 'userCommand' &&
+    firstOutcome.rejection === null &&
+    TRIGGER_COMMANDS.has(firstOutcome.name)
   ) {
     // The effect of the action is more informative than its general description.
     const [, effect] = sentencesOf(row);
@@ -33,18 +30,18 @@ export function sentenceOf(row: EventRow): Sentence {
       ? sentence
       : { ...sentence, reason: say`${effect.headline}.`, rule: effect.rule || sentence.rule };
   }
-  if (stepDown === undefined || firstHappening.what === 'commanded' || firstHappening.what === 'violates')
+  if (stepDown === undefined || firstOutcome.what === 'userCommand' || firstOutcome.what === 'violates')
     return sentence;
   // A leader that sees a higher term steps down, which matters more than anything else it does with the message.
   // If it also deletes entries, the headline mentions both.
-  return firstHappening.what === 'removes'
-    ? { ...sentence, headline: stepsDownAndRemoves(row.server, firstHappening.first, firstHappening.last) }
-    : sentenceOfHappening(stepDown, row);
+  return firstOutcome.what === 'deletesEntries'
+    ? { ...sentence, headline: stepsDownAndRemoves(row.server, firstOutcome.firstIndex, firstOutcome.lastIndex) }
+    : sentenceOfOutcome(stepDown, row);
 }
 
-/** Describes every happening of the event, the most relevant first. */
+/** Describes every outcome of the event, the most relevant first. */
 export const sentencesOf = (row: EventRow): readonly Sentence[] =>
-  row.happenings.map((happening) => sentenceOfHappening(happening, row));
+  row.outcomes.map((outcome) => sentenceOfOutcome(outcome, row));
 
 /** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
 export function spokenSentence({ headline, reason }: Sentence): RichText {
@@ -66,37 +63,37 @@ function withPronoun(headline: RichText, [subject, followingText, ...rest]: Rich
 const nothingChanges = (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`);
 
 /**
- * Describes one happening. If a rule that decides the happening was broken, the rule's text replaces the normal reason.
+ * Describes one outcome. If a rule that decides the outcome was violated, the rule's text replaces the normal reason.
  */
-function sentenceOfHappening(happening: Happening, row: EventRow): Sentence {
-  const { server: me, fired: ruleFirings } = row;
-  const defaultSentence = normalSentence(happening, row);
+function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
+  const { server: me, firedRules: ruleFirings } = row;
+  const defaultSentence = normalSentence(outcome, row);
   // Of the user's commands, only a restart involves a rule.
-  if (happening.what === 'commanded' && happening.name !== 'restart') return defaultSentence;
-  const brokenRule = ruleFirings.find(
-    ({ rule, off: isRuleOff }) => isRuleOff && RULE_TEXT[rule]?.decidedHappenings?.includes(happening.what),
+  if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
+  const disabledRule = ruleFirings.find(
+    ({ rule, isViolated: isRuleOff }) => isRuleOff && RULE_TEXT[rule]?.decidedOutcomes?.includes(outcome.what),
   );
-  if (brokenRule === undefined) return defaultSentence;
+  if (disabledRule === undefined) return defaultSentence;
   return {
     headline:
-      happening.what === 'learnsCommit'
-        ? treatsAsCommitted(me, happening.first, happening.last)
+      outcome.what === 'learnsCommit'
+        ? treatsAsCommitted(me, outcome.firstIndex, outcome.lastIndex)
         : defaultSentence.headline,
-    reason: fillTemplate(RULE_TEXT[brokenRule.rule]?.broken, me, brokenRule.facts) ?? defaultSentence.reason,
-    rule: brokenRule.rule,
+    reason: fillTemplate(RULE_TEXT[disabledRule.rule]?.whenDisabled, me, disabledRule.facts) ?? defaultSentence.reason,
+    rule: disabledRule.rule,
     mark: defaultSentence.mark,
   };
 }
 
-function normalSentence(happening: Happening, { server: me, fired: ruleFirings, kind }: EventRow): Sentence {
-  // TypeScript cannot tell that the writer for `happening.what` accepts `happening`.
-  const writeSentence = SENTENCES[happening.what] as (
-    happening: Happening,
+function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFirings, kind }: EventRow): Sentence {
+  // TypeScript cannot tell that the writer for `outcome.what` accepts `outcome`.
+  const writeSentence = SENTENCES[outcome.what] as (
+    outcome: EventOutcome,
     me: ServerId,
     context: SentenceContext,
   ) => Sentence;
-  const reasonFor: SentenceContext['reasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.reason, me, { ...facts, sender }) ??
+  const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
+    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
     say`The rule “${RULES[rule].name}” does not allow it.`;
-  return writeSentence(happening, me, { fired: ruleFirings, reasonFor, isForced: kind === 'command' });
+  return writeSentence(outcome, me, { fired: ruleFirings, rejectionReasonFor, isUserTriggered: kind === 'command' });
 }

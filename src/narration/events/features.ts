@@ -21,7 +21,7 @@ import { LEADER_RULE_TEXT, LEADER_SENTENCES } from '../replication/leader.ts';
 import { SNAPSHOT_RULE_TEXT, SNAPSHOT_SENTENCES } from '../snapshots/snapshots.ts';
 import { SIMULATION_SENTENCES } from './simulation.ts';
 
-/** Does not compile until every kind of happening has a sentence. */
+/** Does not compile until every kind of outcome has a sentence. */
 export const SENTENCES: SentenceWriters = {
   ...PERSISTENCE_SENTENCES,
   ...TERM_SENTENCES,

@@ -15,14 +15,14 @@ import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
 /** Figure 8 (c), with the entry of term 2 as entry 1: S1 is the leader of term 4 and replicates it to S2 and S3. */
-function runFigure8c(brokenRules: readonly MutantId[]) {
+function runFigure8c(disabledRules: readonly MutantId[]) {
   const baseRun = defaultRun(8, 5);
   const serverState = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
   const world = createWorld({
     ...baseRun,
     clock: 'manual',
     initial: [serverState(1, [2]), serverState(2, [2]), serverState(3, [2]), serverState(4, []), serverState(5, [3])],
-    options: { ...baseRun.options, noop: false, unsafe: brokenRules },
+    options: { ...baseRun.options, noop: false, unsafe: disabledRules },
   });
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(world).find((candidate) => candidate.from === from && candidate.to === to)!;
@@ -40,7 +40,7 @@ function runFigure8c(brokenRules: readonly MutantId[]) {
 const ruleTextIn = (row: EventRow, rule: string) =>
   plainText(
     ruleSentence(
-      row.fired.find((firing) => firing.rule === rule)!,
+      row.firedRules.find((firing) => firing.rule === rule)!,
       row,
     ),
   );
@@ -53,7 +53,7 @@ test('the current-term rule does not commit the entry from term 2', () => {
   expect(toArray(world.violations)).toEqual([]);
 });
 
-test('with the rule off, the entry keeps its term, and the text names the broken rule', () => {
+test('with the rule disabled, the entry keeps its term, and the text names the disabled rule', () => {
   const { world, row } = runFigure8c(['commitsByCount']);
   expect(ruleTextIn(row, 'CM-1')).toBe(
     'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',

@@ -13,11 +13,11 @@ import {
   seekTime,
 } from '../../history/index.ts';
 import { commandDefinition, type CommandName, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
-import { countIn, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
+import { countVoters, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { busyHistory } from '../../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../../history/testing/random-histories.ts';
 import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';
@@ -38,7 +38,7 @@ function textsOf(explanation: Explanation, now: number): string[] {
 
 test('every event of a busy run has a well-formed explanation', { timeout: 60_000 }, () => {
   for (const seed of [1, 2, 3, 4, 5, 6]) {
-    const history = busyHistory(seed, 30);
+    const history = randomCommandHistory(seed, 30);
     for (let event = 0; event < history.world.events; event += 3)
       for (const text of textsOf(explain(history, { about: 'event', event }), history.world.now)) {
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
@@ -69,17 +69,17 @@ test('explanations of membership changes under faults are well-formed and true',
           expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
         }
         const { diagnosis } = explanation;
-        if (diagnosis?.kind === 'noVoter') {
+        if (diagnosis?.kind === 'nonVoter') {
           const { voters, outgoing } = clusterConfiguration(history.world);
           expect([...voters, ...outgoing]).not.toContain(diagnosis.server);
-          seenCases.add(diagnosis.as);
+          seenCases.add(diagnosis.nonVoterKind);
         }
         if (diagnosis?.kind === 'changePending') seenCases.add(diagnosis.wait.rule);
         if (diagnosis?.kind === 'configurationDiffers') seenCases.add(diagnosis.because);
       }
     }
   }
-  for (const expectedCase of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
+  for (const expectedCase of ['learner', 'newServer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
     expect(seenCases).toContain(expectedCase);
 });
 const MEMBERSHIP_COMMANDS: readonly CommandName[] = [
@@ -102,7 +102,7 @@ const MEMBERSHIP_COMMANDS: readonly CommandName[] = [
 /** Yields five points in time from each of six runs, and from more runs until `isEnough` returns true. */
 function* sampleHistories(isEnough: () => boolean): Generator<History> {
   for (let seed = 1; seed <= 6 || (seed <= 60 && !isEnough()); seed++) {
-    const history = busyHistory(seed, 30);
+    const history = randomCommandHistory(seed, 30);
     const { now } = history.end;
     for (const fraction of [0.2, 0.4, 0.6, 0.8, 1]) {
       seekTime(history, Math.floor(now * fraction));
@@ -143,7 +143,7 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
         );
         const ids = holders.map((node) => node.id);
         // If an entry has enough replicas in joint consensus, the text gives no counts.
-        expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(
+        expect(countVoters(clusterConfiguration(world), ids).agreed, text).toBe(
           replicaCountMatch[1] === 'none' ? 0 : Number(replicaCountMatch[1]),
         );
       }

@@ -12,12 +12,12 @@ import { followerOf, leaderOf, write } from '../../sim/testing/fixtures.ts';
 import { ruleSentence } from './rule-sentence.ts';
 import { formatClock } from '../core/numbers.ts';
 import { plainText } from '../core/parts.ts';
-import { row } from '../testing/rows.ts';
+import { eventRow } from '../testing/rows.ts';
 
 // In random runs with all kinds of faults, the text of every rule that fires must mention the values that decided it.
 
 interface Firing {
-  readonly fired: Fired;
+  readonly report: Fired;
   readonly row: EventRow;
 }
 
@@ -37,7 +37,7 @@ function* firings(seed: number, servers: number): Generator<Firing> {
       random(5) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
     if (event === null) continue;
     const row = describeEvent(event);
-    for (const report of row.fired) yield { fired: report, row };
+    for (const report of row.firedRules) yield { report, row };
   }
 }
 
@@ -54,7 +54,7 @@ function* rareFirings(): Generator<Firing> {
   const runFor = function* (milliseconds: number): Generator<Firing> {
     for (const end = world.now + milliseconds * 1000; world.now < end;) {
       const row = describeEvent(takeEvent(world)!);
-      for (const report of row.fired) yield { fired: report, row };
+      for (const report of row.firedRules) yield { report, row };
     }
   };
   yield* runFor(1000);
@@ -80,17 +80,22 @@ function clientFirings(): Iterable<Firing> {
   const lateWriteHistory = createHistory({ ...run, options: { ...run.options, sessions: true } });
   for (const second of [1, 2, 4]) {
     advance(lateWriteHistory, second * 1_000_000);
-    const { firstSent } = issueCommand(lateWriteHistory, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
-    if (second === 2) issueCommand(lateWriteHistory, 'delay', { message: firstSent, by: 3_000_000 });
+    const { firstSentMessageId } = issueCommand(lateWriteHistory, 'write', {
+      op: 'set',
+      key: 'x',
+      value: '1',
+      target: 1,
+    });
+    if (second === 2) issueCommand(lateWriteHistory, 'delay', { message: firstSentMessageId, by: 3_000_000 });
   }
   advance(lateWriteHistory, 6_000_000);
   const histories = [lateWriteHistory, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => randomClientHistory(seed))];
   const allFirings = histories
     .flatMap(allEvents)
     .map((event) => describeEvent(event))
-    .flatMap((row) => row.fired.map((report) => ({ fired: report, row })));
+    .flatMap((row) => row.firedRules.map((report) => ({ report, row })));
   const kindOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
-  return new Map(allFirings.map((firing) => [kindOf(firing.fired), firing])).values();
+  return new Map(allFirings.map((firing) => [kindOf(firing.report), firing])).values();
 }
 
 /** Facts that are flags, which the text expresses in words. Each pair has the pattern for the values 0 and 1. */
@@ -119,7 +124,7 @@ test('the text of every rule that fires mentions every value that the rule looke
         byConstruction === undefined && !coveredVerdicts.has(`${id} acted`) && !coveredVerdicts.has(`${id} refused`),
     );
   for (let seed = 0; seed <= 12 || (seed <= 100 && uncoveredRules().length > 0); seed++) {
-    for (const { fired: report, row } of seed === 0
+    for (const { report, row } of seed === 0
       ? [...rareFirings(), ...clientFirings()]
       : firings(seed, [1, 3, 5][seed % 3]!)) {
       const text = plainText(ruleSentence(report, row));
@@ -142,14 +147,14 @@ test('the text of every rule that fires mentions every value that the rule looke
   expect(uncoveredRules().map(([id]) => id)).toEqual([]);
 });
 
-test('a denied vote does not reset the election timer, unless that rule is off', () => {
+test('a denied vote does not reset the election timer, unless that rule is disabled', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 0);
   for (const server of [1, 2]) executeCommand(world, 'timeout', { server });
   const timerRuleTexts = (from: number, to: number) => {
     const request = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
     const row = describeEvent(executeCommand(world, 'deliver', { message: request.id }));
-    return row.fired.filter(({ rule }) => rule === 'RV-5').map((report) => plainText(ruleSentence(report, row)));
+    return row.firedRules.filter(({ rule }) => rule === 'RV-5').map((report) => plainText(ruleSentence(report, row)));
   };
   expect(timerRuleTexts(1, 2)).toEqual([
     'S2 did not vote for S1, so this RequestVote does not reset its election timer.',
@@ -166,5 +171,5 @@ test.each<[RuleId, Facts, string]>([
   ['AE-8', { from: 2, to: 2 }, 'so its log does not change.'],
   ['LR-3', { nextIndex: 2, to: 3 }, "S3 sends entries 2 and 3, starting at the follower's nextIndex."],
 ])('the text of %s describes only what the rule did', (rule, facts, text) =>
-  expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, row([])))).toContain(text),
+  expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, eventRow([])))).toContain(text),
 );

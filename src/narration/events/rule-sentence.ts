@@ -7,9 +7,10 @@ import { RULE_TEXT } from './features.ts';
 
 /**
  * Describes what the rule found and decided in this event: "S3 has 2 of the 3 votes it needs, so it has not won yet."
- * For a broken rule, it describes the violation. Falls back to the rule's general statement if no values were reported.
+ * For a disabled rule, it describes the violation. Falls back to the rule's general statement (`line`) if no values
+ * were reported.
  */
-export function ruleSentence({ rule, verdict, facts, off: isRuleOff }: RuleReport, row: EventRow): RichText {
-  // `verdict` says whether the rule applied or rejected something, and `line` is the rule's general statement.
-  return fillTemplate(RULE_TEXT[rule]?.[isRuleOff ? 'broken' : verdict], row.server, facts) ?? say`${RULES[rule].line}`;
+export function ruleSentence({ rule, verdict, facts, isViolated }: RuleReport, row: EventRow): RichText {
+  const situation = isViolated ? 'whenDisabled' : verdict === 'acted' ? 'whenApplied' : 'whenRejected';
+  return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? say`${RULES[rule].line}`;
 }

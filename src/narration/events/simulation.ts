@@ -1,5 +1,5 @@
 /** Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations. */
-import type { HappeningOf } from '../../history/describe/happening.ts';
+import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
 import {
@@ -12,20 +12,20 @@ import {
 } from '../../sim/index.ts';
 import { CLIENT, type LossReason, type MessageKind } from '../../sim/state/types.ts';
 import { type RichText, S, say, type TextPart } from '../core/parts.ts';
-import { type Sentence, type SentenceRule, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { type Sentence, type SentenceRule, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { violationText } from '../safety/violation-text.ts';
 
 export const SIMULATION_SENTENCES = {
-  commanded: describeCommand,
-  lost: ({ from, to, message, why: lossReason, client = FIRST_CLIENT }) => ({
+  userCommand: describeCommand,
+  lost: ({ from, to, message, lossReason, client = FIRST_CLIENT }) => ({
     headline: say`${MESSAGE_NAMES[message](from, client)} is lost`,
     reason: LOSS_REASONS[lossReason](endpointName(from, client), endpointName(to, client)),
     rule: LOSS_LABELS[lossReason],
     mark: 'fault',
   }),
   // A message or a finished disk write is queued at a paused server.
-  waits: ({ from, message, client = FIRST_CLIENT }, me) =>
-    solidMarkSentence(
+  queuedWhilePaused: ({ from, message, client = FIRST_CLIENT }, me) =>
+    actionSentence(
       'slow',
       message === 'write'
         ? say`A disk write is pending at ${S(me)}`
@@ -40,7 +40,7 @@ export const SIMULATION_SENTENCES = {
   }),
 } satisfies Partial<SentenceWriters>;
 
-function describeCommand({ name, args, refusal: rejection, message }: HappeningOf<'commanded'>): Sentence {
+function describeCommand({ name, args, rejection, message }: EventOutcomeOf<'userCommand'>): Sentence {
   // A run contains only registered commands with valid arguments.
   const { label, subject, consequence } = commandDefinition(name);
   if (rejection !== null) {

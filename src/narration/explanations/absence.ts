@@ -27,18 +27,18 @@ export function diagnosisText(
   strings: ExplanationMessages = EXPLANATION_TEXT,
 ): DiagnosisText {
   switch (diagnosis.kind) {
-    case 'noAnswer': {
+    case 'operationPending': {
       // `missing` lists the servers being waited for. Each has a reason (`because`) and a time (`at`) when its pending
       // message or write is due, which is Infinity if there is no such time.
-      const serverNotes = 'missing' in diagnosis.wait ? missingText(diagnosis.wait, now, strings) : [];
+      const serverNotes = 'missing' in diagnosis.wait ? missingServerNotes(diagnosis.wait, now, strings) : [];
       return {
-        headline: strings.noResponse(diagnosis),
+        headline: strings.noResponseTitle(diagnosis),
         reasons: strings.whyNoResponse(diagnosis, now),
         serverNotes,
       };
     }
     case 'stale':
-      return { headline: strings.stale(diagnosis), reasons: strings.whyStale(diagnosis), serverNotes: [] };
+      return { headline: strings.staleReadTitle(diagnosis), reasons: strings.whyStale(diagnosis), serverNotes: [] };
     case 'notCommitted':
       return notCommitted(diagnosis, now, strings);
     case 'superseded': {
@@ -57,8 +57,8 @@ export function diagnosisText(
       return transferInProgress(diagnosis, now, strings);
     case 'changePending':
       return changePending(diagnosis, now, strings);
-    case 'noVoter':
-      return noVoter(diagnosis, now, strings);
+    case 'nonVoter':
+      return nonVoter(diagnosis, now, strings);
     case 'configurationDiffers':
       return configurationDiffers(diagnosis, now, strings);
     case 'noLeader':
@@ -81,19 +81,19 @@ function notCommitted(
     safety,
     leader,
     leaderTerm,
-    blocked: blocker,
+    obstacle: blocker,
     ownTermIndex,
   } = diagnosis;
   return {
     // `safety` is set only for an entry from the starting logs. `blocker` is '' if nothing blocks the commit.
-    headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
+    headline: safety === undefined ? strings.notCommitted(index) : strings.entrySafetyTitle[safety](index),
     reasons: [
-      ...(safety === undefined ? [] : strings.startingEntry(safety)),
-      strings.onDisks(index, copies, needed, group),
-      ...(blocker === '' ? [] : strings.blocked[blocker](term, leader, leaderTerm, ownTermIndex)),
-      ...(isOnEveryServer && safety === undefined ? [strings.everywhere] : []),
+      ...(safety === undefined ? [] : strings.startingEntryNotes(safety)),
+      strings.replicaCount(index, copies, needed, group),
+      ...(blocker === '' ? [] : strings.commitBlocker[blocker](term, leader, leaderTerm, ownTermIndex)),
+      ...(isOnEveryServer && safety === undefined ? [strings.storedOnEveryServer] : []),
     ],
-    serverNotes: linesOf(diagnosis, now, strings),
+    serverNotes: missingReplicaNotes(diagnosis, now, strings),
   };
 }
 
@@ -102,34 +102,37 @@ function commitUnknown(
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText {
-  const { server, index, term, leader, leaderTerm, blocked: blocker, ownTermIndex } = diagnosis;
+  const { server, index, term, leader, leaderTerm, obstacle: blocker, ownTermIndex } = diagnosis;
   // Keyed by what keeps the server from learning of the commit: '' is nothing, `unreached` is a server that the leader
-  // can't reach, and `answers` is missing acknowledgments.
+  // can't reach.
   const sentencesByBlocker = {
     '': () => [strings.willInform(leader, server)],
     unreached: () => [strings.cannotInform(leader, server)],
-    answers: () => [strings.awaitingAcknowledgments(leader)],
+    awaitingResponses: () => [strings.awaitingAcknowledgments(leader)],
     noLeader: () => [strings.noLeaderToAnnounce],
-    leaderLacksIt: () => [strings.leaderMissingEntry(leader, leaderTerm)],
-    olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, ownTermIndex),
+    leaderLacksEntry: () => [strings.leaderMissingEntry(leader, leaderTerm)],
+    olderTerm: () => strings.commitBlocker.olderTerm(term, leader, leaderTerm, ownTermIndex),
   } satisfies Record<typeof blocker, () => readonly RichText[]>;
   return {
-    headline: strings.notKnown(server, index),
+    headline: strings.commitUnknownTitle(server, index),
     reasons: [strings.isCommitted(index), ...sentencesByBlocker[blocker]()],
-    serverNotes: linesOf(diagnosis, now, strings),
+    serverNotes: missingReplicaNotes(diagnosis, now, strings),
   };
 }
 
 function compacted(
-  { server, index, last: snapshotIndex, isLeader, missing }: DiagnosisOf<'compacted'>,
+  { server, index, lastIncludedIndex: snapshotIndex, isLeader, missing }: DiagnosisOf<'compacted'>,
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
     headline: isLeader ? strings.cannotSend(server, index) : strings.inSnapshot(server, index),
-    reasons: [strings.beginsAfter(server, snapshotIndex), ...(isLeader ? [strings.sentInstead(index)] : [])],
-    serverNotes: groupLines(
-      missing.map((copy) => [copy.server, () => strings.missing(copy.because, server, copy.at - now)]),
+    reasons: [
+      strings.logStartsAfterSnapshot(server, snapshotIndex),
+      ...(isLeader ? [strings.snapshotSentInstead(index)] : []),
+    ],
+    serverNotes: groupServerNotes(
+      missing.map((copy) => [copy.server, () => strings.missingReplyLabel(copy.because, server, copy.at - now)]),
     ),
   };
 }
@@ -140,26 +143,31 @@ function transferInProgress(
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
-    headline: strings.takesNoCommands(leader),
+    headline: strings.notAcceptingCommands(leader),
     reasons: [
       strings.transferring(leader, to),
       missing === null ? strings.sentTimeoutNow(leader, to) : strings.mustCatchUp(leader, to),
       ...(at === Infinity ? [] : [strings.transferDeadline(leader, to, at - now)]),
     ],
     serverNotes:
-      missing === null ? [] : [{ servers: [to], text: strings.missing(missing.because, leader, missing.at - now) }],
+      missing === null
+        ? []
+        : [{ servers: [to], text: strings.missingReplyLabel(missing.because, leader, missing.at - now) }],
   };
 }
 
 const waitText = (wait: MembershipChangeWait): readonly RichText[] => CHANGE_WAITS[wait.rule].explanation(wait);
 
-const missingText = (
+const missingServerNotes = (
   { leader, missing }: Pick<MembershipChangeWait, 'leader' | 'missing'>,
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText['serverNotes'] =>
-  groupLines(
-    missing.map(({ server, because: reason, at }) => [server, () => strings.missing(reason, leader, at - now)]),
+  groupServerNotes(
+    missing.map(({ server, because: reason, at }) => [
+      server,
+      () => strings.missingReplyLabel(reason, leader, at - now),
+    ]),
   );
 
 function changePending(
@@ -168,26 +176,26 @@ function changePending(
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
-    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.changeInProgress : strings.notChanged,
+    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.changeInProgress : strings.changeNotStarted,
     reasons: waitText(wait),
-    serverNotes: missingText(wait, now, strings),
+    serverNotes: missingServerNotes(wait, now, strings),
   };
 }
 
-function noVoter(
-  { server, as: memberKind, wait, disruption }: DiagnosisOf<'noVoter'>,
+function nonVoter(
+  { server, nonVoterKind: memberKind, wait, disruption }: DiagnosisOf<'nonVoter'>,
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
-    headline: strings.noVoter[memberKind](server),
+    headline: strings.nonVoterTitle[memberKind](server),
     reasons: [
       strings.whyNotCounted[memberKind],
       ...(wait === null ? [] : waitText(wait)),
       // `disruption` is the effect of a removed server's elections, or '' if there is none.
       ...(disruption === '' ? [] : strings.disruption[disruption](server)),
     ],
-    serverNotes: wait === null ? [] : missingText(wait, now, strings),
+    serverNotes: wait === null ? [] : missingServerNotes(wait, now, strings),
   };
 }
 
@@ -214,25 +222,30 @@ function configurationDiffers(
       strings.whyDifferent[reason](server, leader),
     ],
     serverNotes:
-      missing === null ? [] : [{ servers: [server], text: strings.missing(missing.because, leader, missing.at - now) }],
+      missing === null
+        ? []
+        : [{ servers: [server], text: strings.missingReplyLabel(missing.because, leader, missing.at - now) }],
   };
 }
 
-function linesOf(
+function missingReplicaNotes(
   diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText['serverNotes'] {
-  const { leader, blocked: blocker, missing } = diagnosis;
+  const { leader, obstacle: blocker, missing } = diagnosis;
   // A leader that doesn't have the entry can't send it.
-  const sender = blocker === 'leaderLacksIt' ? 0 : leader;
-  return groupLines(
-    missing.map(({ server, because: reason, at }) => [server, () => strings.missing(reason, sender, at - now)]),
+  const sender = blocker === 'leaderLacksEntry' ? 0 : leader;
+  return groupServerNotes(
+    missing.map(({ server, because: reason, at }) => [
+      server,
+      () => strings.missingReplyLabel(reason, sender, at - now),
+    ]),
   );
 }
 
 /** Groups the servers that have the same text into one line. */
-function groupLines(
+function groupServerNotes(
   serverNotes: readonly (readonly [ServerId, (isPlural: boolean) => RichText])[],
 ): DiagnosisText['serverNotes'] {
   const group = new Map<string, { readonly servers: Set<ServerId>; readonly text: (isPlural: boolean) => RichText }>();
@@ -254,7 +267,7 @@ const isUnwinnable = ({ maxConnected, candidates, needed }: DiagnosisOf<'noLeade
 
 function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): DiagnosisText {
   if (diagnosis.deadlock)
-    return { headline: strings.deadlock, reasons: strings.whyDeadlock(diagnosis.deadlock), serverNotes: [] };
+    return { headline: strings.deadlockTitle, reasons: strings.whyDeadlock(diagnosis.deadlock), serverNotes: [] };
   const {
     needed,
     group,
@@ -266,43 +279,51 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     stickyVoters,
     checksQuorum,
     slowVoteRound,
-    next: nextToTimeOut,
+    nextToTimeOut,
     at,
     manual: isManual,
   } = diagnosis;
   // `maxConnected` is the largest number of running voters that one server reaches, including itself.
   const shortfall =
     upCount === 0
-      ? strings.noneUp
+      ? strings.noVoterUp
       : upCount < needed
         ? strings.tooFewUp(upCount, needed, group)
         : strings.tooFewConnected(maxConnected, needed, group);
   const timerSentences = isManual
-    ? [strings.chooseTimer]
+    ? [strings.manualClockTimerNote]
     : nextToTimeOut === 0
       ? []
-      : [strings.nextTimer(nextToTimeOut, at - now)];
-  // A `sticky` voter won't vote because of leader stickiness.
+      : [strings.nextTimerToExpire(nextToTimeOut, at - now)];
   const mentionsStickiness = candidates.some(({ missing }) =>
-    missing.some(({ because: reason }) => reason === 'sticky'),
+    missing.some(({ because: reason }) => reason === 'leaderStickiness'),
   );
   return {
     headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
     reasons: [
       ...(slowVoteRound === null
         ? []
-        : [strings.slowVotes(slowVoteRound.round, slowVoteRound.shortest, slowVoteRound.longest)]),
+        : [
+            strings.slowVotes(
+              slowVoteRound.roundTime,
+              slowVoteRound.minElectionTimeout,
+              slowVoteRound.maxElectionTimeout,
+            ),
+          ]),
       ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
-      ...groupCandidates(candidates).map((group) => strings.candidates(group)),
+      ...groupCandidates(candidates).map((group) => strings.candidateVoteCounts(group)),
       ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.stickyFollowers(stickyVoters, leader)]),
       ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
       ...(upCount === 0 ? [] : timerSentences),
     ],
-    serverNotes: groupLines(
+    serverNotes: groupServerNotes(
       candidates.flatMap((candidacy) =>
         candidacy.missing.map(
           (vote) =>
-            [vote.server, (isPlural: boolean) => strings.noVote(vote, candidacy, vote.at - now, isPlural)] as const,
+            [
+              vote.server,
+              (isPlural: boolean) => strings.missingVoteLabel(vote, candidacy, vote.at - now, isPlural),
+            ] as const,
         ),
       ),
     ),

@@ -5,34 +5,31 @@ import type {
   Explanation,
   CausalLink,
   CausalLinkKind,
-  MissingCopy,
+  MissingReplica,
   MissingVote,
 } from '../../history/index.ts';
-import type { Happening } from '../../history/describe/happening.ts';
+import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import type { CommandName } from '../../sim/index.ts';
 import { diagnosisText } from './absence.ts';
 import { plainText } from '../core/parts.ts';
-import { row } from '../testing/rows.ts';
+import { eventRow } from '../testing/rows.ts';
 import { explanationTitle, causeSentence, inFlightText, whyQuestionText, causalChainText } from './causal-chain.ts';
 
-/**
- * Builds one step of a chain. `linkKind` says how it led to the next step: `silence` kept a message from arriving,
- * `state` produced state that a later step used, and `self` is the event being explained.
- */
-const link = (server: number, happenings: readonly Happening[], linkKind: CausalLinkKind): CausalLink => ({
-  row: row(happenings, { server }),
-  by: linkKind,
+/** Builds one step of a chain. `linkKind` says how it led to the next step. */
+const link = (server: number, outcomes: readonly EventOutcome[], linkKind: CausalLinkKind): CausalLink => ({
+  row: eventRow(outcomes, { server }),
+  linkKind,
 });
-const userCommand = (name: CommandName, args: Record<string, number | string>): Happening => ({
-  what: 'commanded',
+const userCommand = (name: CommandName, args: Record<string, number | string>): EventOutcome => ({
+  what: 'userCommand',
   name,
   args,
-  refusal: null,
+  rejection: null,
 });
-const electionStart: Happening = { what: 'startsElection', term: 4, waited: 176_000, again: false };
-const grantedVote: Happening = { what: 'votes', candidate: 4, term: 4, again: false };
-const termAdoption: Happening = { what: 'adoptsTerm', term: 4, from: 4, was: 'follower' };
+const electionStart: EventOutcome = { what: 'startsElection', term: 4, waited: 176_000, isRepeat: false };
+const grantedVote: EventOutcome = { what: 'votes', candidate: 4, term: 4, isRepeat: false };
+const termAdoption: EventOutcome = { what: 'adoptsTerm', term: 4, from: 4, previousRole: 'follower' };
 
 const chainText = (links: readonly CausalLink[]) =>
   links.map((current, i) => plainText(causeSentence(current, links[i + 1]).text));
@@ -40,9 +37,9 @@ const chainText = (links: readonly CausalLink[]) =>
 describe('the text of a causal chain', () => {
   test('leads from a cut link through a timeout to a vote', () => {
     const chain = [
-      link(0, [userCommand('cut', { a: 1, b: 4 })], 'silence'),
+      link(0, [userCommand('cut', { a: 1, b: 4 })], 'blockedMessage'),
       link(4, [electionStart], 'message'),
-      link(3, [grantedVote, termAdoption], 'self'),
+      link(3, [grantedVote, termAdoption], 'explainedEvent'),
     ];
     expect(chainText(chain)).toEqual([
       'You cut the link between S1 and S4. S1’s messages can’t cross the cut link.',
@@ -51,7 +48,7 @@ describe('the text of a causal chain', () => {
     ]);
   });
 
-  test.each<[string, readonly Happening[], string]>([
+  test.each<[string, readonly EventOutcome[], string]>([
     ['a crash', [userCommand('crash', { server: 1 })], 'You crash S1. S1 stops sending messages.'],
     ['a pause', [userCommand('pause', { server: 1 })], 'You pause S1. S1 stops sending messages.'],
     [
@@ -66,19 +63,19 @@ describe('the text of a causal chain', () => {
     ],
     [
       'a loss',
-      [{ what: 'lost', from: 1, to: 4, message: 'heartbeat', why: 'loss' }],
+      [{ what: 'lost', from: 1, to: 4, message: 'heartbeat', lossReason: 'loss' }],
       'The heartbeat from S1 is lost. S4 doesn’t receive that message before it times out.',
     ],
     [
       'a leader that steps down',
       [
         { what: 'deniesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
-        { ...termAdoption, was: 'leader' },
+        { ...termAdoption, previousRole: 'leader' },
       ],
       'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
     ],
-  ])('explains the timeout that follows %s', (_, happenings, text) => {
-    expect(chainText([link(2, happenings, 'silence'), link(4, [electionStart], 'self')])[0]).toBe(text);
+  ])('explains the timeout that follows %s', (_, outcomes, text) => {
+    expect(chainText([link(2, outcomes, 'blockedMessage'), link(4, [electionStart], 'explainedEvent')])[0]).toBe(text);
   });
 
   test('a partition names the server that gets no heartbeats', () => {
@@ -86,14 +83,14 @@ describe('the text of a causal chain', () => {
       [1, 2],
       [3, 4, 5],
     ];
-    const partition: Happening = { what: 'commanded', name: 'partition', args: { sides }, refusal: null };
-    const [first] = chainText([link(0, [partition], 'silence'), link(4, [electionStart], 'self')]);
+    const partition: EventOutcome = { what: 'userCommand', name: 'partition', args: { sides }, rejection: null };
+    const [first] = chainText([link(0, [partition], 'blockedMessage'), link(4, [electionStart], 'explainedEvent')]);
     expect(first).toMatch(/\. Heartbeats can no longer reach S4\.$/);
   });
 
-  test('describes an event with several happenings by the one that caused the next event', () => {
+  test('describes an event with several outcomes by the one that caused the next event', () => {
     const rejectionLink = (rule: 'RV-1' | 'RV-2'): CausalLink =>
-      link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
+      link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'explainedEvent');
     const voteLink = link(3, [grantedVote, termAdoption], 'state');
     expect(chainText([voteLink, rejectionLink('RV-1')])[0]).toBe(
       'S3 moves to term 4: it saw a higher term in a message from S4.',
@@ -102,11 +99,11 @@ describe('the text of a causal chain', () => {
   });
 
   test('describes a step by its effect, even if an unrelated step comes in between', () => {
-    const withIds = (id: number, cause: number, { row: original, by: linkKind }: CausalLink): CausalLink => ({
+    const withIds = (id: number, cause: number, { row: original, linkKind }: CausalLink): CausalLink => ({
       row: { ...original, id, cause },
-      by: linkKind,
+      linkKind,
     });
-    const rejection: Happening = {
+    const rejection: EventOutcome = {
       what: 'rejectsEntries',
       leader: 1,
       rule: 'AE-1',
@@ -114,8 +111,8 @@ describe('the text of a causal chain', () => {
     };
     const chain = [
       withIds(5, 0, link(3, [grantedVote, termAdoption], 'state')),
-      withIds(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
-      withIds(7, 6, link(3, [rejection], 'self')),
+      withIds(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entryCount: 0 }], 'message')),
+      withIds(7, 6, link(3, [rejection], 'explainedEvent')),
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
       'S3 moves to term 4: it saw a higher term in a message from S4.',
@@ -126,7 +123,7 @@ describe('the text of a causal chain', () => {
 
   test('describes an event that the user triggered as the user’s action', () => {
     const deliveryLink = link(3, [userCommand('deliver', { message: 7 }), grantedVote, termAdoption], 'message');
-    const winLink = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }], 'self');
+    const winLink = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 }], 'explainedEvent');
     const { text, rule, mark } = causeSentence(deliveryLink, winLink);
     expect(plainText(text)).toBe('You deliver message m7: S3 votes for S4.');
     expect([rule, mark]).toEqual(['RV-3', 'act']);
@@ -150,14 +147,14 @@ const createExplanation = (
 });
 
 /** `at` is the time at which a pending message or disk write is due, or Infinity if there is none. */
-const missingCopies: readonly MissingCopy[] = [
+const missingReplicas: readonly MissingReplica[] = [
   { server: 3, because: 'cut', at: Infinity },
   { server: 4, because: 'cut', at: Infinity },
   { server: 5, because: 'down', at: Infinity },
 ];
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 /**
- * `blocked` is '' if nothing blocks the commit, and `ownTermIndex` is 0 if no entry of the leader's term is awaited.
+ * `obstacle` is '' if nothing blocks the commit, and `ownTermIndex` is 0 if no entry of the leader's term is awaited.
  */
 const notCommitted: DiagnosisOf<'notCommitted'> = {
   kind: 'notCommitted',
@@ -168,9 +165,9 @@ const notCommitted: DiagnosisOf<'notCommitted'> = {
   isOnEveryServer: false,
   leader: 1,
   leaderTerm: 3,
-  blocked: '',
+  obstacle: '',
   ownTermIndex: 0,
-  missing: missingCopies,
+  missing: missingReplicas,
 };
 const diagnosisLines = (diagnosis: Diagnosis, now = 0) => {
   const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
@@ -182,7 +179,7 @@ const diagnosisLines = (diagnosis: Diagnosis, now = 0) => {
 };
 
 describe('the title of an explanation', () => {
-  const event = row([grantedVote], { server: 3 });
+  const event = eventRow([grantedVote], { server: 3 });
   test('names the event, or what has not happened, or repeats the question', () => {
     const entry = { about: 'entry', server: 1, index: 6, term: 3 } as const;
     expect(plainText(explanationTitle(createExplanation({ about: 'event', event: 1 }, event, null)))).toBe(
@@ -215,16 +212,20 @@ describe('the explanation of an uncommitted entry', () => {
     ]);
   });
 
-  test.each<[MissingCopy['because'], number, string]>([
-    ['unheard', Infinity, 'replies can’t reach S1'],
-    ['answerOnItsWay', 15_000, 'the reply arrives in 5 ms'],
-    ['answerOnItsWay', Infinity, 'the reply is held'],
-    ['onItsWay', 12_000, 'the message arrives in 2 ms'],
+  test.each<[MissingReplica['because'], number, string]>([
+    ['returnLinkCut', Infinity, 'replies can’t reach S1'],
+    ['responseInFlight', 15_000, 'the reply arrives in 5 ms'],
+    ['responseInFlight', Infinity, 'the reply is held'],
+    ['requestInFlight', 12_000, 'the message arrives in 2 ms'],
     ['writing', 13_000, 'the disk write finishes in 3 ms'],
     ['writing', Infinity, 'the disk write hasn’t finished'],
     ['lost', Infinity, 'the last message was lost, so S1 will retry'],
     ['mismatch', Infinity, 'the consistency check failed, so S1 is moving nextIndex back'],
-    ['lacksConfirmed', Infinity, 'previously acknowledged entries are missing from the log, and S1 won’t resend them'],
+    [
+      'lostAcknowledgedEntries',
+      Infinity,
+      'previously acknowledged entries are missing from the log, and S1 won’t resend them',
+    ],
     ['paused', Infinity, 'paused'],
     ['newerTerm', Infinity, 'in a higher term, so S1’s requests are rejected'],
     ['notSent', Infinity, 'the entry has not been sent yet'],
@@ -234,35 +235,35 @@ describe('the explanation of an uncommitted entry', () => {
     );
   });
 
-  test.each<[MissingCopy['because'], string]>([
+  test.each<[MissingReplica['because'], string]>([
     ['notSent', 'the entry was never sent'],
     ['lost', 'the message with the entry was lost'],
     ['refused', 'the entry was sent but not accepted'],
-    ['gone', 'had the entry, but it is no longer in the log'],
+    ['noLongerStored', 'had the entry, but it is no longer in the log'],
   ])('labels a server with the reason %s when there is no leader to resend the entry', (reason, text) => {
     const diagnosis = {
       ...notCommitted,
       leader: 0,
-      blocked: 'noLeader',
+      obstacle: 'noLeader',
       missing: [{ server: 4, because: reason, at: Infinity }],
     };
     expect(diagnosisLines(diagnosis as Diagnosis)[1]).toBe(`S4: ${text}`);
   });
 
-  test.each<[typeof notCommitted.blocked, string]>([
+  test.each<[typeof notCommitted.obstacle, string]>([
     [
       'olderTerm',
       'The entry is from term 2, but S1 is the leader of term 4. A leader advances commitIndex only to an entry from its own term (§5.4.2). ' +
         'S1 won’t have an entry from term 4 until a client sends a write.',
     ],
-    ['leaderLacksIt', 'S1, the leader of term 4, doesn’t have this entry and may overwrite it.'],
+    ['leaderLacksEntry', 'S1, the leader of term 4, doesn’t have this entry and may overwrite it.'],
     [
-      'ruleOff',
+      'ruleDisabled',
       'The entry is from term 2, but S1 is the leader of term 4. A leader must not commit an entry from an earlier term by counting replicas, but that rule is turned off.',
     ],
-    ['unreached', 'S1 can’t reach a majority.'],
-    ['unheard', 'S1 can’t receive replies from a majority.'],
-    ['overtaken', 'Too many servers have a higher term than S1 and reject its requests.'],
+    ['cannotReachMajority', 'S1 can’t reach a majority.'],
+    ['cannotHearMajority', 'S1 can’t receive replies from a majority.'],
+    ['majorityInLaterTerm', 'Too many servers have a higher term than S1 and reject its requests.'],
     ['paused', 'The leader, S1, is paused.'],
     ['noLeader', 'There is no leader to advance commitIndex.'],
   ])('says what blocks an entry that a majority stores: %s', (blocker, text) => {
@@ -271,7 +272,7 @@ describe('the explanation of an uncommitted entry', () => {
       term: 2,
       leaderTerm: 4,
       copies: 3,
-      blocked: blocker,
+      obstacle: blocker,
       missing: [],
     });
     expect(sentences).toBe(`Entry 6 is stored on 3 servers, which is a majority. ${text}`);
@@ -289,7 +290,7 @@ describe('the explanation of an uncommitted entry', () => {
       ...notCommitted,
       copies: 5,
       leader: 0,
-      blocked: 'noLeader',
+      obstacle: 'noLeader',
       missing: [],
       isOnEveryServer: true,
     } as const;
@@ -299,8 +300,8 @@ describe('the explanation of an uncommitted entry', () => {
   });
 
   const commitUnknown: DiagnosisOf<'commitUnknown'> = {
-    ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', ownTermIndex: 0 },
-    missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
+    ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, obstacle: '', ownTermIndex: 0 },
+    missing: [{ server: 3, because: 'requestInFlight', at: 5000 }],
   };
   const committedSentence = 'Entry 6 is committed, so every future leader will have it.';
   test('says how a server will learn that the entry is committed', () => {
@@ -308,11 +309,11 @@ describe('the explanation of an uncommitted entry', () => {
       `${committedSentence} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
       'S3: the message arrives in 5 ms',
     ]);
-    const nextRound = { server: 3, because: 'nextRound', at: 5000 } as const;
-    expect(diagnosisLines({ ...commitUnknown, missing: [nextRound] })[1]).toBe(
+    const awaitsNextHeartbeat = { server: 3, because: 'awaitsNextHeartbeat', at: 5000 } as const;
+    expect(diagnosisLines({ ...commitUnknown, missing: [awaitsNextHeartbeat] })[1]).toBe(
       'S3: waiting for the next heartbeat, due in 5 ms',
     );
-    expect(diagnosisLines({ ...commitUnknown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
+    expect(diagnosisLines({ ...commitUnknown, missing: [{ ...awaitsNextHeartbeat, at: Infinity }] })[1]).toBe(
       'S3: waiting for S1’s next heartbeat',
     );
   });
@@ -320,7 +321,7 @@ describe('the explanation of an uncommitted entry', () => {
     expect(
       diagnosisLines({
         ...commitUnknown,
-        blocked: 'unreached',
+        obstacle: 'unreached',
         missing: [{ server: 3, because: 'cut', at: Infinity }],
       }),
     ).toEqual([
@@ -328,29 +329,29 @@ describe('the explanation of an uncommitted entry', () => {
       'S3: unreachable from S1',
     ]));
   test('says that the leader is waiting for acknowledgments or for an entry from its own term', () => {
-    const reply = { server: 4, because: 'answerOnItsWay', at: 5000 } as const;
-    expect(diagnosisLines({ ...commitUnknown, blocked: 'answers', missing: [reply] })).toEqual([
+    const reply = { server: 4, because: 'responseInFlight', at: 5000 } as const;
+    expect(diagnosisLines({ ...commitUnknown, obstacle: 'awaitingResponses', missing: [reply] })).toEqual([
       `${committedSentence} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
       'S4: the reply arrives in 5 ms',
     ]);
-    expect(diagnosisLines({ ...commitUnknown, blocked: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
+    expect(diagnosisLines({ ...commitUnknown, obstacle: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
       `${committedSentence} The entry is from term 2, but S1 is the leader of term 4. ` +
         'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
   });
   test('says that no leader can announce that the entry is committed', () => {
-    const uninformedServer = { server: 3, because: 'untold', at: Infinity } as const;
-    expect(diagnosisLines({ ...commitUnknown, leader: 0, blocked: 'noLeader', missing: [uninformedServer] })).toEqual([
+    const uninformedServer = { server: 3, because: 'commitIndexNotSent', at: Infinity } as const;
+    expect(diagnosisLines({ ...commitUnknown, leader: 0, obstacle: 'noLeader', missing: [uninformedServer] })).toEqual([
       `${committedSentence} Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
       'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
-    const lostUpdate = { ...uninformedServer, because: 'newsLost' } as const;
-    expect(diagnosisLines({ ...commitUnknown, blocked: 'leaderLacksIt', missing: [lostUpdate] })).toEqual([
+    const lostUpdate = { ...uninformedServer, because: 'commitIndexMessageLost' } as const;
+    expect(diagnosisLines({ ...commitUnknown, obstacle: 'leaderLacksEntry', missing: [lostUpdate] })).toEqual([
       `${committedSentence} S1, the leader of term 4, doesn’t have the entry, so it can’t announce that the entry is committed.`,
       'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
-    const lostInCrash = { ...uninformedServer, because: 'forgotten' } as const;
-    expect(diagnosisLines({ ...commitUnknown, leader: 0, blocked: 'noLeader', missing: [lostInCrash] })[1]).toBe(
+    const lostInCrash = { ...uninformedServer, because: 'commitIndexLostInCrash' } as const;
+    expect(diagnosisLines({ ...commitUnknown, leader: 0, obstacle: 'noLeader', missing: [lostInCrash] })[1]).toBe(
       'S3: stored the entry but lost commitIndex in a crash',
     );
   });
@@ -358,8 +359,8 @@ describe('the explanation of an uncommitted entry', () => {
 
 test('explains that an entry has been compacted into a snapshot', () => {
   const compactedEntry: DiagnosisOf<'compacted'> = {
-    ...{ kind: 'compacted', server: 1, index: 3, last: 8, isLeader: true },
-    missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
+    ...{ kind: 'compacted', server: 1, index: 3, lastIncludedIndex: 8, isLeader: true },
+    missing: [{ server: 3, because: 'needsSnapshotFirst', at: Infinity }],
   };
   expect(plainText(diagnosisText(compactedEntry, 0).headline)).toBe('S1 can no longer send entry 3');
   expect(diagnosisLines(compactedEntry)).toEqual([
@@ -392,7 +393,9 @@ test('explains that a leader accepts no commands during a leadership transfer', 
       'If S2 does not take over within 120 ms, S1 aborts the transfer and accepts commands again.',
     ].join(' '),
   ]);
-  expect(diagnosisLines({ ...transfer, at: Infinity, missing: { server: 2, because: 'onItsWay', at: 5000 } })).toEqual([
+  expect(
+    diagnosisLines({ ...transfer, at: Infinity, missing: { server: 2, because: 'requestInFlight', at: 5000 } }),
+  ).toEqual([
     'S1 is transferring leadership to S2 and accepts no new commands during the transfer. S2 must first catch up with S1’s log.',
     'S2: the message arrives in 5 ms',
   ]);
@@ -410,8 +413,7 @@ describe('the explanation of why there is no leader', () => {
       candidates: [],
       slowVoteRound: null,
     },
-    // `next` is the server whose election timer expires next (0 for none), and `at` is when.
-    ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
+    ...{ nextToTimeOut: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([
     [0, 0, 'No server can win an election, because none of the required voters is up.'],
@@ -437,7 +439,7 @@ describe('the explanation of why there is no leader', () => {
   test('describes the deadlock that is possible when configurations take effect at apply time', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(plainText(diagnosisText({ ...noLeader, deadlock }, 0).headline)).toBe('No server can be elected');
-    const [text] = diagnosisLines({ ...noLeader, next: 2, at: 1000, deadlock });
+    const [text] = diagnosisLines({ ...noLeader, nextToTimeOut: 2, at: 1000, deadlock });
     expect(text).toMatch(
       /^S2 uses configuration \{S1, S2\}, the last one that it applied\. In that configuration, S2 can’t get a majority without S1\./,
     );
@@ -453,11 +455,11 @@ describe('the explanation of why there is no leader', () => {
     ]));
 
   test('says that collecting votes takes longer than the election timeout', () => {
-    const slowVotes = { round: 420_000, shortest: 150_000, longest: 300_000 };
+    const slowVotes = { roundTime: 420_000, minElectionTimeout: 150_000, maxElectionTimeout: 300_000 };
     expect(diagnosisLines({ ...noLeader, slowVoteRound: slowVotes })[0]).toMatch(
       /^Collecting votes takes up to 420 ms, but the election timeout is at most 300 ms\./,
     );
-    expect(diagnosisLines({ ...noLeader, slowVoteRound: { ...slowVotes, round: 220_000 } })[0]).toMatch(
+    expect(diagnosisLines({ ...noLeader, slowVoteRound: { ...slowVotes, roundTime: 220_000 } })[0]).toMatch(
       /^Collecting votes takes up to 220 ms, but the election timeout can be as short as 150 ms\./,
     );
   });
@@ -472,7 +474,7 @@ describe('the explanation of why there is no leader', () => {
   };
   test('lists the votes that a candidate is missing', () => {
     const singleCandidate = { ...noLeader, candidates: [candidate] };
-    expect(diagnosisLines({ ...singleCandidate, next: 2, at: 61_000 })).toEqual([
+    expect(diagnosisLines({ ...singleCandidate, nextToTimeOut: 2, at: 61_000 })).toEqual([
       'S4 has 2 of the 3 votes it needs to win term 5. S2’s election timer will expire next, in 61 ms.',
       'S1: voted for S2',
       'S5: unreachable from S4',
@@ -483,35 +485,35 @@ describe('the explanation of why there is no leader', () => {
       /^S4 has none of the 3 votes it needs to win term 5\. A candidate’s own vote counts only once it is on disk\./,
     ));
   test.each<[MissingVote, string]>([
-    [{ ...voteDefaults, server: 3, because: 'log' }, 'has a more up-to-date log than S4'],
+    [{ ...voteDefaults, server: 3, because: 'logNotUpToDate' }, 'has a more up-to-date log than S4'],
     [
-      { ...voteDefaults, server: 3, because: 'logRuleOff' },
+      { ...voteDefaults, server: 3, because: 'electionRestrictionDisabled' },
       'won’t vote for S4 despite its up-to-date log, because the log comparison rule is broken',
     ],
-    [{ ...voteDefaults, server: 3, because: 'votedUnheard' }, 'voted for S4, but the reply can’t get through'],
+    [{ ...voteDefaults, server: 3, because: 'voteBlockedByCut' }, 'voted for S4, but the reply can’t get through'],
     [{ ...voteDefaults, server: 3, because: 'voteLost' }, 'voted for S4, but the reply was lost'],
     [{ ...voteDefaults, server: 3, because: 'lost' }, 'S4’s request was lost'],
-    [{ ...voteDefaults, server: 3, because: 'onItsWay', at: 5000 }, 'S4’s request arrives in 5 ms'],
-    [{ ...voteDefaults, server: 3, because: 'answerOnItsWay' }, 'the vote for S4 is held'],
+    [{ ...voteDefaults, server: 3, because: 'requestInFlight', at: 5000 }, 'S4’s request arrives in 5 ms'],
+    [{ ...voteDefaults, server: 3, because: 'responseInFlight' }, 'the vote for S4 is held'],
     [
-      { ...voteDefaults, server: 3, because: 'notAsked', at: 5000 },
+      { ...voteDefaults, server: 3, because: 'requestNotSentYet', at: 5000 },
       'S4 will send RequestVote when its disk write finishes, in 5 ms',
     ],
     [{ ...voteDefaults, server: 3, because: 'newerTerm' }, 'in a higher term, so S4’s requests are rejected'],
     [
-      { ...voteDefaults, server: 3, because: 'sticky', leader: 1 },
+      { ...voteDefaults, server: 3, because: 'leaderStickiness', leader: 1 },
       'still follows S1 and won’t vote for another server',
     ],
     [
-      { ...voteDefaults, server: 3, because: 'sticky', leader: 3 },
+      { ...voteDefaults, server: 3, because: 'leaderStickiness', leader: 3 },
       'is the leader, so it won’t vote for another server',
     ],
     [
-      { ...voteDefaults, server: 3, because: 'sticky', leader: 1, at: 45_000 },
+      { ...voteDefaults, server: 3, because: 'leaderStickiness', leader: 1, at: 45_000 },
       'recently heard from S1 and won’t vote for the next 45 ms',
     ],
     [{ ...voteDefaults, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
-    [{ ...voteDefaults, server: 3, because: 'saidNo' }, 'rejected S4’s request'],
+    [{ ...voteDefaults, server: 3, because: 'preVoteWasDenied' }, 'rejected S4’s request'],
   ])('labels the missing vote %j', (vote, text) =>
     expect(diagnosisLines({ ...noLeader, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
   );
@@ -541,7 +543,7 @@ describe('the explanation of why there is no leader', () => {
     expect(diagnosisLines({ ...blockedElection, checksQuorum: 'newerTerm' })[0]).toMatch(
       /S1 will step down when it sees the higher term\.$/,
     );
-    expect(diagnosisLines({ ...blockedElection, checksQuorum: 'ruleOff' })[0]).toMatch(
+    expect(diagnosisLines({ ...blockedElection, checksQuorum: 'ruleDisabled' })[0]).toMatch(
       /S1 should step down for lack of a quorum, but its quorum check is turned off\.$/,
     );
   });

@@ -1,11 +1,17 @@
 /** The text of "Why?": why something happened, and why something has not happened. */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
-import type { Candidacy, EntrySafety, MissingVote, ExplanationQuery, MissingCopyReason } from '../../history/index.ts';
+import type {
+  Candidacy,
+  EntrySafety,
+  MissingVote,
+  ExplanationQuery,
+  MissingReplicaReason,
+} from '../../history/index.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { CLIENT_EXPLANATION_TEXT, arrivalText } from '../clients/explanation-text.ts';
-import { formatDue, formatSpan } from '../core/numbers.ts';
+import { formatDue, formatDuration } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { configurationName } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
@@ -16,7 +22,7 @@ const earlierTermText = (term: Term, leader: ServerId, leaderTerm: Term): RichTe
   say`The entry is from term ${T(term)}, but ${S(leader)} is the leader of term ${T(leaderTerm)}.`;
 
 /** The label next to one or more servers that `leader` is waiting for. `leader` is 0 if there is none. */
-function missingReplyLabel(reason: MissingCopyReason, leader: ServerId, timeLeft: Micros): RichText {
+function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeLeft: Micros): RichText {
   switch (reason) {
     case 'learner':
       return say`learner, so not counted toward a majority`;
@@ -26,11 +32,11 @@ function missingReplyLabel(reason: MissingCopyReason, leader: ServerId, timeLeft
       return say`paused`;
     case 'cut':
       return say`unreachable from ${S(leader)}`;
-    case 'unheard':
+    case 'returnLinkCut':
       return say`replies can’t reach ${S(leader)}`;
-    case 'onItsWay':
+    case 'requestInFlight':
       return arrivalText('the message', timeLeft);
-    case 'answerOnItsWay':
+    case 'responseInFlight':
       return arrivalText('the reply', timeLeft);
     case 'writing':
       return timeLeft === Infinity
@@ -42,9 +48,9 @@ function missingReplyLabel(reason: MissingCopyReason, leader: ServerId, timeLeft
         : say`the last message was lost, so ${S(leader)} will retry`;
     case 'mismatch':
       return say`the consistency check failed, so ${S(leader)} is moving nextIndex back`;
-    case 'lacksConfirmed':
+    case 'lostAcknowledgedEntries':
       return say`previously acknowledged entries are missing from the log, and ${S(leader)} won’t resend them`;
-    case 'snapshotFirst':
+    case 'needsSnapshotFirst':
       return say`must install the snapshot first`;
     case 'newerTerm':
       return say`in a higher term, so ${S(leader)}’s requests are rejected`;
@@ -52,19 +58,19 @@ function missingReplyLabel(reason: MissingCopyReason, leader: ServerId, timeLeft
       return leader === 0 ? say`the entry was never sent` : say`the entry has not been sent yet`;
     case 'refused':
       return say`the entry was sent but not accepted`;
-    case 'gone':
+    case 'noLongerStored':
       return say`had the entry, but it is no longer in the log`;
-    case 'nextRound':
+    case 'awaitsNextHeartbeat':
       return timeLeft === Infinity
         ? say`waiting for ${S(leader)}’s next heartbeat`
         : say`waiting for the next heartbeat, due ${formatDue(timeLeft)}`;
-    case 'laterRound':
+    case 'heartbeatRoundNotStarted':
       return say`not contacted yet, because an earlier heartbeat round is still in progress`;
-    case 'untold':
+    case 'commitIndexNotSent':
       return say`stored the entry but never received a leaderCommit that covers it`;
-    case 'newsLost':
+    case 'commitIndexMessageLost':
       return say`stored the entry, but the message with the new leaderCommit was lost`;
-    case 'forgotten':
+    case 'commitIndexLostInCrash':
       return say`stored the entry but lost commitIndex in a crash`;
   }
 }
@@ -99,58 +105,58 @@ export const EXPLANATION_TEXT = {
   },
 
   /** Says where the log of a lagging server ends. `lastIndex` is 0 for an empty log. */
-  behind: (server: ServerId, lastIndex: Index): RichText =>
+  laggingLogEnd: (server: ServerId, lastIndex: Index): RichText =>
     lastIndex === 0 ? say`${S(server)}’s log is empty.` : say`${S(server)}’s log ends at index ${lastIndex}.`,
 
   /** Sentences that say how a fault led to a later timeout. */
-  silence: {
-    deposed: (sender: ServerId): RichText => say`${S(sender)} stops sending heartbeats.`,
+  timeoutCause: {
+    leaderDeposed: (sender: ServerId): RichText => say`${S(sender)} stops sending heartbeats.`,
     /** The sender may have been a candidate, so this doesn't mention heartbeats. */
-    stops: (sender: ServerId): RichText => say`${S(sender)} stops sending messages.`,
-    stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}’s messages can’t cross the cut link.`,
+    senderStopped: (sender: ServerId): RichText => say`${S(sender)} stops sending messages.`,
+    linkCut: (sender: ServerId): RichText => say`${S(sender)}’s messages can’t cross the cut link.`,
     noHeartbeats: (listener: ServerId): RichText => say`Heartbeats can no longer reach ${S(listener)}.`,
     noReplies: (leader: ServerId): RichText => say`Replies from across the partition can no longer reach ${S(leader)}.`,
     notReceived: (listener: ServerId): RichText =>
       say`${S(listener)} doesn’t receive that message before it times out.`,
-    late: (sender: ServerId): RichText => say`${S(sender)}’s messages now arrive later.`,
+    messagesDelayed: (sender: ServerId): RichText => say`${S(sender)}’s messages now arrive later.`,
     /** A removed server receives no more heartbeats (MC-12). */
-    removed: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
+    serverRemoved: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
   },
 
   inFlight: (kind: MessageKind, recipient: ServerId, timeLeft: Micros): RichText => {
-    const message = say`The “${STATE_TEXT.names.message[kind]}” message${recipient === 0 ? '' : say` to ${S(recipient)}`}`;
+    const message = say`The “${STATE_TEXT.nameParts.message[kind]}” message${recipient === 0 ? '' : say` to ${S(recipient)}`}`;
     return timeLeft === Infinity ? say`${message} is being held` : say`${message} arrives ${formatDue(timeLeft)}`;
   },
 
   notCommitted: (index: Index): RichText => say`Entry ${index} is not committed`,
   /** Headlines for an entry from the starting logs. */
-  safety: {
+  entrySafetyTitle: {
     safe: (index: Index): RichText => say`Entry ${index} is safe`,
     unsafe: (index: Index): RichText => say`Entry ${index} is not safe`,
     undecided: (index: Index): RichText => say`Entry ${index} is from the starting logs`,
   },
-  startingEntry: (safety: EntrySafety): readonly RichText[] => [
+  startingEntryNotes: (safety: EntrySafety): readonly RichText[] => [
     ...(safety === 'safe' ? [say`No future leader can overwrite this entry.`] : []),
     ...(safety === 'unsafe' ? [say`A server without this entry can still be elected and overwrite it.`] : []),
     say`The starting logs do not record which entries were committed.`,
   ],
   /** `group`: the configuration whose majority is counted, during joint consensus (JC-1). */
-  onDisks: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
+  replicaCount: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
     copies < needed
       ? say`Entry ${index} must be stored on ${pluralize(needed, 'server', 'servers')}${group ? ` in C_${group}` : ''}, but ${copies === 0 ? 'none has' : `only ${copies} ${plural(copies, 'has', 'have')}`} stored it.`
       : group === undefined
         ? say`Entry ${index} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
         : say`Entry ${index} is stored on majorities of both C_old and C_new.`,
-  everywhere: say`However, every server has the entry, so it can’t be lost.`,
+  storedOnEveryServer: say`However, every server has the entry, so it can’t be lost.`,
   /** `maySurvive` is true if this entry may stay in the log despite the conflicting committed entry. */
   superseded: (conflictingIndex: Index, maySurvive: boolean): RichText =>
     maySurvive
       ? say`A server has already treated a different entry at index ${conflictingIndex} as committed.`
       : say`A different entry is committed at index ${conflictingIndex}, so this entry will be deleted.`,
   // Keyed by what keeps the entry from being committed.
-  blocked: {
+  commitBlocker: {
     noLeader: (): readonly RichText[] => [say`There is no leader to advance commitIndex.`],
-    leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
+    leaderLacksEntry: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have this entry and may overwrite it.`,
     ],
     /** `ownTermIndex` is the entry that will commit this entry indirectly, or 0 if the leader has none yet. */
@@ -161,20 +167,22 @@ export const EXPLANATION_TEXT = {
         ? say`${S(leader)} won’t have an entry from term ${T(leaderTerm)} until a client sends a write.`
         : say`${S(leader)} must therefore wait until a majority has acknowledged entry ${ownTermIndex}.`,
     ],
-    ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
+    ruleDisabled: (term: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       earlierTermText(term, leader, leaderTerm),
       say`A leader must not commit an entry from an earlier term by counting replicas, but that rule is turned off.`,
     ],
-    unreached: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} can’t reach a majority.`],
-    unheard: (_: Term, leader: ServerId): readonly RichText[] => [
+    cannotReachMajority: (_: Term, leader: ServerId): readonly RichText[] => [
+      say`${S(leader)} can’t reach a majority.`,
+    ],
+    cannotHearMajority: (_: Term, leader: ServerId): readonly RichText[] => [
       say`${S(leader)} can’t receive replies from a majority.`,
     ],
-    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.higherTerms(leader)],
+    majorityInLaterTerm: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.higherTerms(leader)],
     paused: (_: Term, leader: ServerId): readonly RichText[] => [say`The leader, ${S(leader)}, is paused.`],
   },
-  missing: missingReplyLabel,
+  missingReplyLabel,
 
-  notKnown: (server: ServerId, index: Index): RichText =>
+  commitUnknownTitle: (server: ServerId, index: Index): RichText =>
     say`${S(server)} does not know that entry ${index} is committed`,
   isCommitted: (index: Index): RichText => say`Entry ${index} is committed, so every future leader will have it.`,
   noLeaderToAnnounce: say`Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
@@ -190,11 +198,12 @@ export const EXPLANATION_TEXT = {
   cannotSend: (server: ServerId, index: Index): RichText => say`${S(server)} can no longer send entry ${index}`,
   inSnapshot: (server: ServerId, index: Index): RichText =>
     say`Entry ${index} has been compacted into ${S(server)}’s snapshot`,
-  beginsAfter: (server: ServerId, lastIndex: Index): RichText =>
+  logStartsAfterSnapshot: (server: ServerId, lastIndex: Index): RichText =>
     say`A snapshot has replaced the entries up to index ${lastIndex}, so ${S(server)}’s log starts at index ${lastIndex + 1}.`,
-  sentInstead: (index: Index): RichText => say`A follower that needs entry ${index} receives the snapshot instead.`,
+  snapshotSentInstead: (index: Index): RichText =>
+    say`A follower that needs entry ${index} receives the snapshot instead.`,
 
-  takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} is not accepting commands`,
+  notAcceptingCommands: (leader: ServerId): RichText => say`${S(leader)} is not accepting commands`,
   transferring: (leader: ServerId, target: ServerId): RichText =>
     say`${S(leader)} is transferring leadership to ${S(target)} and accepts no new commands during the transfer.`,
   mustCatchUp: (leader: ServerId, target: ServerId): RichText =>
@@ -202,18 +211,18 @@ export const EXPLANATION_TEXT = {
   sentTimeoutNow: (leader: ServerId, target: ServerId): RichText =>
     say`${S(leader)} has sent TimeoutNow to ${S(target)}.`,
   transferDeadline: (leader: ServerId, target: ServerId, timeLeft: Micros): RichText =>
-    say`If ${S(target)} does not take over within ${formatSpan(timeLeft)}, ${S(leader)} aborts the transfer and accepts commands again.`,
+    say`If ${S(target)} does not take over within ${formatDuration(timeLeft)}, ${S(leader)} aborts the transfer and accepts commands again.`,
 
-  notChanged: say`The configuration hasn’t changed yet`,
+  changeNotStarted: say`The configuration hasn’t changed yet`,
   changeInProgress: say`The membership change is still in progress`,
-  noVoter: {
+  nonVoterTitle: {
     learner: (server: ServerId): RichText => say`${S(server)} is a learner`,
-    newcomer: (server: ServerId): RichText => say`${S(server)} is not a member yet`,
+    newServer: (server: ServerId): RichText => say`${S(server)} is not a member yet`,
     removed: (server: ServerId): RichText => say`${S(server)} is no longer a member`,
   },
   whyNotCounted: {
     learner: say`A learner receives every entry, but it doesn’t count toward a majority in elections or commitment.`,
-    newcomer: say`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
+    newServer: say`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
     removed: say`A removed server doesn’t count toward a majority in elections or commitment.`,
   },
   /** The effect of a removed server that keeps starting elections (MC-12). */
@@ -248,12 +257,12 @@ export const EXPLANATION_TEXT = {
   /** Compares the longest time that collecting votes takes with the range of the election timeout (EL-7). */
   slowVotes: (voteTime: Micros, minTimeout: Micros, maxTimeout: Micros): RichText =>
     voteTime > maxTimeout
-      ? say`Collecting votes takes up to ${formatSpan(voteTime)}, but the election timeout is at most ${formatSpan(maxTimeout)}.`
-      : say`Collecting votes takes up to ${formatSpan(voteTime)}, but the election timeout can be as short as ${formatSpan(minTimeout)}.`,
+      ? say`Collecting votes takes up to ${formatDuration(voteTime)}, but the election timeout is at most ${formatDuration(maxTimeout)}.`
+      : say`Collecting votes takes up to ${formatDuration(voteTime)}, but the election timeout can be as short as ${formatDuration(minTimeout)}.`,
   /** `hasLeader` is true if an earlier term still has a leader. */
   noServerCanWin: (hasLeader: boolean, cause: RichText): RichText =>
     say`No server can win ${hasLeader ? 'a new' : 'an'} election, because ${cause}.`,
-  deadlock: say`No server can be elected`,
+  deadlockTitle: say`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, isPlural] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
@@ -264,7 +273,7 @@ export const EXPLANATION_TEXT = {
       say`No server can ever be elected. This deadlock is possible only when configurations take effect at apply time. In the Raft paper, a configuration takes effect as soon as it is appended.`,
     ];
   },
-  noneUp: say`none of the required voters is up`,
+  noVoterUp: say`none of the required voters is up`,
   tooFewUp: (upCount: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
       ? say`only ${upCount} ${upCount === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
@@ -286,15 +295,15 @@ export const EXPLANATION_TEXT = {
       say`${S(leader)} will step down when its quorum check finds that it hasn’t heard from a majority.`,
     off: (leader: ServerId): RichText => say`${S(leader)} does not step down, because CheckQuorum is off.`,
     newerTerm: (leader: ServerId): RichText => say`${S(leader)} will step down when it sees the higher term.`,
-    ruleOff: (leader: ServerId): RichText =>
+    ruleDisabled: (leader: ServerId): RichText =>
       say`${S(leader)} should step down for lack of a quorum, but its quorum check is turned off.`,
   },
   /** Describes candidates that are in the same term and have the same number of votes. */
-  candidates: (peers: readonly Candidacy[]): RichText => {
+  candidateVoteCounts: (peers: readonly Candidacy[]): RichText => {
     const { term, votes, needed, group, isNonVoter, isPreVote } = peers[0]!;
     const isPlural = peers.length > 1;
     const count = votesNeeded(
-      { agreed: votes, needed, ...(group && { group }) },
+      { agreedCount: votes, needed, ...(group && { group }) },
       isPreVote ? 'pre-vote' : 'vote',
       isPlural,
     );
@@ -307,50 +316,50 @@ export const EXPLANATION_TEXT = {
         : '';
     return say`${tally} to win term ${T(term)}.${note}`;
   },
-  nextTimer: (id: ServerId, timeLeft: Micros): RichText =>
+  nextTimerToExpire: (id: ServerId, timeLeft: Micros): RichText =>
     timeLeft === 0
       ? say`${S(id)}’s election timer is about to expire.`
-      : say`${S(id)}’s election timer will expire next, in ${formatSpan(timeLeft)}.`,
-  chooseTimer: say`With the manual clock, a timer expires only when you fire it.`,
+      : say`${S(id)}’s election timer will expire next, in ${formatDuration(timeLeft)}.`,
+  manualClockTimerNote: say`With the manual clock, a timer expires only when you fire it.`,
   /** The label next to a server whose vote a candidate is missing. `isPlural`: several servers share the label. */
-  noVote: (
+  missingVoteLabel: (
     { server, because: reason, votedFor, leader }: MissingVote,
     { server: candidate, isPreVote }: Pick<Candidacy, 'server' | 'isPreVote'>,
     timeLeft: Micros,
     isPlural: boolean,
   ): RichText => {
     switch (reason) {
-      case 'sticky':
+      case 'leaderStickiness':
         if (leader === server) return say`is the leader, so it won’t vote for another server`;
         if (leader === 0)
-          return say`won’t vote ${timeLeft === Infinity ? 'yet' : `for the next ${formatSpan(timeLeft)}`}, because a leader’s lease may still be valid`;
+          return say`won’t vote ${timeLeft === Infinity ? 'yet' : `for the next ${formatDuration(timeLeft)}`}, because a leader’s lease may still be valid`;
         return timeLeft === Infinity
           ? say`still ${isPlural ? 'follow' : 'follows'} ${S(leader)} and won’t vote for another server`
-          : say`recently heard from ${S(leader)} and won’t vote for the next ${formatSpan(timeLeft)}`;
+          : say`recently heard from ${S(leader)} and won’t vote for the next ${formatDuration(timeLeft)}`;
       case 'unanswered':
         return say`didn’t reply to ${S(candidate)}`;
-      case 'saidNo':
+      case 'preVoteWasDenied':
         return say`rejected ${S(candidate)}’s request`;
       case 'votedFor':
         return votedFor === server ? say`${isPlural ? 'each ' : ''}voted for itself` : say`voted for ${S(votedFor)}`;
-      case 'log':
+      case 'logNotUpToDate':
         return say`${isPlural ? 'have more up-to-date logs' : 'has a more up-to-date log'} than ${S(candidate)}`;
-      case 'logRuleOff':
+      case 'electionRestrictionDisabled':
         return say`won’t vote for ${S(candidate)} despite its up-to-date log, because the log comparison rule is broken`;
-      case 'votedUnheard':
+      case 'voteBlockedByCut':
         return say`voted for ${S(candidate)}, but the reply can’t get through`;
       case 'voteLost':
         return say`voted for ${S(candidate)}, but the reply was lost`;
       case 'lost':
         return say`${S(candidate)}’s request was lost`;
-      case 'onItsWay':
+      case 'requestInFlight':
         return arrivalText(say`${S(candidate)}’s request`, timeLeft);
-      case 'answerOnItsWay':
+      case 'responseInFlight':
         return arrivalText(say`the ${isPreVote ? 'pre-vote' : 'vote'} for ${S(candidate)}`, timeLeft);
-      case 'notAsked':
+      case 'requestNotSentYet':
         return timeLeft === Infinity
           ? say`${S(candidate)} will send RequestVote when its disk write finishes`
-          : say`${S(candidate)} will send RequestVote when its disk write finishes, in ${formatSpan(timeLeft)}`;
+          : say`${S(candidate)} will send RequestVote when its disk write finishes, in ${formatDuration(timeLeft)}`;
       default:
         return missingReplyLabel(reason, candidate, timeLeft);
     }

@@ -13,15 +13,15 @@ const resultText = ({ key, value }: OperationBar): string =>
   value === null ? `no value for ${key}` : `${key}=${value}`;
 
 export function conflictHeadline({
-  wrong: wrongOperation,
-  missed: missedOperation,
-  newer: newerValue,
+  offendingOperation: wrongOperation,
+  missedOperation,
+  missedValue: newerValue,
   cause,
 }: LinearizabilityConflict): string {
-  // `cause` is null if the cause is unknown. Its kind is `twice` if a write was executed twice, and otherwise a read
-  // was stale.
+  // The cause is unknown (null), a write that was applied twice, or a stale read.
   if (cause === null) return `The operations on ${wrongOperation.key} are not linearizable`;
-  if (cause.kind === 'twice') return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
+  if (cause.kind === 'appliedTwice')
+    return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
   const staleReadText = `Stale read: C${wrongOperation.client} got ${resultText(wrongOperation)}`;
   if (newerValue !== null) return `${staleReadText}, but ${wrongOperation.key} was already ${newerValue}`;
   if (missedOperation === null) return staleReadText;
@@ -31,7 +31,7 @@ export function conflictHeadline({
 /** Describes the cause in the past tense, because the run may have continued since. */
 export function conflictDetail({ cause }: LinearizabilityConflict): string {
   if (cause === null) return 'A single copy of the data could not have returned these results.';
-  if (cause.kind === 'twice')
+  if (cause.kind === 'appliedTwice')
     return `The request arrived twice and was appended as entries ${cause.entries.join(' and ')}.`;
   const { server, newLeader, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));

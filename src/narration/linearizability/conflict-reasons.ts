@@ -1,24 +1,24 @@
 /** Text that explains why some operations are not linearizable, and what the servers did to cause that. */
 import type { LinearizabilityConflict, AnomalyCause } from '../../history/client-verdict.ts';
-import { mutantName } from '../../sim/commands/settings.ts';
+import { disabledRuleName } from '../../sim/commands/settings.ts';
 import { commandSentence } from '../../sim/index.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
-import { brokenRuleText } from '../rules/broken-rule-text.ts';
+import { disabledRuleText } from '../rules/disabled-rule-text.ts';
 
-export const conflictTitle = ({ size: operationCount }: LinearizabilityConflict): string =>
+export const conflictTitle = ({ operationCount }: LinearizabilityConflict): string =>
   operationCount === 1
     ? 'This result is not linearizable'
     : `These ${['two', 'three'][operationCount - 2] ?? operationCount} operations are not linearizable`;
 
 /** Explains the conflict using only what the clients observed. */
 export function whyNotLinearizable({
-  size: operationCount,
+  operationCount,
   operations,
-  minimal: isMinimal,
-  withInitial: hasInitialWrites,
-  wrong: wrongOperation,
-  missed: missedOperation,
+  isMinimal,
+  involvesInitialWrite: hasInitialWrites,
+  offendingOperation: wrongOperation,
+  missedOperation,
 }: LinearizabilityConflict): string {
   if (hasInitialWrites)
     return `The starting logs contain writes to ${wrongOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
@@ -33,17 +33,16 @@ export function whyNotLinearizable({
   return `${mainReason}${truncationNote}${isMinimal ? '' : ' A smaller set of operations may show the same violation.'}`;
 }
 
-/** The cause is either a write that was executed `twice`, or a stale read. */
 export const conflictCauseTitle = (cause: AnomalyCause): string =>
-  cause.kind === 'twice'
+  cause.kind === 'appliedTwice'
     ? `S${cause.server} executes ${requestText(cause.write)} a second time`
     : `S${cause.server} serves the read without having applied entry ${cause.missingIndex}`;
 
 export function conflictCauseText(cause: AnomalyCause): string {
   const facts =
-    cause.kind === 'twice'
+    cause.kind === 'appliedTwice'
       ? `Entries ${cause.entries.join(' and ')} contain the same write from C${cause.write.client}.`
-      : `S${cause.server} has applied ${cause.applied === 0 ? 'no entries' : `entries only up to index ${cause.applied}`}.`;
+      : `S${cause.server} has applied ${cause.lastApplied === 0 ? 'no entries' : `entries only up to index ${cause.lastApplied}`}.`;
   return `${facts} ${reasonText(cause)}`.trim();
 }
 
@@ -53,10 +52,9 @@ function reasonText({ reason }: AnomalyCause): string {
     case 'noSession':
       return 'Without client sessions, servers can’t tell a retried write from a new one.';
     case 'rule':
-      return `The ${mutantName(reason.rule)} is turned off. ${brokenRuleText(reason.rule).label}.`;
-    // The read mode (`way`) is itself unsafe.
-    case 'way':
-      return reason.way === 'any'
+      return `The ${disabledRuleName(reason.rule)} is turned off. ${disabledRuleText(reason.rule).label}.`;
+    case 'readMode':
+      return reason.readMode === 'any'
         ? 'A local read at an arbitrary server doesn’t wait for that server to catch up.'
         : 'A local read at a leader doesn’t check that the server is still the leader and is up to date.';
     case 'lease': {

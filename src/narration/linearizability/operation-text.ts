@@ -6,7 +6,7 @@ import { formatClock } from '../core/numbers.ts';
 /** Returns alternative labels, longest first. The view shows the first one that fits. */
 export function barLabels(bar: OperationBar): readonly string[] {
   const labels = outcomeLabels(bar);
-  if (bar.stale) return [...labels.map((label) => `${label}: stale`), 'stale'];
+  if (bar.isStale) return [...labels.map((label) => `${label}: stale`), 'stale'];
   return bar.retries === undefined ? labels : [`${labels[0]}${timesSent(bar)}`, ...labels];
 }
 
@@ -22,7 +22,7 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
     case 'gaveUp':
       return [`${request}, not executed`, 'not executed'];
     case 'unknown': {
-      const description = `${request}, ${bar.expired ? 'session expired' : 'no response'}`;
+      const description = `${request}, ${bar.sessionExpired ? 'session expired' : 'no response'}`;
       const shortLabels = [description, `${request}?`];
       return op === 'get'
         ? shortLabels
@@ -44,7 +44,14 @@ const UNANSWERED_PHRASES = {
 } as const;
 
 /** Describes an operation: "C1 reads x and gets 1". */
-export function barSentence({ client, op, key, value, outcome, expired: isSessionExpired }: OperationBar): string {
+export function operationSentence({
+  client,
+  op,
+  key,
+  value,
+  outcome,
+  sessionExpired: isSessionExpired,
+}: OperationBar): string {
   const valueText = value === '' ? 'an empty string' : (value ?? 'no value');
   const [action, result] = {
     set: [
@@ -66,21 +73,20 @@ export function barSentence({ client, op, key, value, outcome, expired: isSessio
  * Returns the marker of an operation in a conflict of `size` operations. A single operation gets "!", because a number
  * could be mistaken for a value.
  */
-export const conflictSign = (number: number, size: number): string => (size === 1 ? '!' : String(number));
+export const conflictMarker = (number: number, size: number): string => (size === 1 ? '!' : String(number));
 
-export const barTimes = ({ from, to }: OperationBar): string =>
+export const operationTimesText = ({ from, to }: OperationBar): string =>
   to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;
 
 /** Returns the accessible name of an operation. `conflict` lists the operations that are not linearizable, if any. */
-export function barName(bar: OperationBar, conflict: readonly OperationBar[]): string {
-  const description = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
-  if (bar.stale) return `${description} The result is stale.`;
+export function barAccessibleName(bar: OperationBar, conflict: readonly OperationBar[]): string {
+  const description = `${operationSentence(bar)}${timesSent(bar)}, ${operationTimesText(bar)}.`;
+  if (bar.isStale) return `${description} The result is stale.`;
   const otherOperations = conflict.filter(({ id }) => id !== bar.id);
   if (otherOperations.length === conflict.length) {
-    // `point` is a possible linearization point, if the operation has one.
-    return bar.point === undefined
+    return bar.linearizationPoint === undefined
       ? description
-      : `${description} A possible linearization point is at ${formatClock(Math.round(bar.point))} s.`;
+      : `${description} A possible linearization point is at ${formatClock(Math.round(bar.linearizationPoint))} s.`;
   }
-  return `${description} ${otherOperations.length === 0 ? 'This result is not linearizable' : `Conflicts with: ${otherOperations.map(barSentence).join('; ')}`}.`;
+  return `${description} ${otherOperations.length === 0 ? 'This result is not linearizable' : `Conflicts with: ${otherOperations.map(operationSentence).join('; ')}`}.`;
 }

@@ -6,12 +6,12 @@ import type { ChangeBlocker } from '../../raft/membership/changes.ts';
 import { plural, serverNames, serverSet } from '../../sim/util/english.ts';
 import { TRANSFER_CHANGE_WAIT } from '../availability/transfer.ts';
 import type { ChangeBlockerText, ChangeDelayText, ChangeWaitText } from '../core/change-waits.ts';
-import { listOf, type RichText, S, say, T } from '../core/parts.ts';
-import { configurationName, oldOrNewLabel, ruleIsOff } from '../core/phrases.ts';
+import { joinList, type RichText, S, say, T } from '../core/parts.ts';
+import { configurationName, oldOrNewLabel, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
-const namesOf = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
+const namesOf = (ids: readonly ServerId[]): RichText => joinList(ids.map(S), 'and');
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
 
 const mustCatchUp = (targetIndex: Index): string =>
@@ -21,22 +21,22 @@ const roundFinished = (round: number, targetIndex: Index): string =>
   `Catch-up round ${round}${targetIndex === 0 ? '' : `, which covered the log through entry ${targetIndex},`} finished within an election timeout`;
 
 export const MEMBERSHIP_SENTENCES = {
-  waitsToChange: ({ rule, index }, me) =>
-    hollowMarkSentence(rule, say`${S(me)} cannot start the membership change yet`, CHANGE_WAITS[rule].reason(index)),
-  beginsRound: ({ servers, round, upTo: targetIndex }, me) =>
-    solidMarkSentence(
+  delaysMembershipChange: ({ rule, index }, me) =>
+    rejectionSentence(rule, say`${S(me)} cannot start the membership change yet`, CHANGE_WAITS[rule].reason(index)),
+  beginsCatchUpRound: ({ servers, round, targetIndex }, me) =>
+    actionSentence(
       'MC-7',
       say`${S(me)} starts catch-up round ${round} for ${namesOf(servers)}`,
       say`${mustCatchUp(targetIndex)}.`,
     ),
-  endsRounds: ({ servers, round, upTo: targetIndex }) =>
-    solidMarkSentence(
+  finishesCatchUp: ({ servers, round, targetIndex }) =>
+    actionSentence(
       'MC-7',
       say`${namesOf(servers)} ${hasOrHave(servers)} caught up`,
       say`${roundFinished(round, targetIndex)}.`,
     ),
-  abortsChange: ({ servers, round, silent: isStalled }, me) =>
-    hollowMarkSentence(
+  abortsChange: ({ servers, round, stoppedResponding: isStalled }, me) =>
+    rejectionSentence(
       'MC-7',
       say`${S(me)} aborts the membership change`,
       isStalled
@@ -47,18 +47,18 @@ export const MEMBERSHIP_SENTENCES = {
     const { voters, outgoing } = configuration;
     // `step` is 'both' for C_old,new and 'new' for C_new. Any other step is a change without joint consensus.
     if (step === 'both')
-      return solidMarkSentence(
+      return actionSentence(
         'JC-1',
         say`${S(me)} appends C_old,new as entry ${index}`,
         say`During joint consensus, decisions need separate majorities of ${serverSet(outgoing)} and ${serverSet(voters)}.`,
       );
     if (step === 'new')
-      return solidMarkSentence(
+      return actionSentence(
         'JC-2',
         say`${S(me)} appends C_new as entry ${index}`,
         say`C_old,new is committed, so the cluster can move on to ${configurationName(configuration)}.`,
       );
-    return solidMarkSentence(
+    return actionSentence(
       'MC-1',
       say`${S(me)} appends ${configurationName(configuration)} as entry ${index}`,
       say`The change adds or removes at most one voter, so it does not need joint consensus.`,
@@ -67,18 +67,18 @@ export const MEMBERSHIP_SENTENCES = {
   learnsConfiguration: ({ index, configuration }, me) => {
     const deletionReason = say`${S(me)} has deleted the configuration entry that it was using.`;
     if (configuration.voters.length === 0)
-      return solidMarkSentence('MC-2', say`${S(me)} no longer has a configuration`, deletionReason);
+      return actionSentence('MC-2', say`${S(me)} no longer has a configuration`, deletionReason);
     const name = configurationName(configuration);
     return index === 0
-      ? solidMarkSentence('MC-2', say`${S(me)} falls back to ${name}`, deletionReason)
-      : solidMarkSentence(
+      ? actionSentence('MC-2', say`${S(me)} falls back to ${name}`, deletionReason)
+      : actionSentence(
           'MC-2',
           say`${S(me)} learns about ${name}`,
           say`Entry ${index} is now the latest configuration entry in ${S(me)}'s log.`,
         );
   },
   stepsDownAfterRemoval: ({ index }, me) =>
-    solidMarkSentence(
+    actionSentence(
       'MC-9',
       say`${S(me)} steps down`,
       say`Configuration entry ${index} is committed, and ${S(me)} is not a voter in that configuration.`,
@@ -87,9 +87,9 @@ export const MEMBERSHIP_SENTENCES = {
     const reasons = {
       learner: say`${S(me)} is a learner, and a learner cannot become the leader.`,
       removed: say`${S(me)} is no longer a member of the cluster.`,
-      newcomer: say`${S(me)} does not have a configuration yet.`,
+      newServer: say`${S(me)} does not have a configuration yet.`,
     };
-    return hollowMarkSentence('LN-1', say`${S(me)} does not start an election`, reasons[cause]);
+    return rejectionSentence('LN-1', say`${S(me)} does not start an election`, reasons[cause]);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -160,54 +160,52 @@ const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: num
   say`Only ${agreedCount} of the ${total} servers in the ${oldOrNewLabel(isOldConfiguration)} configuration ${agreedCount === 1 ? 'agrees' : 'agree'}`;
 
 /**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
- * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
- * reason. The value `outgoing` is reported only during joint consensus.
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server.
+ * The fact `outgoing` is reported only during joint consensus.
  */
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
-    acted: template(
+    whenApplied: template(
       ['index'],
       (me, index) =>
         say`The change adds or removes at most one voter, so ${S(me)} appends the new configuration directly, as entry ${index}.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} skips joint consensus, although entry ${index} adds or removes several voters. ${ruleIsOff('switchesDirectly')}`,
+        say`${S(me)} skips joint consensus, although entry ${index} adds or removes several voters. ${disabledRuleNote('switchesDirectly')}`,
     ),
-    decidedHappenings: ['appendsConfiguration'],
+    decidedOutcomes: ['appendsConfiguration'],
   },
   'MC-4': {
-    refused: template(
+    whenRejected: template(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
         say`${S(me)}'s commitIndex is ${commitIndex} and has not reached configuration entry ${index}, so the next membership change must wait.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
-        say`${S(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${ruleIsOff('changesAgainAtOnce')}`,
+        say`${S(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${disabledRuleNote('changesAgainAtOnce')}`,
     ),
-    decidedHappenings: ['appendsConfiguration'],
+    decidedOutcomes: ['appendsConfiguration'],
   },
   'MC-5': {
-    refused: template(
+    whenRejected: template(
       ['currentTerm', 'commitIndex'],
       (me, term, commitIndex) =>
         say`${S(me)}'s commitIndex is ${commitIndex} and has not reached an entry from term ${T(term)}, so the membership change must wait.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['currentTerm'],
       (me, term) =>
-        say`This change is too early, because ${S(me)}'s commitIndex has not reached an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
+        say`This change is too early, because ${S(me)}'s commitIndex has not reached an entry from term ${T(term)}. ${disabledRuleNote('changesBeforeCommit')}`,
     ),
-    decidedHappenings: ['appendsConfiguration'],
+    decidedOutcomes: ['appendsConfiguration'],
   },
   'MC-6': {
-    acted: template([], (me) => say`${S(me)} is the leader, so it accepts the request for a membership change.`),
-    refused: template(['leaderId'], (me, leader) =>
+    whenApplied: template([], (me) => say`${S(me)} is the leader, so it accepts the request for a membership change.`),
+    whenRejected: template(['leaderId'], (me, leader) =>
       leader === me
         ? say`The requested change would not alter the configuration, so ${S(me)} does nothing.`
         : leader === 0
@@ -216,11 +214,11 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
   },
   'MC-7': {
-    acted: template(
+    whenApplied: template(
       ['round', 'upTo'],
       (_, round, targetIndex) => say`${roundFinished(round, targetIndex)}, so the membership change can proceed.`,
     ),
-    refused: [
+    whenRejected: [
       ...template(
         // `givenUp` is reported if the change is aborted, and `silent` if a new server made no progress.
         ['round', 'givenUp', 'silent'],
@@ -236,84 +234,85 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
         (me, round, targetIndex) => say`${mustCatchUp(targetIndex)}, so ${S(me)} starts catch-up round ${round}.`,
       ),
     ],
-    broken: template(
+    whenDisabled: template(
       ['server'],
-      (_, server) => say`${S(server)} becomes a voter even though it has not caught up. ${ruleIsOff('addsBehind')}`,
+      (_, server) =>
+        say`${S(server)} becomes a voter even though it has not caught up. ${disabledRuleNote('addsBehind')}`,
     ),
-    decidedHappenings: ['appendsConfiguration'],
+    decidedOutcomes: ['appendsConfiguration'],
   },
   'MC-8': {
-    refused: template(
+    whenRejected: template(
       ['server'],
       (me, server) => say`${S(server)} is not a member of the cluster, so ${S(me)} ignores its reply.`,
     ),
-    reason: template(
+    rejectionReason: template(
       ['sender'],
       (_, sender) => say`${S(sender)} is not a member of the cluster, so its reply does not count.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['index'],
       (me, index) =>
-        say`This is too early, because ${S(me)}'s commitIndex has not reached entry ${index}, which removes ${S(me)} as a voter. ${ruleIsOff('resignsEarly')}`,
+        say`This is too early, because ${S(me)}'s commitIndex has not reached entry ${index}, which removes ${S(me)} as a voter. ${disabledRuleNote('resignsEarly')}`,
     ),
-    decidedHappenings: ['stepsDownAfterRemoval'],
+    decidedOutcomes: ['stepsDownAfterRemoval'],
   },
   'MC-9': {
-    acted: template(
+    whenApplied: template(
       ['index'],
       (me, index) =>
         say`Configuration entry ${index} is committed and ${S(me)} is no longer a voter, so ${S(me)} steps down.`,
     ),
-    broken: template(
+    whenDisabled: template(
       [],
       (me) =>
-        say`${S(me)} counts itself toward a majority even though it is no longer a voter. ${ruleIsOff('countsRemovedLeader')}`,
+        say`${S(me)} counts itself toward a majority even though it is no longer a voter. ${disabledRuleNote('countsRemovedLeader')}`,
     ),
-    decidedHappenings: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
+    decidedOutcomes: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
   'JC-1': {
-    acted: template(
+    whenApplied: template(
       ['index'],
       (me, index) =>
         say`The change adds or removes more than one voter, so ${S(me)} starts joint consensus by appending C_old,new as entry ${index}.`,
     ),
-    broken: [
+    whenDisabled: [
       ...template(
         ['agreed', 'of', 'outgoing'],
         (me, agreedCount, total, isOldConfiguration) =>
-          say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
+          say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts both configurations as one group. ${disabledRuleNote('countsUnion')}`,
       ),
       ...template(
         // `enough` is reported if each configuration has a majority.
         ['enough'],
         (me) =>
-          say`${S(me)} has a majority of each configuration, but it counts the two as one group. ${ruleIsOff('countsUnion')}`,
+          say`${S(me)} has a majority of each configuration, but it counts the two as one group. ${disabledRuleNote('countsUnion')}`,
       ),
     ],
-    decidedHappenings: [
+    decidedOutcomes: [
       'countsVote',
       'becomesLeader',
-      'countsCopy',
+      'countsReplica',
       'commits',
       'startsElection',
       'countsPreVote',
       'checksQuorum',
-      'resigns',
+      'stepsDownWithoutQuorum',
     ],
   },
   'JC-2': {
-    acted: template(
+    whenApplied: template(
       ['index'],
       (me, index) => say`C_old,new is committed, so ${S(me)} appends C_new as entry ${index}.`,
     ),
   },
   'JC-3': {
-    broken: template(
+    whenDisabled: template(
       ['agreed', 'of', 'outgoing'],
       (me, agreedCount, total, isOldConfiguration) =>
-        say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
+        say`${tooFewAgree(agreedCount, total, isOldConfiguration)}, but ${S(me)} counts only the new configuration. ${disabledRuleNote('newMembersDecide')}`,
     ),
-    decidedHappenings: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
+    decidedOutcomes: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
-  'LN-1': { refused: template([], (me) => say`${S(me)} is not a voter, so it does not start an election.`) },
+  'LN-1': { whenRejected: template([], (me) => say`${S(me)} is not a voter, so it does not start an election.`) },
 };

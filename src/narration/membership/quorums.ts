@@ -7,8 +7,8 @@ export interface QuorumRow {
   /** In joint consensus, the old and the new configuration each need a majority. */
   readonly group: 'all' | 'old' | 'new';
   readonly members: readonly ServerId[];
-  readonly agreed: readonly ServerId[];
-  readonly needed: number;
+  readonly agreeingServers: readonly ServerId[];
+  readonly quorumSize: number;
 }
 
 export function quorumRows(
@@ -18,8 +18,8 @@ export function quorumRows(
   const row = (group: QuorumRow['group'], members: readonly ServerId[]): QuorumRow => ({
     group,
     members,
-    agreed: members.filter((id) => agreeingServers.includes(id)),
-    needed: majorityOf(members),
+    agreeingServers: members.filter((id) => agreeingServers.includes(id)),
+    quorumSize: majorityOf(members),
   });
   return outgoing.length === 0 ? [row('all', voters)] : [row('old', outgoing), row('new', voters)];
 }
@@ -29,7 +29,7 @@ const MAX_NAMED_SERVERS = 9;
 const GROUP_LABELS = { all: 'Voters', old: 'Old configuration', new: 'New configuration' } as const;
 
 /** Describes a row: "New configuration (2 needed): S3 has agreed, but S4 and S5 have not." */
-export function quorumSentence({ group, members, agreed: agreeingServers, needed }: QuorumRow): string {
+export function quorumSentence({ group, members, agreeingServers, quorumSize }: QuorumRow): string {
   const missingServers = members.filter((id) => !agreeingServers.includes(id));
   const namesOrCount = (ids: readonly ServerId[]) =>
     ids.length > MAX_NAMED_SERVERS ? `${ids.length} servers` : serverNames(ids);
@@ -38,5 +38,5 @@ export function quorumSentence({ group, members, agreed: agreeingServers, needed
     agreeingServers.length === 0
       ? 'no server has agreed yet'
       : `${subjectWithHave(agreeingServers)} agreed${missingServers.length === 0 ? '' : `, but ${subjectWithHave(missingServers)} not`}`;
-  return `${GROUP_LABELS[group]} (${needed} needed): ${status}.`;
+  return `${GROUP_LABELS[group]} (${quorumSize} needed): ${status}.`;
 }

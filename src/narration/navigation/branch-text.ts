@@ -24,8 +24,8 @@ export const BRANCH_TEXT = {
       ? 'You can’t remove the only branch.'
       : 'You can’t remove this branch, because the other branches fork from it.',
   removed: (ids: readonly number[]): string => `${ids.length === 1 ? 'Branch' : 'Branches'} ${listOf(ids)} removed.`,
-  forks: (at: Micros): string => `forks at ${formatClock(at)} s`,
-  ends: (at: Micros): string => `ends at ${formatClock(at)} s`,
+  forksAt: (at: Micros): string => `forks at ${formatClock(at)} s`,
+  endsAt: (at: Micros): string => `ends at ${formatClock(at)} s`,
 };
 
 export type BranchMessages = typeof BRANCH_TEXT;

@@ -15,7 +15,7 @@ const branch: BranchInfo = {
   fork: { events: 9, now: 1_288_000 },
   firstCommand: { at: 1_288_000, after: 0, name: 'crash', args: { server: 5 } },
   end: { events: 12, now: 1_318_000 },
-  leader: null,
+  firstLeader: null,
 };
 
 describe('the text of a branch', () => {
@@ -43,9 +43,9 @@ describe('the text of a branch', () => {
     ]));
   test('summarizes where it forks, and which server is elected or where it ends', () => {
     expect(branchSummary(branch)).toBe('forks at 1.288 s, ends at 1.318 s');
-    const leader = { server: 4, term: 4, at: 1_307_000 };
-    expect(branchSummary({ ...branch, leader })).toBe('forks at 1.288 s, S4 is elected in term 4 at 1.307 s');
-    expect(branchSummary({ ...branch, parent: 0, leader })).toBe('S4 is elected in term 4 at 1.307 s');
+    const firstLeader = { server: 4, term: 4, at: 1_307_000 };
+    expect(branchSummary({ ...branch, firstLeader })).toBe('forks at 1.288 s, S4 is elected in term 4 at 1.307 s');
+    expect(branchSummary({ ...branch, parent: 0, firstLeader })).toBe('S4 is elected in term 4 at 1.307 s');
   });
   test('has a well-formed name for every kind of first command', () => {
     const world = createWorld(defaultRun(1));
@@ -59,8 +59,8 @@ describe('the text of a branch', () => {
 });
 
 const rowText = (difference: BranchDifference) => {
-  const { what: aspect, a, b } = differenceText(difference);
-  return [aspect, a, b].map(plainText).join(' | ');
+  const { label: aspect, valueInA, valueInB } = differenceText(difference);
+  return [aspect, valueInA, valueInB].map(plainText).join(' | ');
 };
 
 describe('a difference between branches', () => {
@@ -107,14 +107,14 @@ test('says what is the same in both branches', () => {
     b: 3,
     at: 1_285_000,
     differences: [],
-    same: ['currentTerm', 'votedFor', 'log'],
+    equalFields: ['currentTerm', 'votedFor', 'log'],
     divergesAt: 1_288_000,
     aEndsAt: null,
     bEndsAt: null,
-    atEnds: [],
+    finalDifferences: [],
   };
   expect(sameInBothText(comparison)).toBe('Same in both branches: terms, votes cast and logs.');
-  expect(sameInBothText({ ...comparison, same: [] })).toBe('');
+  expect(sameInBothText({ ...comparison, equalFields: [] })).toBe('');
   expect(noDifferenceText(comparison)).toBe('The branches are identical at 1.285 s. The branches diverge at 1.288 s.');
   expect(noDifferenceText({ ...comparison, at: 1_400_000 })).toBe('The branches are identical at 1.400 s.');
 });

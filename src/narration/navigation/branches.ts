@@ -41,10 +41,12 @@ export const branchesRemovedText = (ids: readonly BranchId[], strings: BranchMes
  * ends at 1.318 s".
  */
 export function branchSummary(
-  { parent, fork, leader, end }: BranchInfo,
+  { parent, fork, firstLeader, end }: BranchInfo,
   strings: BranchMessages = BRANCH_TEXT,
 ): string {
-  // `leader` is the first leader elected after the fork. `fork.now` and `end.now` are simulated times.
-  const outcome = leader === null ? strings.ends(end.now) : strings.elected(leader.server, leader.term, leader.at);
-  return parent === NO_BRANCH ? outcome : `${strings.forks(fork.now)}, ${outcome}`;
+  const outcome =
+    firstLeader === null
+      ? strings.endsAt(end.now)
+      : strings.elected(firstLeader.server, firstLeader.term, firstLeader.at);
+  return parent === NO_BRANCH ? outcome : `${strings.forksAt(fork.now)}, ${outcome}`;
 }

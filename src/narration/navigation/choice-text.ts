@@ -4,7 +4,7 @@ import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
-import { entries } from '../core/phrases.ts';
+import { entryRangeText } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
@@ -14,8 +14,8 @@ const endpointName = (id: ServerId, client?: number) =>
 
 export const CHOICE_TEXT = {
   unknownMessage: (message: MessageId): RichText => say`Message m${message}`,
-  message: ({ kind, from, to, count, client, asks: requestKind }: MessageView): RichText => {
-    const name = requestKind ? STATE_TEXT.names.asks[requestKind] : STATE_TEXT.names.message[kind];
+  message: ({ kind, from, to, count, client, requestKind }: MessageView): RichText => {
+    const name = requestKind ? STATE_TEXT.nameParts.clientRequestKind[requestKind] : STATE_TEXT.nameParts.message[kind];
     return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
   },
   diskWrite: (server: ServerId): RichText => say`${S(server)}’s disk write`,
@@ -24,16 +24,16 @@ export const CHOICE_TEXT = {
     heartbeat: (server: ServerId): RichText => say`${S(server)}’s heartbeat timer`,
     silence: (server: ServerId): RichText => say`${S(server)}’s minimum election timeout`,
   },
-  nothing: say`Then nothing changes.`,
-  canSend: (server: ServerId): RichText =>
+  nothingChanges: say`Then nothing changes.`,
+  canSendAfterWrite: (server: ServerId): RichText =>
     say`Then ${S(server)} can send any messages that were waiting for this write.`,
   ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own replica toward a majority.`,
-  writes: (server: ServerId, first: Index, last: Index): RichText =>
-    say`Then ${S(server)} writes ${entries(first, last)} to disk.`,
-  then: (headline: RichText): RichText => say`Then ${lowercaseFirst(headline)}.`,
+  writesEntries: (server: ServerId, first: Index, last: Index): RichText =>
+    say`Then ${S(server)} writes ${entryRangeText(first, last)} to disk.`,
+  resultSentence: (headline: RichText): RichText => say`Then ${lowercaseFirst(headline)}.`,
   verb(name: CommandName): string {
-    const { verb, label } = commandDefinition(name);
-    return verb ?? label;
+    const { shortLabel, label } = commandDefinition(name);
+    return shortLabel ?? label;
   },
 };
 

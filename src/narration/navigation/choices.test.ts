@@ -32,12 +32,9 @@ function messageOf(world: World, id: number): MessageView {
   return { id, from, to, kind, term: messageTerm(envelope), deliverAt: Infinity, count, fate: 'held' };
 }
 
-/**
- * Lists the choices that the user is offered. `choice.acts` holds the commands, and `text.then` describes the result.
- */
 const offeredChoices = (world: World) =>
   listChoices(world).map((choice) => {
-    const { what: subject } = choice;
+    const { subject } = choice;
     return {
       choice,
       text: choiceText(choice, subject.kind === 'message' ? messageOf(world, subject.message) : undefined),
@@ -45,8 +42,8 @@ const offeredChoices = (world: World) =>
   });
 function choose(world: World, titlePrefix: string): string {
   const { choice, text } = offeredChoices(world).find(({ text }) => plainText(text.title).startsWith(titlePrefix))!;
-  executeCommand(world, choice.acts[0]!.name, choice.acts[0]!.args);
-  return `${plainText(text.title)}. ${plainText(text.then)} ${text.verbs.join(', ')}`;
+  executeCommand(world, choice.commands[0]!.name, choice.commands[0]!.args);
+  return `${plainText(text.title)}. ${plainText(text.result)} ${text.buttonLabels.join(', ')}`;
 }
 
 test('an election and a commit under the manual clock are offered as choices', () => {
@@ -98,7 +95,7 @@ test('every choice and its result have well-formed text', () => {
     const world = createManualWorld(3, diskLatency);
     for (let i = 0; i < 250; i++) {
       for (const { text } of offeredChoices(world)) {
-        const fullText = `${plainText(text.title)}. ${plainText(text.then)}`;
+        const fullText = `${plainText(text.title)}. ${plainText(text.result)}`;
         expect(fullText).not.toMatch(/undefined|NaN|S0|Infinity/);
         distinctTexts.add(fullText.replace(/\d+/g, '#'));
       }

@@ -12,9 +12,9 @@ export interface ChoiceText {
   /** For example, "AppendEntries (1 entry) from S2 to S4". */
   readonly title: RichText;
   /** The result of the event, for example "Then S4 writes entry 2 to disk." */
-  readonly then: RichText;
+  readonly result: RichText;
   /** The button labels, in the same order as the choice's commands: "Deliver", "Drop". */
-  readonly verbs: readonly string[];
+  readonly buttonLabels: readonly string[];
 }
 
 /** `message` is the message that the choice is about, if the page knows it. */
@@ -24,10 +24,9 @@ export function choiceText(
   strings: ChoiceMessages = CHOICE_TEXT,
 ): ChoiceText {
   return {
-    title: titleOf(choice.what, message, strings),
-    then: describeResult(choice.preview, strings),
-    // `acts` are the commands that the user can choose, and `preview` is the event that would result.
-    verbs: choice.acts.map(({ name }) => strings.verb(name)),
+    title: titleOf(choice.subject, message, strings),
+    result: describeResult(choice.preview, strings),
+    buttonLabels: choice.commands.map(({ name }) => strings.verb(name)),
   };
 }
 
@@ -35,8 +34,8 @@ export function choiceText(
  * The accessible name of one action: "Deliver: Heartbeat from S2 to S4. Then ...", "Fire S1’s election timer. Then ..."
  * It starts with the visible label, which is "Fire S1" when many timers share a row (WCAG 2.5.3).
  */
-export function choiceAccessibleName({ what: subject }: NextEventChoice, text: ChoiceText, verb: string): string {
-  return `${verb}${subject.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
+export function choiceAccessibleName({ subject }: NextEventChoice, text: ChoiceText, verb: string): string {
+  return `${verb}${subject.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.result)}`;
 }
 
 function titleOf(subject: ChoiceSubject, message: MessageView | undefined, strings: ChoiceMessages): RichText {
@@ -53,14 +52,14 @@ function titleOf(subject: ChoiceSubject, message: MessageView | undefined, strin
 
 /** Describes the most relevant result of the choice. For a disk write, it describes what was waiting for the write. */
 function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
-  const { happenings, server } = row;
-  const appendHappening = happenings.find((happening) => happening.what === 'stores');
+  const { outcomes, server } = row;
+  const appendOutcome = outcomes.find((outcome) => outcome.what === 'storesEntries');
   // A follower with a slow disk replies only after its write has finished (PS-3).
-  if (appendHappening !== undefined && acknowledgesAfterWrite(row))
-    return strings.writes(server, appendHappening.first, appendHappening.last);
-  // Skips the user's command (`commanded`) and the disk write itself, to find their effect.
-  const resultIndex = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
-  if (resultIndex >= 0) return strings.then(sentencesOf(row)[resultIndex]!.headline);
-  if (!happenings.some(({ what }) => what === 'writesDisk')) return strings.nothing;
-  return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.canSend(server);
+  if (appendOutcome !== undefined && acknowledgesAfterWrite(row))
+    return strings.writesEntries(server, appendOutcome.firstIndex, appendOutcome.lastIndex);
+  // Skips the user's command and the disk write itself, to find their effect.
+  const resultIndex = outcomes.findIndex(({ what }) => what !== 'userCommand' && what !== 'writesDisk');
+  if (resultIndex >= 0) return strings.resultSentence(sentencesOf(row)[resultIndex]!.headline);
+  if (!outcomes.some(({ what }) => what === 'writesDisk')) return strings.nothingChanges;
+  return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.canSendAfterWrite(server);
 }

@@ -3,11 +3,11 @@ import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
 import type { BranchDifference } from '../../history/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import { formatClock, formatUpTo } from '../core/numbers.ts';
-import { listOf, type RichText, plainText, S, say } from '../core/parts.ts';
+import { formatClock, formatEntryRange } from '../core/numbers.ts';
+import { joinList, type RichText, plainText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
-const serverList = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
+const serverList = (ids: readonly ServerId[]): RichText => joinList(ids.map(S), 'and');
 const countText = (n: number, singular: string, pluralForm: string): string =>
   n === 0 ? 'none' : `${n} ${n === 1 ? singular : pluralForm}`;
 const serverOrNone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
@@ -18,55 +18,59 @@ interface DifferenceKind {
   readonly rowLabel: string;
   /** The name in the list "Same in both branches: ...". */
   readonly summaryLabel: string;
-  readonly value: (value: string | number) => RichText;
+  readonly formatValue: (value: string | number) => RichText;
 }
 
 export const DIFFERENCE_TEXT = {
   kinds: {
-    role: { rowLabel: 'role', summaryLabel: 'roles', value: (role) => say`${STATE_TEXT.names.role[role as RoleName]}` },
-    currentTerm: { rowLabel: 'term', summaryLabel: 'terms', value: (term) => say`${{ term: Number(term) }}` },
+    role: {
+      rowLabel: 'role',
+      summaryLabel: 'roles',
+      formatValue: (role) => say`${STATE_TEXT.nameParts.role[role as RoleName]}`,
+    },
+    currentTerm: { rowLabel: 'term', summaryLabel: 'terms', formatValue: (term) => say`${{ term: Number(term) }}` },
     votes: {
       rowLabel: 'votes received',
       summaryLabel: 'votes received',
-      value: (votes) => say`${countText(Number(votes), 'vote', 'votes')}`,
+      formatValue: (votes) => say`${countText(Number(votes), 'vote', 'votes')}`,
     },
-    votedFor: { rowLabel: 'votedFor', summaryLabel: 'votes cast', value: serverOrNone },
-    leaderId: { rowLabel: 'known leader', summaryLabel: 'known leaders', value: serverOrNone },
-    status: { rowLabel: 'status', summaryLabel: 'server statuses', value: valueAsText },
-    log: { rowLabel: 'log', summaryLabel: 'logs', value: (log) => say`${logText(String(log))}` },
-    commitIndex: { rowLabel: 'commitIndex', summaryLabel: 'commitIndex', value: valueAsText },
-    lastApplied: { rowLabel: 'lastApplied', summaryLabel: 'lastApplied', value: valueAsText },
+    votedFor: { rowLabel: 'votedFor', summaryLabel: 'votes cast', formatValue: serverOrNone },
+    leaderId: { rowLabel: 'known leader', summaryLabel: 'known leaders', formatValue: serverOrNone },
+    status: { rowLabel: 'status', summaryLabel: 'server statuses', formatValue: valueAsText },
+    log: { rowLabel: 'log', summaryLabel: 'logs', formatValue: (log) => say`${logText(String(log))}` },
+    commitIndex: { rowLabel: 'commitIndex', summaryLabel: 'commitIndex', formatValue: valueAsText },
+    lastApplied: { rowLabel: 'lastApplied', summaryLabel: 'lastApplied', formatValue: valueAsText },
     snapshot: {
       rowLabel: 'snapshot',
       summaryLabel: 'snapshots',
-      value: (snapshotIndex) => say`${snapshotIndex === 0 ? 'none' : formatUpTo(Number(snapshotIndex))}`,
+      formatValue: (snapshotIndex) => say`${snapshotIndex === 0 ? 'none' : formatEntryRange(Number(snapshotIndex))}`,
     },
-    answers: {
+    clientResponses: {
       rowLabel: 'Clients',
       summaryLabel: 'client results',
-      value: (results) => valueAsText(results || 'no other results'),
+      formatValue: (results) => valueAsText(results || 'no other results'),
     },
-    members: { rowLabel: 'Configuration', summaryLabel: 'configuration', value: valueAsText },
+    members: { rowLabel: 'Configuration', summaryLabel: 'configuration', formatValue: valueAsText },
     messages: {
       rowLabel: 'In flight',
       summaryLabel: 'messages in flight',
-      value: (messages) => say`${messagesText(messages)}`,
+      formatValue: (messages) => say`${messagesText(messages)}`,
     },
     cuts: {
       rowLabel: 'Network cuts',
       summaryLabel: 'network cuts',
-      value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))),
+      formatValue: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))),
     },
     violations: {
       rowLabel: 'Violations',
       summaryLabel: 'safety checks',
-      value: (n) => say`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
+      formatValue: (n) => say`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
     },
   } satisfies Readonly<Record<BranchDifference['what'], DifferenceKind>> as Readonly<
     Record<BranchDifference['what'], DifferenceKind>
   >,
-  same: (kinds: readonly string[]): string => `Same in both branches: ${plainText(listOf(kinds, 'and'))}.`,
-  none: (at: Micros): string => `The branches are identical at ${formatClock(at)} s.`,
+  sameInBoth: (kinds: readonly string[]): string => `Same in both branches: ${plainText(joinList(kinds, 'and'))}.`,
+  noDifferences: (at: Micros): string => `The branches are identical at ${formatClock(at)} s.`,
   divergence: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
   /** The label at a server in the cluster view: its value in the other branch. */
   inOtherBranch: (branch: number, aspect: BranchDifference['what'], value: RichText): string => {
@@ -98,8 +102,8 @@ function messagesText(messages: string | number): string {
     /(^|, )([a-zA-Z]+) (\w+)-(\w+)( t\d+)?/g,
     (_, separator: string, kind: string, from: string, to: string) => {
       const name =
-        kind in STATE_TEXT.names.message
-          ? STATE_TEXT.names.message[kind as keyof typeof STATE_TEXT.names.message]
+        kind in STATE_TEXT.nameParts.message
+          ? STATE_TEXT.nameParts.message[kind as keyof typeof STATE_TEXT.nameParts.message]
           : kind;
       const endpoint = (id: string) => (id === 'client' ? 'a client' : id);
       return `${separator}${name} from ${endpoint(from)} to ${endpoint(to)}`;

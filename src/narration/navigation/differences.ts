@@ -5,9 +5,9 @@ import { type RichText, S, say } from '../core/parts.ts';
 
 export interface DifferenceText {
   /** The row label: "S4 role", "S3, S5 known leader", "In flight". */
-  readonly what: RichText;
-  readonly a: RichText;
-  readonly b: RichText;
+  readonly label: RichText;
+  readonly valueInA: RichText;
+  readonly valueInB: RichText;
 }
 
 export function differenceText(
@@ -18,9 +18,9 @@ export function differenceText(
   const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
   // `a` and `b` are the values in the two branches.
   return {
-    what: servers.length === 0 ? say`${kind.rowLabel}` : say`${names} ${kind.rowLabel}`,
-    a: kind.value(a),
-    b: kind.value(b),
+    label: servers.length === 0 ? say`${kind.rowLabel}` : say`${names} ${kind.rowLabel}`,
+    valueInA: kind.formatValue(a),
+    valueInB: kind.formatValue(b),
   };
 }
 
@@ -34,17 +34,17 @@ export function otherBranchText(
   value: string | number,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return strings.inOtherBranch(branch, aspect, strings.kinds[aspect].value(value));
+  return strings.inOtherBranch(branch, aspect, strings.kinds[aspect].formatValue(value));
 }
 
 /** Returns a sentence such as "Same in both branches: terms, votes cast and logs.", or '' if nothing is the same. */
 export function sameInBothText(
-  { same: equalAspects }: BranchComparisonResult,
+  { equalFields: equalAspects }: BranchComparisonResult,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
   return equalAspects.length === 0
     ? ''
-    : strings.same(equalAspects.map((aspect) => strings.kinds[aspect].summaryLabel));
+    : strings.sameInBoth(equalAspects.map((aspect) => strings.kinds[aspect].summaryLabel));
 }
 
 /**
@@ -54,5 +54,5 @@ export function noDifferenceText(
   { at, divergesAt }: BranchComparisonResult,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return at < divergesAt ? `${strings.none(at)} ${strings.divergence(divergesAt)}` : strings.none(at);
+  return at < divergesAt ? `${strings.noDifferences(at)} ${strings.divergence(divergesAt)}` : strings.noDifferences(at);
 }

@@ -12,7 +12,7 @@ export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
 
 export const RUN_UNTIL_TEXT = {
   runUntil: (condition: string): string => `Run until ${condition}`,
-  notWithin: (minutes: string, condition: string): string =>
+  notMetWithin: (minutes: string, condition: string): string =>
     `The condition “${condition}” was not met within ${minutes} min of simulated time.`,
 };
 export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
@@ -29,7 +29,7 @@ export function conditionNotReachedText(
   timeLimit: Micros,
   strings: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
-  return strings.notWithin(String(timeLimit / 60_000_000), sentenceOf(condition, args));
+  return strings.notMetWithin(String(timeLimit / 60_000_000), sentenceOf(condition, args));
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { bookmarkName, seekAnnouncement, newBranchText } from './seek-text.ts';
 import { conditionNotReachedText, runUntilText } from './run-until.ts';
-import { row } from '../testing/rows.ts';
+import { eventRow } from '../testing/rows.ts';
 
-const voteRow = row([{ what: 'votes', candidate: 4, term: 4, again: false }]);
+const voteRow = eventRow([{ what: 'votes', candidate: 4, term: 4, isRepeat: false }]);
 
 test('a seek announces the new time and the latest event at that time', () => {
   expect(seekAnnouncement('back', 1_283_999, voteRow)).toBe('Moved back to 1.283 s. S3 votes for S4.');

@@ -8,7 +8,7 @@ import { sentenceOf } from '../events/event-sentence.ts';
 export const SEEK_TEXT = {
   back: (time: string): string => `Moved back to ${time} s.`,
   forward: (time: string): string => `Moved to ${time} s.`,
-  last: (headline: RichText): RichText => say`${headline}.`,
+  lastEvent: (headline: RichText): RichText => say`${headline}.`,
   newBranch: (time: string): string => `Started a new branch at ${time} s. The previous branch is still available.`,
   bookmark: (time: string): string => `Bookmark at ${time} s`,
 };
@@ -24,7 +24,7 @@ export function seekAnnouncement(
   const positionText = strings[direction](formatClock(now));
   return lastEvent === null
     ? positionText
-    : `${positionText} ${plainText(strings.last(sentenceOf(lastEvent).headline))}`;
+    : `${positionText} ${plainText(strings.lastEvent(sentenceOf(lastEvent).headline))}`;
 }
 
 /** Announces that an action in the past has started a new branch. */

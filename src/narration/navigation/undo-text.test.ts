@@ -34,7 +34,7 @@ test('uses the command’s label if its sentence is too long or is not about the
 });
 
 test('names a replay and a removed branch, and is empty if there is nothing to undo', () => {
-  expect(undoText('Undo', { kind: 'replay', turnedOn: 'commitsByCount' })).toBe(
+  expect(undoText('Undo', { kind: 'replay', enabledSwitch: 'commitsByCount' })).toBe(
     'Undo replay with the current-term commit rule',
   );
   expect(undoText('Undo', { kind: 'removal', branch: 2 })).toBe('Undo remove branch 2');

@@ -15,9 +15,9 @@ const MAX_ACTION_LENGTH = 32;
 export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): string {
   if (undoable === null) return '';
   if (undoable.kind === 'removal') return `${verb} remove branch ${undoable.branch}`;
-  // `turnedOn` is the rule or option that the replay enabled, or null for a run from the model checker.
+  // A replay that enabled no rule or option is a run from the model checker.
   if (undoable.kind === 'replay')
-    return `${verb} ${undoable.turnedOn === null ? 'load model checker run' : `replay with ${switchName(undoable.turnedOn)}`}`;
+    return `${verb} ${undoable.enabledSwitch === null ? 'load model checker run' : `replay with ${whatIfChangeName(undoable.enabledSwitch)}`}`;
   const { command, message } = undoable;
   const { label, summary, shortSummary } = commandDefinition(command.name);
   // Commands that turn a rule or an option on or off have a `state` argument.
@@ -27,5 +27,5 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   return `${verb} ${action !== undefined && action.length <= MAX_ACTION_LENGTH ? action : label.toLowerCase()}`;
 }
 
-export const switchName = (id: WhatIfSwitch): string =>
-  isMutantId(id) ? `the ${MUTANTS[id].short}` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;
+export const whatIfChangeName = (id: WhatIfSwitch): string =>
+  isMutantId(id) ? `the ${MUTANTS[id].requirementName}` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

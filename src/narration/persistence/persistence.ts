@@ -2,13 +2,13 @@
 import type { EventRow } from '../../history/describe/types.ts';
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { ruleIsOff, serverOrItself } from '../core/phrases.ts';
+import { disabledRuleNote, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const PERSISTENCE_SENTENCES = {
-  writesDisk: ({ last: lastIndex }, me) =>
-    solidMarkSentence(
+  writesDisk: ({ lastIndex }, me) =>
+    actionSentence(
       'PS-3',
       say`${S(me)} finishes a disk write`,
       lastIndex === 0
@@ -24,66 +24,62 @@ export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurabil
 export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 'matchIndex');
 
 /** PS-3 is the rule that entries must be on disk before they count. `facts` are the values that it looked at. */
-const reportsDurability = ({ fired: ruleFirings }: EventRow, fact: string): boolean =>
+const reportsDurability = ({ firedRules: ruleFirings }: EventRow, fact: string): boolean =>
   ruleFirings.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
 const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
 
-/**
- * The text for each rule id: when the rule applies (`acted`) and when it is turned off (`broken`). A template names the
- * reported values that it needs, and `me` is the server. `decidedHappenings` are the kinds of event that show the
- * `broken` text as their reason.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
-    acted: template(
+    whenApplied: template(
       ['currentTerm'],
       (me, term) => say`${S(me)} writes term ${T(term)} to disk before it sends any message with that term.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['term', 'currentTerm'],
       (me, term, currentTerm) =>
-        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(currentTerm)}. ${ruleIsOff('forgetsTerm')}`,
+        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(currentTerm)}. ${disabledRuleNote('forgetsTerm')}`,
     ),
-    decidedHappenings: ['commanded'],
+    decidedOutcomes: ['userCommand'],
   },
   'PS-2': {
-    acted: template(
+    whenApplied: template(
       ['votedFor', 'term', 'currentTerm'],
       (me, votedFor, term, currentTerm) =>
         say`${S(me)} voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, and it clears votedFor when it moves to term ${T(currentTerm)}.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['votedFor', 'currentTerm'],
       (me, votedFor, term) =>
-        say`${S(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${T(term)}. ${ruleIsOff('forgetsVote')}`,
+        say`${S(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${T(term)}. ${disabledRuleNote('forgetsVote')}`,
     ),
-    decidedHappenings: ['commanded'],
+    decidedOutcomes: ['userCommand'],
   },
   'PS-3': {
-    acted: [
+    whenApplied: [
       ...template(
         ['matchIndex'],
         (me, index) => say`${S(me)} has ${logUpTo(index)} on disk, so it can count its own replica.`,
       ),
       ...template(['lastLogIndex'], (me, index) => say`${S(me)} replies only after it has ${logUpTo(index)} on disk.`),
     ],
-    broken: [
+    whenDisabled: [
       ...template(
         ['lost'],
         (me, lostIndex) =>
-          say`${S(me)} had entry ${lostIndex} on disk but lost it in the restart. ${ruleIsOff('losesTail')}`,
+          say`${S(me)} had entry ${lostIndex} on disk but lost it in the restart. ${disabledRuleNote('losesTail')}`,
       ),
       ...template(
         ['matchIndex'],
         (me, matchIndex) =>
-          say`${S(me)} counts its own replica of entry ${matchIndex} before the entry is on its disk. ${ruleIsOff('countsUnwrittenCopy')}`,
+          say`${S(me)} counts its own replica of entry ${matchIndex} before the entry is on its disk. ${disabledRuleNote('countsUnwrittenCopy')}`,
       ),
     ],
-    decidedHappenings: ['commanded', 'commits'],
+    decidedOutcomes: ['userCommand', 'commits'],
   },
   'PS-4': {
-    acted: template(
+    whenApplied: template(
       ['currentTerm', 'lastLogIndex'],
       (me, term, index) =>
         say`${S(me)} starts with only its persistent state: term ${T(term)}, ${logUpTo(index)}, and its saved vote, if any.`,

@@ -2,64 +2,64 @@
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { entries, OLD_TERM_REASON, ruleIsOff } from '../core/phrases.ts';
+import { entryRangeText, OLD_TERM_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const NOTHING_TO_CHECK = say`The consistency check always passes when prevLogIndex is 0.`;
 
 export const FOLLOWER_SENTENCES = {
-  hearsHeartbeat: ({ leader, term, untimed: hasNoTimer }, me) =>
-    solidMarkSentence(
+  receivesHeartbeat: ({ leader, term, hasNoElectionTimer: hasNoTimer }, me) =>
+    actionSentence(
       'AE-6',
       say`${S(me)} receives a heartbeat from ${S(leader)}`,
       hasNoTimer
         ? say`${S(leader)} is the leader of term ${T(term)}. ${S(me)} is not a voter, so it has no election timer to reset.`
         : say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} resets its election timer.`,
     ),
-  stores: ({ first: firstIndex, last: lastIndex }, me) =>
-    solidMarkSentence(
+  storesEntries: ({ firstIndex, lastIndex }, me) =>
+    actionSentence(
       'AE-4',
-      say`${S(me)} appends ${entries(firstIndex, lastIndex)} to its log`,
+      say`${S(me)} appends ${entryRangeText(firstIndex, lastIndex)} to its log`,
       firstIndex === 1
         ? say`No entry precedes entry 1, so the consistency check passes.`
         : say`${S(me)}'s log matches the leader's through entry ${firstIndex - 1}, so the consistency check passes.`,
     ),
-  alreadyHasEntries: ({ last: lastIndex }, me) =>
-    solidMarkSentence(
+  alreadyHasEntries: ({ lastIndex }, me) =>
+    actionSentence(
       'AE-8',
       say`${S(me)} leaves its log unchanged`,
       lastIndex === 0
         ? say`The AppendEntries request contains no entries.`
         : say`${S(me)} already has the leader's entries through index ${lastIndex}.`,
     ),
-  rejectsEntries: (rejection, me, { reasonFor }) =>
-    hollowMarkSentence(
+  rejectsEntries: (rejection, me, { rejectionReasonFor }) =>
+    rejectionSentence(
       rejection.rule,
       say`${S(me)} rejects ${S(rejection.leader)}'s ${rejection.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
-      reasonFor(rejection, rejection.leader),
+      rejectionReasonFor(rejection, rejection.leader),
     ),
-  removes: ({ first: firstIndex, last: lastIndex, terms }, me) =>
-    solidMarkSentence(
+  deletesEntries: ({ firstIndex, lastIndex, terms }, me) =>
+    actionSentence(
       'AE-3',
-      say`${S(me)} deletes ${entries(firstIndex, lastIndex)} from its log`,
+      say`${S(me)} deletes ${entryRangeText(firstIndex, lastIndex)} from its log`,
       say`${S(me)}'s entry ${firstIndex}, from term ${T(terms[0] ?? 0)}, conflicts with the leader's entry at that index.`,
     ),
-  learnsCommit: ({ first: firstIndex, last: lastIndex, leader }, me) =>
-    solidMarkSentence(
+  learnsCommit: ({ firstIndex, lastIndex, leader }, me) =>
+    actionSentence(
       'AE-5',
-      say`${S(me)} learns that ${entries(firstIndex, lastIndex)} ${plural(lastIndex - firstIndex + 1, 'is', 'are')} committed`,
+      say`${S(me)} learns that ${entryRangeText(firstIndex, lastIndex)} ${plural(lastIndex - firstIndex + 1, 'is', 'are')} committed`,
       say`${S(me)} advances commitIndex to ${lastIndex} based on the leaderCommit in ${S(leader)}'s AppendEntries.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
 /** The headline of a deposed leader that deletes entries in the same event. */
 export const stepsDownAndRemoves = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
-  say`${S(me)} steps down and deletes ${entries(firstIndex, lastIndex)} from its log`;
+  say`${S(me)} steps down and deletes ${entryRangeText(firstIndex, lastIndex)} from its log`;
 
 /** The headline of a follower that advances commitIndex in violation of a rule. */
 export const treatsAsCommitted = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
-  say`${S(me)} treats ${entries(firstIndex, lastIndex)} as committed`;
+  say`${S(me)} treats ${entryRangeText(firstIndex, lastIndex)} as committed`;
 
 const otherTermAt = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>
   say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(ownTerm)}, but prevLogTerm is ${T(term)}`;
@@ -69,39 +69,34 @@ const noEntryAt = (me: ServerId, index: Index, term: Term, lastIndex: Index): Ri
 
 const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
-/**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
- * a rejection in the Events list. `rejectionCauses` are the kinds of earlier event that can explain a rejection.
- * `decidedHappenings` are the kinds of event that show the `broken` text as their reason.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-1': {
-    refused: template(
+    whenRejected: template(
       ['term', 'currentTerm', 'leaderId'],
       (me, term, currentTerm, leader) =>
         say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(leader)}'s AppendEntries from term ${T(term)} and does not reset its election timer.`,
     ),
-    reason: OLD_TERM_REASON,
+    rejectionReason: OLD_TERM_REASON,
     rejectionCauses: ['adoptsTerm', 'startsElection'],
-    broken: template(
+    whenDisabled: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, currentTerm) =>
-        say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}. ${ruleIsOff('acceptsOldLeader')}`,
+        say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}. ${disabledRuleNote('acceptsOldLeader')}`,
     ),
-    decidedHappenings: [
+    decidedOutcomes: [
       'followsLeader',
-      'hearsHeartbeat',
+      'receivesHeartbeat',
       'rejectsEntries',
-      'stores',
+      'storesEntries',
       'alreadyHasEntries',
-      'removes',
+      'deletesEntries',
       'learnsCommit',
       'ignores',
     ],
   },
   'AE-2': {
-    acted: [
+    whenApplied: [
       ...template(
         ['prevLogIndex', 'lastIncludedIndex'],
         (me, index, snapshotIndex) =>
@@ -113,22 +108,22 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
           : say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(term)}, which matches prevLogTerm, so the consistency check passes.`,
       ),
     ],
-    refused: template(
+    whenRejected: template(
       ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
       (me, index, term, ownTerm, ownLastIndex) =>
         index > ownLastIndex
           ? say`${noEntryAt(me, index, term, ownLastIndex)}, and the consistency check fails.`
           : say`${otherTermAt(me, index, term, ownTerm)}, so the consistency check fails.`,
     ),
-    reason: template(
+    rejectionReason: template(
       ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
       (me, index, term, ownTerm, ownLastIndex) =>
         index > ownLastIndex
           ? say`${S(me)} has no entry at prevLogIndex ${index}.`
           : say`${otherTermAt(me, index, term, ownTerm)}.`,
     ),
-    rejectionCauses: ['stores', 'removes', 'appendsCommand'],
-    broken: [
+    rejectionCauses: ['storesEntries', 'deletesEntries', 'appendsCommand'],
+    whenDisabled: [
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownTerm'],
         (me, index, term, ownTerm) => say`${otherTermAt(me, index, term, ownTerm)}. ${CHECK_IS_OFF}`,
@@ -138,58 +133,58 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         (me, index, term, lastIndex) => say`${noEntryAt(me, index, term, lastIndex)}. ${CHECK_IS_OFF}`,
       ),
     ],
-    decidedHappenings: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
+    decidedOutcomes: ['receivesHeartbeat', 'storesEntries', 'alreadyHasEntries', 'deletesEntries', 'learnsCommit'],
   },
   'AE-3': {
-    acted: template(
+    whenApplied: template(
       ['from', 'to'],
       (me, from, to) =>
-        say`${S(me)}'s entry ${from} conflicts with the leader's, so ${S(me)} deletes ${from === to ? 'it' : entries(from, to)}.`,
+        say`${S(me)}'s entry ${from} conflicts with the leader's, so ${S(me)} deletes ${from === to ? 'it' : entryRangeText(from, to)}.`,
     ),
-    broken: [
+    whenDisabled: [
       ...template(['kept'], keepsConflict),
       ...template(
         ['from'],
         (me, from) =>
-          say`${S(me)} deletes its log from entry ${from} onward, although that entry does not conflict with the request. ${ruleIsOff('truncatesAlways')}`,
+          say`${S(me)} deletes its log from entry ${from} onward, although that entry does not conflict with the request. ${disabledRuleNote('truncatesAlways')}`,
       ),
     ],
-    decidedHappenings: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
+    decidedOutcomes: ['receivesHeartbeat', 'storesEntries', 'alreadyHasEntries', 'deletesEntries', 'learnsCommit'],
   },
   'AE-4': {
-    acted: template(
+    whenApplied: template(
       ['from', 'to'],
       (me, from, to) =>
-        say`${S(me)} is missing ${entries(from, to)}, so it appends ${from === to ? 'that entry' : 'them'}.`,
+        say`${S(me)} is missing ${entryRangeText(from, to)}, so it appends ${from === to ? 'that entry' : 'them'}.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['from'],
       (me, from) =>
-        say`${S(me)} already had entry ${from}, but deletes it and appends it again. ${ruleIsOff('truncatesAlways')}`,
+        say`${S(me)} already had entry ${from}, but deletes it and appends it again. ${disabledRuleNote('truncatesAlways')}`,
     ),
   },
   'AE-5': {
-    acted: template(['leaderCommit', 'commitIndex'], (me, leaderCommit, commitIndex) =>
+    whenApplied: template(['leaderCommit', 'commitIndex'], (me, leaderCommit, commitIndex) =>
       leaderCommit === commitIndex
         ? say`${S(me)} advances its commitIndex to ${leaderCommit} to match leaderCommit.`
         : say`Although leaderCommit is ${leaderCommit}, ${S(me)} advances commitIndex only to ${commitIndex}, the last entry that this request shows to match the leader's log.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['verified', 'commitIndex'],
       (me, lastNewIndex, commitIndex) =>
-        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? "does not confirm that any of the follower's entries match the leader's" : `confirms only that the follower's log matches the leader's through entry ${lastNewIndex}`}. ${ruleIsOff('commitsOwnEnd')}`,
+        say`${S(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? "does not confirm that any of the follower's entries match the leader's" : `confirms only that the follower's log matches the leader's through entry ${lastNewIndex}`}. ${disabledRuleNote('commitsOwnEnd')}`,
     ),
-    decidedHappenings: ['learnsCommit'],
+    decidedOutcomes: ['learnsCommit'],
   },
   'AE-8': {
-    acted: template(
+    whenApplied: template(
       ['from', 'to'],
-      (me, from, to) => say`${S(me)} already has ${entries(from, to)}, so its log does not change.`,
+      (me, from, to) => say`${S(me)} already has ${entryRangeText(from, to)}, so its log does not change.`,
     ),
-    broken: template(['kept'], keepsConflict),
+    whenDisabled: template(['kept'], keepsConflict),
   },
 };
 
 function keepsConflict(me: ServerId, keptIndex: Index): RichText {
-  return say`${S(me)} keeps its own entry ${keptIndex}, although that entry conflicts with the leader's. ${ruleIsOff('keepsConflicts')}`;
+  return say`${S(me)} keeps its own entry ${keptIndex}, although that entry conflicts with the leader's. ${disabledRuleNote('keepsConflicts')}`;
 }

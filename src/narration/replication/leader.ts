@@ -1,33 +1,33 @@
 /** Text for log replication at the leader (§5.3): heartbeats, nextIndex and matchIndex. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { entries } from '../core/phrases.ts';
+import { entryRangeText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const LEADER_SENTENCES = {
-  sendsHeartbeats: ({ term, entries: entryCount, alone: isOnlyServer }, me) => {
+  sendsHeartbeats: ({ term, entryCount, hasNoFollowers: isOnlyServer }, me) => {
     const rule = entryCount === 0 ? 'AE-6' : 'LR-3';
     if (isOnlyServer)
-      return solidMarkSentence(
+      return actionSentence(
         rule,
         say`${S(me)} remains the leader`,
         say`${S(me)} is the only server, so it has no heartbeats to send.`,
       );
     return entryCount === 0
-      ? solidMarkSentence(
+      ? actionSentence(
           rule,
           say`${S(me)} sends heartbeats`,
           say`${S(me)} is the leader of term ${T(term)}, and its heartbeats keep followers from starting an election.`,
         )
-      : solidMarkSentence(
+      : actionSentence(
           rule,
           say`${S(me)} retries AppendEntries`,
           say`At least one follower has not yet acknowledged all of ${S(me)}'s entries.`,
         );
   },
-  lowersNextIndex: ({ follower, nextIndex, was: oldNextIndex }, me, { fired: ruleFirings }) =>
-    solidMarkSentence(
+  lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { fired: ruleFirings }) =>
+    actionSentence(
       ruleFirings.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
       say`${S(me)} decreases nextIndex for ${S(follower)} to ${nextIndex}`,
       say`${S(follower)}'s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
@@ -39,23 +39,20 @@ const STALE_RESPONSE = say`The message is a rejection of an older AppendEntries,
 const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nextIndex: Index): RichText =>
   say`${S(me)} decreases nextIndex for ${S(follower)} from ${oldNextIndex} to ${nextIndex}`;
 
-/**
- * The text for each rule id: when the rule applies (`acted`) and when it rejects something (`refused`). A template
- * names the reported values that it needs, and `me` is the server. `reason` explains a rejection in the Events list.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const LEADER_RULE_TEXT: RuleNarrations = {
   'AE-6': {
-    acted: template(
+    whenApplied: template(
       ['currentTerm'],
       (me, term) => say`${S(me)} is the leader of term ${T(term)}, so it sends AppendEntries to every follower.`,
     ),
   },
   'LR-3': {
-    acted: [
+    whenApplied: [
       ...template(
         ['nextIndex', 'to'],
         (me, nextIndex, lastIndex) =>
-          say`${S(me)} sends ${entries(nextIndex, lastIndex)}, starting at the follower's nextIndex.`,
+          say`${S(me)} sends ${entryRangeText(nextIndex, lastIndex)}, starting at the follower's nextIndex.`,
       ),
       // There are no values if the leader stepped down (MC-9), or learned that every entry has arrived, in the same
       // event.
@@ -63,26 +60,26 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
     ],
   },
   'LR-4': {
-    acted: template(['follower', 'matchIndex', 'nextIndex'], (_, follower, matchIndex, nextIndex) =>
+    whenApplied: template(['follower', 'matchIndex', 'nextIndex'], (_, follower, matchIndex, nextIndex) =>
       matchIndex === 0
         ? say`${S(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${nextIndex}.`
         : say`${S(follower)} has acknowledged the log through entry ${matchIndex}, so its matchIndex is ${matchIndex} and its nextIndex is ${nextIndex}.`,
     ),
   },
   'LR-5': {
-    acted: template(
+    whenApplied: template(
       ['follower', 'was', 'nextIndex'],
       (me, follower, oldNextIndex, nextIndex) =>
         say`${S(follower)}'s log failed the consistency check, so ${decreaseText(me, follower, oldNextIndex, nextIndex)}.`,
     ),
-    refused: template(['prevLogIndex', 'nextIndex', 'follower'], (_, prevLogIndex, nextIndex, follower) =>
+    whenRejected: template(['prevLogIndex', 'nextIndex', 'follower'], (_, prevLogIndex, nextIndex, follower) =>
       prevLogIndex !== nextIndex - 1
         ? say`${S(follower)}'s rejection at prevLogIndex ${prevLogIndex} is stale, because its nextIndex has already changed to ${nextIndex}.`
         : nextIndex === 1
           ? say`${S(follower)} rejected the AppendEntries, but its nextIndex is already 1 and cannot decrease.`
           : say`${S(follower)} rejected the AppendEntries at prevLogIndex ${prevLogIndex}, but it acknowledged that entry earlier, so its nextIndex stays at ${nextIndex}.`,
     ),
-    reason: [
+    rejectionReason: [
       ...template(['prevLogIndex', 'nextIndex', 'sender'], (_, prevLogIndex, nextIndex, sender) =>
         prevLogIndex !== nextIndex - 1
           ? STALE_RESPONSE
@@ -94,7 +91,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
     ],
   },
   'LR-6': {
-    acted: template(
+    whenApplied: template(
       ['follower', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex'],
       (me, follower, oldNextIndex, nextIndex, term, index) =>
         term === 0

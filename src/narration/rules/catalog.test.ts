@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { RULES } from '../../raft/catalog/index.ts';
-import { rulesByBox, ruleText } from './catalog.ts';
+import { ruleGroups, ruleText } from './catalog.ts';
 
 test('lists every rule once, in the four boxes of Figure 2 and then the extensions', () => {
-  const boxes = rulesByBox();
+  const boxes = ruleGroups();
   expect(boxes.map(({ box }) => box)).toEqual([
     'State',
     'RequestVote',
@@ -19,7 +19,7 @@ test('lists every rule once, in the four boxes of Figure 2 and then the extensio
 });
 
 test('every rule has a unique name', () => {
-  const names = rulesByBox().flatMap(({ rules }) => rules.map(({ name }) => name));
+  const names = ruleGroups().flatMap(({ rules }) => rules.map(({ name }) => name));
   expect(new Set(names).size).toBe(Object.keys(RULES).length);
   expect(ruleText('RV-3')?.name).toBe('Election restriction');
 });
@@ -28,7 +28,7 @@ test('every rule has a unique name', () => {
 const RULES_AFTER_DISSERTATION: ReadonlySet<string> = new Set(['MC-5', 'LN-4']);
 
 test('every rule cites its source', () => {
-  for (const { rules } of rulesByBox()) {
+  for (const { rules } of ruleGroups()) {
     for (const { id, section } of rules) {
       if (!RULES_AFTER_DISSERTATION.has(id)) {
         expect(section, id).toMatch(/^(§\d[\d.]*, )*(diss\. )?§[\dB][\d.]*$/);

@@ -20,7 +20,7 @@ export interface RuleRow extends RuleText {
   readonly byConstruction: string;
 }
 
-export interface RulesOfBox {
+export interface RuleGroup {
   /** An internal key. Show `title` instead. */
   readonly box: RuleBox;
   readonly title: string;
@@ -39,7 +39,7 @@ const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
 };
 
 /** Returns the rules grouped into the boxes of Figure 2, followed by the extensions. */
-export function rulesByBox(): readonly RulesOfBox[] {
+export function ruleGroups(): readonly RuleGroup[] {
   const allRules = Object.entries(RULES) as [RuleId, RuleEntry][];
   return (Object.entries(BOX_TITLES) as [RuleBox, string][]).map(([box, title]) => ({
     box,

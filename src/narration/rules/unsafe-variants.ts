@@ -10,7 +10,7 @@ export interface UnsafeVariant {
 /** Returns one variant for each choice that the command declares unsafe. `args` identifies the command's target. */
 export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVariant[] {
   return commandDefinition(name).params.flatMap((param) => {
-    if (param.type !== 'choice' || param.unsafe !== true) return [];
+    if (param.type !== 'choice' || param.nonDefaultIsFault !== true) return [];
     const choices = param.choices.filter((choice) => choice !== param.default);
     return choices.map((choice) => {
       const variantArgs = { ...args, [param.name]: choice };

@@ -21,10 +21,10 @@ const election = (
   term: 2,
   index: 0,
   configuration,
-  agreed: agreeingServers,
+  agreeingServers,
 });
 const conflict = (decisions: readonly QuorumDecision[], overlap: QuorumConflict['overlap'] = []): QuorumConflict => ({
-  violation: { check: 'electionSafety', event: 9, against: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
+  violation: { check: 'electionSafety', event: 9, conflictingEvent: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
   decisions,
   overlap,
 });
@@ -46,7 +46,7 @@ test('describes two disjoint majorities', () => {
   expect(
     text.decisions.map(({ name, rows }) => [
       name,
-      rows.map(({ agreed: agreeingServers, needed }) => [agreeingServers, needed]),
+      rows.map(({ agreeingServers, quorumSize }) => [agreeingServers, quorumSize]),
     ]),
   ).toEqual([
     ['for S2', [[[2, 3], 2]]],

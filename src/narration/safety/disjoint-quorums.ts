@@ -20,7 +20,7 @@ export interface DisjointQuorumsText {
   /** The voters of either decision, in ascending order. They are the table's columns. */
   readonly servers: readonly ServerId[];
   /** The servers in both quorums, each with the reason why the overlap did not prevent the violation. */
-  readonly both: readonly { readonly server: ServerId; readonly text: string }[];
+  readonly overlappingServers: readonly { readonly server: ServerId; readonly text: string }[];
 }
 export interface DecisionText {
   readonly decision: QuorumDecision;
@@ -35,7 +35,7 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
     decision,
     name:
       decision.kind === 'election' ? `for S${decision.server}` : `for S${decision.server}’s entry ${violation.index}`,
-    rows: quorumRows(decision.configuration, decision.agreed),
+    rows: quorumRows(decision.configuration, decision.agreeingServers),
   }));
   const voters = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
   return {
@@ -46,11 +46,12 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
     ],
     decisions: texts,
     servers: [...new Set(voters)].sort((a, b) => a - b),
-    both: overlap.map(({ server, because: failure }) => ({ server, text: OVERLAP_FAILURES[failure] })),
+    overlappingServers: overlap.map(({ server, because: failure }) => ({ server, text: OVERLAP_FAILURES[failure] })),
   };
 }
 
-const isMajority = ({ rows }: DecisionText): boolean => rows.every(({ agreed, needed }) => agreed.length >= needed);
+const isMajority = ({ rows }: DecisionText): boolean =>
+  rows.every(({ agreeingServers, quorumSize }) => agreeingServers.length >= quorumSize);
 
 function titleOf(texts: readonly DecisionText[], overlap: readonly QuorumOverlap[]): string {
   if (!texts.every(isMajority)) return 'A decision without a majority';
@@ -64,9 +65,9 @@ function titleOf(texts: readonly DecisionText[], overlap: readonly QuorumOverlap
 function decisionSentence({ decision, rows }: DecisionText, index: Index): string {
   const action =
     decision.kind === 'election' ? `elected S${decision.server}` : `stored S${decision.server}’s entry ${index}`;
-  const rowWithoutMajority = rows.find(({ agreed, needed }) => agreed.length < needed);
+  const rowWithoutMajority = rows.find(({ agreeingServers, quorumSize }) => agreeingServers.length < quorumSize);
   if (rowWithoutMajority !== undefined)
-    return `${rowWithoutMajority.agreed.length === 0 ? 'No server' : `Only ${pluralize(rowWithoutMajority.agreed.length, 'server', 'servers')}`} in ${serverSet(rowWithoutMajority.members)} ${action.replace('elected', 'voted for')}, but a majority requires ${rowWithoutMajority.needed}.`;
+    return `${rowWithoutMajority.agreeingServers.length === 0 ? 'No server' : `Only ${pluralize(rowWithoutMajority.agreeingServers.length, 'server', 'servers')}`} in ${serverSet(rowWithoutMajority.members)} ${action.replace('elected', 'voted for')}, but a majority requires ${rowWithoutMajority.quorumSize}.`;
   return `A majority of ${rows.map(({ members }) => serverSet(members)).join(' and a majority of ')} ${action}.`;
 }
 
@@ -79,11 +80,11 @@ function overlapSentences(overlap: readonly QuorumOverlap[]): readonly string[] 
 
 const OVERLAP_FAILURES: Readonly<Record<OverlapFailure, string>> = {
   votedTwice: 'it voted twice',
-  notVoted: 'it was counted for a vote that it never granted',
-  neverHad: 'it was counted for an entry that it never stored',
+  didNotVote: 'it was counted for a vote that it never granted',
+  neverHadEntry: 'it was counted for an entry that it never stored',
   newerLog: 'it voted for a candidate that had a more up-to-date log and was missing the entry',
   olderLog: 'it voted for a candidate that had a less up-to-date log and was missing the entry',
   lostEntry: 'it no longer had the entry when it voted',
-  votedBefore: 'it voted before it had the entry',
+  votedBeforeReceiving: 'it voted before it had the entry',
   replacedEntry: 'it overwrote one entry with the other',
 };

@@ -22,16 +22,15 @@ export {
 
 export function impossibleLogsText(problem: StartingLogProblem): string {
   switch (problem.kind) {
-    case 'falls':
+    case 'termDecreases':
       return `Terms in a log never decrease, but S${problem.server}’s entry ${problem.index} has term ${problem.term} and follows an entry with a higher term.`;
-    case 'ahead':
+    case 'termAboveCurrentTerm':
       return `S${problem.server} has not reached term ${problem.term}, so its entry ${problem.index} can’t be from that term.`;
-    case 'mismatch':
-      return `S${problem.servers[0]} and S${problem.servers[1]} both have entry ${problem.index} from term ${problem.term}, so all their earlier entries must match, but their logs differ at index ${problem.differs}.`;
-    // `begins` holds the index at which the term starts in each of the two logs.
+    case 'logMatching':
+      return `S${problem.servers[0]} and S${problem.servers[1]} both have entry ${problem.index} from term ${problem.term}, so all their earlier entries must match, but their logs differ at index ${problem.differingIndex}.`;
     case 'twoLeaders':
-      return `Term ${problem.term} would need two leaders, because its first entry is at index ${problem.begins[0]} on S${problem.servers[0]} but at index ${problem.begins[1]} on S${problem.servers[1]}.`;
-    case 'unwon':
+      return `Term ${problem.term} would need two leaders, because its first entry is at index ${problem.termStartIndexes[0]} on S${problem.servers[0]} but at index ${problem.termStartIndexes[1]} on S${problem.servers[1]}.`;
+    case 'unwinnableTerm':
       return `S${problem.server}’s entry ${problem.index} is from term ${problem.term}, but with these logs and terms, no majority could have elected a leader in that term.`;
   }
 }

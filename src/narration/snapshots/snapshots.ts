@@ -1,50 +1,50 @@
 /** Text for log compaction and InstallSnapshot (§7). */
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { entries, OLD_TERM_REASON, ruleIsOff } from '../core/phrases.ts';
+import { entryRangeText, OLD_TERM_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
-const coveredEntries = (lastIndex: Index): RichText => entries(1, lastIndex);
+const coveredEntries = (lastIndex: Index): RichText => entryRangeText(1, lastIndex);
 
 export const SNAPSHOT_SENTENCES = {
-  compacts: ({ last: lastIndex }, me) =>
-    solidMarkSentence(
+  compacts: ({ lastIndex }, me) =>
+    actionSentence(
       'SN-1',
       say`${S(me)} takes a snapshot of ${coveredEntries(lastIndex)}`,
       say`${S(me)} saves the state machine's data and discards the log ${lastIndex === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
   // The text doesn't say that the follower is missing the entry at nextIndex, because its reply may be in flight.
-  sendsChunk: ({ to, next: nextIndex, last: lastIndex, part: chunkNumber, of: chunkCount, again: isResend }, me) =>
+  sendsChunk: ({ to, nextIndex, lastIndex, chunkNumber, chunkCount, isRepeat: isResend }, me) =>
     chunkNumber === 1 && !isResend
-      ? solidMarkSentence(
+      ? actionSentence(
           'SN-3',
           say`${S(me)} sends InstallSnapshot to ${S(to)}`,
           say`The nextIndex for ${S(to)} is ${nextIndex}, but ${S(me)} has compacted ${coveredEntries(lastIndex)} into a snapshot.`,
         )
-      : solidMarkSentence(
+      : actionSentence(
           'SN-5',
           say`${S(me)} ${isResend ? 'resends' : 'sends'} snapshot chunk ${chunkNumber} of ${chunkCount} to ${S(to)}`,
           isResend
             ? say`${S(me)} has not received an acknowledgment for chunk ${chunkNumber}.`
             : say`${S(to)} has acknowledged the previous chunk.`,
         ),
-  receivesChunk: ({ leader, part: chunkNumber }, me) =>
-    solidMarkSentence(
+  receivesChunk: ({ leader, chunkNumber }, me) =>
+    actionSentence(
       'SN-5',
       say`${S(me)} receives chunk ${chunkNumber} of ${S(leader)}'s snapshot`,
       say`${S(me)} does not change its log until the last chunk arrives.`,
     ),
-  installs: ({ last: lastIndex, removed: removedCount }, me) =>
-    solidMarkSentence(
+  installsSnapshot: ({ lastIndex, removedEntryCount: removedCount }, me) =>
+    actionSentence(
       'SN-8',
       say`${S(me)} installs a snapshot of ${coveredEntries(lastIndex)}`,
       removedCount === 0
         ? say`${S(me)} has received the complete snapshot, and its log will continue at index ${lastIndex + 1}.`
         : say`${S(me)} has received the complete snapshot, which replaces its old log.`,
     ),
-  needsNoSnapshot: ({ leader, last: lastIndex, rule }, me) =>
-    hollowMarkSentence(
+  needsNoSnapshot: ({ leader, lastIndex, rule }, me) =>
+    rejectionSentence(
       rule,
       say`${S(me)} does not need ${S(leader)}'s snapshot`,
       rule === 'SN-7'
@@ -53,20 +53,15 @@ export const SNAPSHOT_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-/**
- * The text for each rule id: when the rule applies (`acted`), when it rejects something (`refused`) and when it is
- * turned off (`broken`). A template names the reported values that it needs, and `me` is the server. `reason` explains
- * a rejection in the Events list. `decidedHappenings` are the kinds of event that show the `broken` text as their
- * reason.
- */
+/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-1': {
-    acted: template(
+    whenApplied: template(
       ['index'],
       (me, index) =>
         say`${S(me)} has applied ${coveredEntries(index)}, so it can replace that part of its log with a snapshot.`,
     ),
-    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, lastApplied, lastIndex) =>
+    whenRejected: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, lastApplied, lastIndex) =>
       index > lastApplied
         ? say`${S(me)}'s lastApplied is only ${lastApplied}, so its snapshot cannot cover entry ${index}.`
         : lastIndex === 0
@@ -75,7 +70,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ),
   },
   'SN-3': {
-    acted: [
+    whenApplied: [
       ...template(
         ['follower', 'nextIndex', 'lastIncludedIndex'],
         (me, follower, nextIndex, lastIndex) =>
@@ -89,25 +84,25 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ],
   },
   'SN-4': {
-    acted: template(
+    whenApplied: template(
       ['leaderId', 'term'],
       (me, leader, term) =>
         say`The snapshot chunk is from ${S(leader)}, the leader of term ${T(term)}, so ${S(me)} treats it like a heartbeat.`,
     ),
-    refused: template(
+    whenRejected: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, currentTerm) =>
         say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(leader)}'s InstallSnapshot from term ${T(term)}.`,
     ),
-    reason: OLD_TERM_REASON,
+    rejectionReason: OLD_TERM_REASON,
   },
   'SN-5': {
-    acted: template(
+    whenApplied: template(
       ['lastIncludedIndex'],
       (me, lastIndex) =>
         say`${S(me)} accepts the chunk because it is the next one in the snapshot of ${coveredEntries(lastIndex)}.`,
     ),
-    refused: [
+    whenRejected: [
       ...template(
         ['offset', 'received'],
         (me, offset, expectedOffset) =>
@@ -119,50 +114,50 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
           say`${S(follower)} acknowledges the chunk at offset ${offset} in the snapshot of ${coveredEntries(lastIndex)}, but ${S(me)} is no longer waiting for that reply.`,
       ),
     ],
-    reason: [
+    rejectionReason: [
       ...template(['received'], (me) => say`The snapshot chunk is not the one that ${S(me)} expects next.`),
       ...template([], (me) => say`${S(me)} is no longer waiting for an acknowledgment of that snapshot chunk.`),
     ],
   },
   'SN-6': {
-    refused: template(
+    whenRejected: template(
       ['lastIncludedIndex', 'commitIndex'],
       (me, lastIndex, commitIndex) =>
         say`${S(me)}'s commitIndex is already ${commitIndex}, so ${S(me)} ignores the snapshot, whose lastIncludedIndex is ${lastIndex}.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['lastIncludedIndex', 'commitIndex'],
       (me, lastIndex, commitIndex) =>
-        say`${S(me)} accepts a snapshot that ends at entry ${lastIndex}, although its commitIndex is already ${commitIndex}. ${ruleIsOff('installsOlder')}`,
+        say`${S(me)} accepts a snapshot that ends at entry ${lastIndex}, although its commitIndex is already ${commitIndex}. ${disabledRuleNote('installsOlder')}`,
     ),
-    decidedHappenings: ['receivesChunk', 'installs', 'needsNoSnapshot'],
+    decidedOutcomes: ['receivesChunk', 'installsSnapshot', 'needsNoSnapshot'],
   },
   'SN-7': {
-    acted: template(
+    whenApplied: template(
       ['lastIncludedIndex'],
       (me, lastIndex) =>
         say`${S(me)} already has entry ${lastIndex}, the last entry in the snapshot, so it keeps the entries after it. In the paper, a follower then deletes the entries that the snapshot covers, but this simulator keeps them.`,
     ),
-    broken: template(
+    whenDisabled: template(
       ['lastIncludedIndex'],
       (me, lastIndex) =>
-        say`${S(me)} replaces its entire log with the snapshot, although the log contains entry ${lastIndex}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
+        say`${S(me)} replaces its entire log with the snapshot, although the log contains entry ${lastIndex}, the last entry in the snapshot. ${disabledRuleNote('dropsLogForSnapshot')}`,
     ),
-    decidedHappenings: ['receivesChunk', 'installs'],
+    decidedOutcomes: ['receivesChunk', 'installsSnapshot'],
   },
   'SN-8': {
-    acted: template(
+    whenApplied: template(
       ['lastIncludedIndex'],
       (me, lastIndex) =>
         say`${S(me)}'s log has no entry that matches the snapshot's last entry (index ${lastIndex}), so the snapshot replaces the log.`,
     ),
   },
   'SN-9': {
-    broken: template(
+    whenDisabled: template(
       ['prevLogIndex', 'lastIncludedIndex'],
       (me, index, lastIndex) =>
-        say`${S(me)} reports a log mismatch at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${ruleIsOff('refusesBelowSnapshot')}`,
+        say`${S(me)} reports a log mismatch at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${disabledRuleNote('refusesBelowSnapshot')}`,
     ),
-    decidedHappenings: ['rejectsEntries'],
+    decidedOutcomes: ['rejectsEntries'],
   },
 };

@@ -12,30 +12,28 @@ export function serverAccessibleName(
   server: ServerView,
   quorum: number,
   timeoutFractionLeft: number | null,
-  { names }: StateMessages = STATE_TEXT,
+  { nameParts }: StateMessages = STATE_TEXT,
 ): string {
   const { id, role, status, currentTerm, votedFor } = server;
   const facts = [
     `S${id}`,
-    // A stalled server is paused, but its clock keeps running.
-    names.status[server.stalled ? 'stalled' : status],
-    status === 'down' ? '' : names.role[role],
-    names.term(currentTerm),
-    role === 'candidate' && status !== 'down' ? names.votes(votersFor(server).length, quorum) : '',
-    role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
-    // `heard` lists the servers that have replied to a leader since its last quorum check.
-    server.heard ? names.heard(server.heard.length, quorum) : '',
-    server.transferee ? names.transferring(server.transferee) : '',
-    ...(server.sending ?? []).map(({ to, part: chunkNumber, of: chunkCount }) =>
-      names.sends(to, chunkNumber, chunkCount),
+    nameParts.status[server.isPausedWithClockRunning ? 'stalled' : status],
+    status === 'down' ? '' : nameParts.role[role],
+    nameParts.term(currentTerm),
+    role === 'candidate' && status !== 'down' ? nameParts.votes(votersFor(server).length, quorum) : '',
+    role === 'preCandidate' ? nameParts.preVotes(votersFor(server).length, quorum) : '',
+    server.respondedServers ? nameParts.recentContact(server.respondedServers.length, quorum) : '',
+    server.transferee ? nameParts.transferring(server.transferee) : '',
+    ...(server.outgoingSnapshots ?? []).map(({ to, chunkNumber, chunkCount }) =>
+      nameParts.sendingChunk(to, chunkNumber, chunkCount),
     ),
-    role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
-    timeoutFractionLeft === null ? '' : names.timer(Math.round(timeoutFractionLeft * 100)),
-    server.reads ? names.reads(server.reads) : '',
-    server.clockRate ? names.clockRate(server.clockRate) : '',
-    names.logTo(server.lastIndex),
+    role === 'follower' && votedFor !== 0 ? nameParts.votedFor(votedFor) : '',
+    timeoutFractionLeft === null ? '' : nameParts.timeoutLeft(Math.round(timeoutFractionLeft * 100)),
+    server.pendingReads ? nameParts.reads(server.pendingReads) : '',
+    server.clockRate ? nameParts.clockRate(server.clockRate) : '',
+    nameParts.lastLogIndex(server.lastIndex),
     // The view keeps a crashed server's commitIndex for drawing, but the server has lost it (PS-4).
-    status === 'down' ? '' : names.committedTo(server.commitIndex),
+    status === 'down' ? '' : nameParts.commitIndex(server.commitIndex),
   ];
   return `${facts.filter(Boolean).join(', ')}.`;
 }
@@ -43,24 +41,23 @@ export function serverAccessibleName(
 export function messageAccessibleName(
   message: MessageView,
   now: Micros,
-  { names }: StateMessages = STATE_TEXT,
+  { nameParts }: StateMessages = STATE_TEXT,
 ): string {
-  const endpointName = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
+  const endpointName = (id: ServerId) => (id === 0 ? nameParts.client(message.client) : `S${id}`);
   const facts = [
-    names.fromTo(
-      // `asks` is set if a client's request is a read or a session request.
-      message.asks ? names.asks[message.asks] : names.message[message.kind],
+    nameParts.fromTo(
+      message.requestKind ? nameParts.clientRequestKind[message.requestKind] : nameParts.message[message.kind],
       endpointName(message.from),
       endpointName(message.to),
     ),
-    message.term > 0 ? names.term(message.term) : '',
+    message.term > 0 ? nameParts.term(message.term) : '',
     // `count` is the number of entries in an AppendEntries, or the matchIndex in a successful reply.
-    message.count > 0 ? names.count(message.kind, message.count) : '',
+    message.count > 0 ? nameParts.count(message.kind, message.count) : '',
     message.fate === 'held'
-      ? names.held
+      ? nameParts.held
       : message.fate === 'lose'
-        ? names.willBeLost
-        : names.arrives(Math.max(0, message.deliverAt - now)),
+        ? nameParts.willBeLost
+        : nameParts.arrives(Math.max(0, message.deliverAt - now)),
   ];
   return `${facts.filter(Boolean).join(', ')}.`;
 }

@@ -12,20 +12,20 @@ import {
   hasMajority as hasMajorityIn,
   type Connectivity,
   type Reachability,
-  reachabilityOf as reachIn,
-  isolationReason as whyAloneIn,
+  reachabilityOf as reachabilityIn,
+  isolationReason as isolationReasonIn,
 } from '../../sim/analysis/reachability.ts';
 import {
   quorumStatusForServer,
   type ClusterView,
-  isRuleOff,
+  isRuleDisabled,
   configurationKnownTo,
   type ServerView,
   serversOf,
 } from './cluster-view.ts';
 
 /** The parts of the state that the assessment uses. */
-type StatusView = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
+type StatusView = Pick<ClusterView, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
 function networkOf(view: StatusView): Connectivity {
   const cuts = new Set(view.network.cuts.map(([from, to]) => `${from} ${to}`));
@@ -36,14 +36,14 @@ function networkOf(view: StatusView): Connectivity {
   };
 }
 
-export const serverReachability = (view: StatusView, id: ServerId): Reachability => reachIn(networkOf(view), id);
+export const serverReachability = (view: StatusView, id: ServerId): Reachability => reachabilityIn(networkOf(view), id);
 
 /**
  * Returns what keeps a leader from committing new entries, or '' if nothing does. Acknowledgments that it has already
  * received may still commit an older entry.
  */
 export const whyLeaderIsIsolated = (view: StatusView, leader: ServerView): IsolationReason =>
-  whyAloneIn(networkOf(view), leader);
+  isolationReasonIn(networkOf(view), leader);
 
 /** Returns the leader that can commit new entries, or else the running leader with the highest term. */
 export function leaderOf(view: StatusView): ServerView | undefined {
@@ -80,9 +80,8 @@ export function serversStoringEntry(
   position: number,
 ): readonly ServerId[] {
   const index = logs.entries[position]?.index ?? Infinity;
-  // `durable.sameTo` is the last index up to which the log on disk matches the log in memory.
   return serversOf(view)
-    .filter(({ id, durable }) => durable.sameTo >= index && positionOf(logs, id, index) === position)
+    .filter(({ id, durable }) => durable.lastIndexMatchingMemory >= index && positionOf(logs, id, index) === position)
     .map(({ id }) => id);
 }
 
@@ -115,7 +114,7 @@ export function leaderCommitProgress(view: StatusView, leader: ServerView): Comm
   return commitProgressOf({
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
-    copiesAt: (index) => quorumStatusForServer(view, leader.id, serversStoringEntryAt(view, leader.id, index)),
-    countsAnyTerm: isRuleOff(view, 'commitsByCount'),
+    replicationAt: (index) => quorumStatusForServer(view, leader.id, serversStoringEntryAt(view, leader.id, index)),
+    countsAnyTerm: isRuleDisabled(view, 'commitsByCount'),
   });
 }

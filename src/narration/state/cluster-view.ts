@@ -20,7 +20,7 @@ export interface ServerView {
   readonly id: ServerId;
   readonly status: 'up' | 'down' | 'paused';
   /** The time at which `status` last changed. */
-  readonly since: Micros;
+  readonly statusChangedAt: Micros;
   readonly role: RoleName;
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
@@ -35,31 +35,30 @@ export interface ServerView {
    */
   readonly votes: readonly number[];
   /** For a leader with CheckQuorum, the servers that have replied since its last check. */
-  readonly heard?: readonly ServerId[] | null;
+  readonly respondedServers?: readonly ServerId[] | null;
   /** The target of the leader's leadership transfer, or 0 if there is none. */
   readonly transferee?: ServerId;
   /** The snapshots that the leader is sending. */
-  readonly sending?: readonly SnapshotView[];
+  readonly outgoingSnapshots?: readonly SnapshotView[];
   /** Whether a follower has heard from its leader recently, and therefore won't vote for another server. */
-  readonly hearsLeader?: boolean;
+  readonly hasRecentLeaderContact?: boolean;
   /** The number of pending reads at this server, and what the oldest one is waiting for. */
-  readonly reads?: Pick<WaitingRead, 'waitsFor' | 'readIndex'> & { readonly count: number };
+  readonly pendingReads?: Pick<WaitingRead, 'waitsFor' | 'readIndex'> & { readonly count: number };
   /** The end of the server's latest lease, in simulated time rather than on its own clock. */
-  readonly lease?: { readonly ends: Micros };
+  readonly lease?: { readonly endsAt: Micros };
   /** The speed of a drifting clock, as a percentage of normal speed. */
   readonly clockRate?: number;
   /** Set if the server is paused but its clock keeps running. */
-  readonly stalled?: true;
-  /** `sameTo` is the last index up to which the log on disk matches the log in memory. */
-  readonly durable: { readonly sameTo: Index };
+  readonly isPausedWithClockRunning?: true;
+  readonly durable: { readonly lastIndexMatchingMemory: Index };
 }
 
 interface SnapshotView {
   readonly to: ServerId;
   /** The last index that the snapshot covers. */
   readonly last: Index;
-  readonly part: number;
-  readonly of: number;
+  readonly chunkNumber: number;
+  readonly chunkCount: number;
 }
 
 export interface MessageView {
@@ -71,9 +70,9 @@ export interface MessageView {
   readonly deliverAt: Micros;
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
-  /** The client that sends or receives the message, if `from` or `to` is 0. `asks` is absent for a write. */
+  /** The client that sends or receives the message, if `from` or `to` is 0. `requestKind` is absent for a write. */
   readonly client?: number;
-  readonly asks?: 'read' | 'session';
+  readonly requestKind?: 'read' | 'session';
 }
 
 export interface LogView {
@@ -90,30 +89,34 @@ export interface LogView {
 /** The configurations in use. Each server uses the latest configuration in its own log (MC-2), so they can differ. */
 export interface MembershipView {
   /** The configuration of the leader with the highest term. */
-  readonly now: Configuration;
-  /** For each server id, the position in `known` of the configuration that the server uses. */
+  readonly current: Configuration;
+  /** For each server id, the position in `configurationsInUse` of the configuration that the server uses. */
   readonly configurationByServer: readonly number[];
   /** `index` is the configuration's log entry, or 0 for the initial configuration. */
-  readonly known: readonly { readonly index: Index; readonly configuration: Configuration }[];
+  readonly configurationsInUse: readonly { readonly index: Index; readonly configuration: Configuration }[];
   /** The membership change that the leader has been asked to make and has not finished. */
   readonly change?: ChangeView | null;
 }
 interface ChangeView {
   readonly leader: ServerId;
-  readonly wanted: readonly Configuration[];
-  readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
+  readonly requestedConfigurations: readonly Configuration[];
+  readonly catchUp: {
+    readonly servers: readonly ServerId[];
+    readonly round: number;
+    readonly targetIndex: Index;
+  } | null;
   readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
 }
 
 export interface ClusterView {
-  readonly size: number;
+  readonly serverCount: number;
   /** If absent, every server is a voter and always has been. */
-  readonly members?: MembershipView;
+  readonly membership?: MembershipView;
   /** Indexed by server id. Element 0 is unused. */
   readonly servers: readonly ServerView[];
-  readonly messages: readonly MessageView[];
-  /** The number of messages that are in flight but not listed in `messages`. */
-  readonly messagesLeftOut: number;
+  readonly messagesInFlight: readonly MessageView[];
+  /** The number of messages that are in flight but not listed in `messagesInFlight`. */
+  readonly omittedMessageCount: number;
   readonly network: {
     readonly cuts: readonly (readonly [ServerId, ServerId])[];
     readonly sides: readonly (readonly ServerId[])[];
@@ -122,29 +125,29 @@ export interface ClusterView {
   };
   readonly logs: LogView;
   readonly violations: readonly Violation[];
-  readonly verdict?: ClientVerdict;
+  readonly clientVerdict?: ClientVerdict;
   /** The rules that are turned off. If absent, servers follow Raft as published. */
-  readonly unsafe?: readonly MutantId[];
+  readonly disabledRules?: readonly MutantId[];
   readonly clock: Micros;
   readonly playing: boolean;
-  /** Whether the clock is manual. `choices` is the number of events that can happen next, if that is known. */
-  readonly manual?: boolean;
-  readonly choices?: number | undefined;
+  /** With the manual clock, `choiceCount` is the number of events that can happen next, if that is known. */
+  readonly isManualClock?: boolean;
+  readonly choiceCount?: number | undefined;
   /** How far this state is before the end of the recorded run. It is 0 or absent at the end. */
-  readonly behind?: Micros;
-  /** The branch that is shown, and the number of branches (`of`). Absent if the run has only one branch. */
-  readonly branch?: { readonly number: number; readonly of: number; readonly name: string } | undefined;
+  readonly timeBeforeEnd?: Micros;
+  /** The branch that is shown, and the number of branches. Absent if the run has only one branch. */
+  readonly branch?: { readonly number: number; readonly branchCount: number; readonly name: string } | undefined;
 }
 
 /** Returns the configuration that a server uses, and the index of its entry. */
 export function configurationKnownTo(
-  { members, size }: Pick<ClusterView, 'members' | 'size'>,
+  { membership, serverCount }: Pick<ClusterView, 'membership' | 'serverCount'>,
   id: ServerId,
 ): KnownConfiguration {
-  const knownConfiguration = members?.known[members.configurationByServer[id] ?? -1];
-  return knownConfiguration ?? { index: 0, configuration: members?.now ?? allVoters(size) };
+  const knownConfiguration = membership?.configurationsInUse[membership.configurationByServer[id] ?? -1];
+  return knownConfiguration ?? { index: 0, configuration: membership?.current ?? allVoters(serverCount) };
 }
-type KnownConfiguration = MembershipView['known'][number];
+type KnownConfiguration = MembershipView['configurationsInUse'][number];
 
 const allVoters = (size: number): Configuration => ({
   voters: Array.from({ length: size }, (_, i) => i + 1),
@@ -157,32 +160,38 @@ const allVoters = (size: number): Configuration => ({
  * rule (EL-3) is turned off. During joint consensus it covers only C_new, so use `quorumStatusForServer` for decisions.
  */
 export const quorumOf = ({
-  size,
-  members,
-  unsafe: brokenRules = [],
-}: Pick<ClusterView, 'size' | 'members' | 'unsafe'>): number =>
-  rulesWith(brokenRules).quorum((members?.now ?? allVoters(size)).voters);
+  serverCount,
+  membership,
+  disabledRules = [],
+}: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>): number =>
+  rulesWith(disabledRules).quorum((membership?.current ?? allVoters(serverCount)).voters);
 
 /** Counts `agreeingServers` against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
-  view: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
+  view: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>,
   id: ServerId,
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
-  quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreeingServers);
+  quorumStatusOf(
+    rulesWith(view.disabledRules ?? []),
+    configurationKnownTo(view, id).configuration,
+    id,
+    agreeingServers,
+  );
 /** Counts `agreeingServers` against the quorum of the cluster's current configuration. */
 export const quorumStatusForCluster = (
-  { members, size, unsafe: brokenRules = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
+  { membership, serverCount, disabledRules = [] }: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>,
   agreeingServers: readonly ServerId[],
-): QuorumStatus => quorumStatusOf(rulesWith(brokenRules), members?.now ?? allVoters(size), NOBODY, agreeingServers);
+): QuorumStatus =>
+  quorumStatusOf(rulesWith(disabledRules), membership?.current ?? allVoters(serverCount), NOBODY, agreeingServers);
 
 /** Whether any of `rules` is turned off, in which case the text must not claim what that rule guarantees. */
-export const isRuleOff = (
-  { unsafe: brokenRules = [] }: Pick<ClusterView, 'unsafe'>,
+export const isRuleDisabled = (
+  { disabledRules = [] }: Pick<ClusterView, 'disabledRules'>,
   ...rules: readonly MutantId[]
-): boolean => rules.some((rule) => brokenRules.includes(rule));
-export const serversOf = (view: Pick<ClusterView, 'size' | 'servers'>): readonly ServerView[] =>
-  view.servers.slice(1, view.size + 1);
+): boolean => rules.some((rule) => disabledRules.includes(rule));
+export const serversOf = (view: Pick<ClusterView, 'serverCount' | 'servers'>): readonly ServerView[] =>
+  view.servers.slice(1, view.serverCount + 1);
 /** Returns the servers that have granted this server a vote or a pre-vote. */
 export const votersFor = ({ votes }: ServerView): readonly ServerId[] =>
   votes.flatMap((vote, id) => (vote === 1 ? [id] : []));

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { headlineOf } from './headline.ts';
-import { candidate, cluster, message, server, sides } from '../testing/clusters.ts';
+import { candidate, cluster, message, server, partitionInto } from '../testing/clusters.ts';
 import type { ClusterView, ServerView } from './cluster-view.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
 const follower = (id: number, currentTerm = 1, votedFor = 0) => server(id, { currentTerm, votedFor });
 const leader = (id: number, currentTerm = 1, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm, votedFor: id, commitIndex });
 const headlineText = (view: ClusterView) => {
-  const { text, support: detail } = headlineOf(view);
+  const { text, detail } = headlineOf(view);
   return `${text}. ${detail}`;
 };
 const fiveServers = (...servers: readonly ServerView[]) => [
@@ -31,30 +31,32 @@ describe('the headline', () => {
     // The arguments are the id, the term, and each server's reply: 0 for none, 1 for granted and 2 for denied.
     const servers = fiveServers(candidate(1, 2, [1, 0, 0, 0, 0]));
     expect(headlineText(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
-    const replyInFlight = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
+    const replyInFlight = cluster(servers, {
+      messagesInFlight: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })],
+    });
     expect(headlineText(replyInFlight)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
     const replyReceived = cluster(fiveServers(candidate(1, 2, [1, 1, 0, 0, 0])));
     expect(headlineText(replyReceived)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
   });
 
   test('says what pending reads are waiting for, including at a replaced leader', () => {
-    const reads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
-    expect(headlineText(cluster(fiveServers({ ...leader(1), reads })))).toContain(
+    const pendingReads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
+    expect(headlineText(cluster(fiveServers({ ...leader(1), pendingReads })))).toContain(
       'At S1, a read is waiting for heartbeat replies from a majority.',
     );
-    const laggingFollower: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
+    const laggingFollower: ServerView = { ...follower(2), pendingReads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
     expect(headlineText(cluster(fiveServers(leader(1), laggingFollower)))).toContain(
       'At S2, the first of 2 pending reads is waiting for entry 4 to be applied.',
     );
     const oldLeaderText = (changes: Partial<ServerView>) =>
       headlineText(cluster(fiveServers({ ...leader(1), ...changes }, leader(2, 2))));
-    expect(oldLeaderText({ reads })).toContain(
+    expect(oldLeaderText({ pendingReads })).toContain(
       'S1 is still acting as leader of term 1. At S1, a read is waiting for heartbeat replies from a majority.',
     );
-    expect(oldLeaderText({ lease: { ends: 1_288_001 } })).toContain(
+    expect(oldLeaderText({ lease: { endsAt: 1_288_001 } })).toContain(
       'according to its own clock its lease is still valid',
     );
-    expect(oldLeaderText({ lease: { ends: 1_288_000 } })).not.toContain('lease');
+    expect(oldLeaderText({ lease: { endsAt: 1_288_000 } })).not.toContain('lease');
   });
 
   test('names competing candidates and their vote counts', () => {
@@ -126,8 +128,9 @@ describe('the headline', () => {
 
   test('mentions a pending disk write, and a shorter log that conflicts with the leader’s', () => {
     const storedByAll = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
-    // `sameTo` is the last index up to which the log on disk matches the log in memory.
-    const servers = storedByAll.servers.map((entry) => (entry.id === 3 ? { ...entry, durable: { sameTo: 1 } } : entry));
+    const servers = storedByAll.servers.map((entry) =>
+      entry.id === 3 ? { ...entry, durable: { lastIndexMatchingMemory: 1 } } : entry,
+    );
     expect(headlineText({ ...storedByAll, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
     const conflictingLog = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
     expect(headlineText(conflictingLog)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
@@ -155,23 +158,23 @@ describe('the headline', () => {
   test('does not claim a guarantee of a rule that is turned off', () => {
     const olderTermView = cluster(fiveServers(leader(1, 4)), {
       logs: ['1', '1', '1', '1', '1'],
-      unsafe: ['commitsByCount'],
+      disabledRules: ['commitsByCount'],
     });
     expect(headlineText(olderTermView)).toBe(
       'S1 is the leader of term 4. Entry 1 is stored on 5 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
 
-    const network = sides([1, 2], [3, 4]);
+    const network = partitionInto([1, 2], [3, 4]);
     const evenSplit = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
     expect(headlineText(cluster(evenSplit, { network }))).toBe(
       'No majority: too few servers can reach each other. No server can win an election.',
     );
-    expect(headlineText(cluster(evenSplit, { network, unsafe: ['halfIsEnough'] }))).toBe(
+    expect(headlineText(cluster(evenSplit, { network, disabledRules: ['halfIsEnough'] }))).toBe(
       'S3 is requesting votes. S3 has 1 of the 2 votes it needs.',
     );
     const withLeader = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
     expect(headlineText(cluster(withLeader, { network }))).toMatch(/^No majority/);
-    expect(headlineText(cluster(withLeader, { network, unsafe: ['halfIsEnough'] }))).toBe(
+    expect(headlineText(cluster(withLeader, { network, disabledRules: ['halfIsEnough'] }))).toBe(
       'S3 is the leader of term 2. All logs are empty.',
     );
 
@@ -181,19 +184,19 @@ describe('the headline', () => {
       server(3, { currentTerm: 2, votedFor: 3 }),
     ];
     expect(headlineText(cluster(rejectedCandidacy))).toMatch(/^Split vote in term 2|^S1 can’t win/);
-    for (const brokenRule of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
-      expect(headlineText(cluster(rejectedCandidacy, { unsafe: [brokenRule] }))).toMatch(
+    for (const disabledRule of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
+      expect(headlineText(cluster(rejectedCandidacy, { disabledRules: [disabledRule] }))).toMatch(
         /^Election: S1 needs 1 more vote/,
       );
   });
 
   test('mentions an old leader and whether it is across a partition', () => {
-    const network = sides([1, 2], [3, 4, 5]);
+    const network = partitionInto([1, 2], [3, 4, 5]);
     const candidacy = cluster(
       [leader(1, 3), follower(2, 3), follower(3, 4, 4), candidate(4, 4, [0, 0, 0, 1, 0]), follower(5, 3)],
       {
         network,
-        messages: [message({ from: 3, to: 4, kind: 'voteGranted', term: 4 })],
+        messagesInFlight: [message({ from: 3, to: 4, kind: 'voteGranted', term: 4 })],
       },
     );
     expect(headlineText(candidacy)).toBe(
@@ -209,17 +212,17 @@ describe('the headline', () => {
     expect(headlineText(afterHealing)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3, because it hasn’t seen a higher term yet.',
     );
-    expect(headlineText({ ...afterHealing, unsafe: ['ignoresTermOfReplies'] })).toBe(
+    expect(headlineText({ ...afterHealing, disabledRules: ['ignoresTermOfReplies'] })).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3.',
     );
-    const threeWaySplit = { ...afterElection, network: sides([1], [2], [3, 4, 5]) };
+    const threeWaySplit = { ...afterElection, network: partitionInto([1], [2], [3, 4, 5]) };
     expect(headlineText(threeWaySplit)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3 in another part of the partitioned network.',
     );
   });
 
   test('says that a leader or candidate can’t reach a majority', () => {
-    const network = sides([1, 2], [3, 4, 5]);
+    const network = partitionInto([1, 2], [3, 4, 5]);
     expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3.',
     );
@@ -269,7 +272,7 @@ describe('the headline', () => {
     expect(headlineText(view)).toBe('No majority: only 2 of 5 servers are up. No server can win an election.');
     const partitionedView = cluster(
       [1, 2, 3, 4].map((id) => follower(id)),
-      { network: sides([1, 2], [3, 4]) },
+      { network: partitionInto([1, 2], [3, 4]) },
     );
     expect(headlineText(partitionedView)).toBe(
       'No majority: too few servers can reach each other. No server can win an election.',
@@ -279,10 +282,12 @@ describe('the headline', () => {
   test('does not report “No majority” while a vote in flight could still decide the election', () => {
     const servers = [candidate(1, 2, [1, 1, 0, 0, 0]), follower(2, 2, 1), downServer(3), downServer(4), downServer(5)];
     expect(headlineText(cluster(servers))).toMatch(/^No majority/);
-    const newVoteInFlight = cluster(servers, { messages: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })] });
+    const newVoteInFlight = cluster(servers, {
+      messagesInFlight: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })],
+    });
     expect(headlineText(newVoteInFlight)).toMatch(/^Election: S1 needs 1 more vote/);
     const countedVoteInFlight = cluster(servers, {
-      messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })],
+      messagesInFlight: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })],
     });
     expect(headlineText(countedVoteInFlight)).toMatch(/^No majority/);
   });
@@ -297,45 +302,47 @@ describe('the headline', () => {
   });
 
   test('asks the user to choose the next event under the manual clock', () => {
-    const idleView = cluster(fiveServers(follower(1)), { manual: true });
+    const idleView = cluster(fiveServers(follower(1)), { isManualClock: true });
     expect(headlineText(idleView)).toBe(
       'Your move: choose what happens next. The clock is stopped. The cluster has no leader.',
     );
     const logs = ['1 1', '1', '1', '1', '1'];
-    const pendingWrite = cluster(fiveServers(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
+    const pendingWrite = cluster(fiveServers(leader(1, 1, 1)), { logs, isManualClock: true, choiceCount: 9 });
     expect(headlineText(pendingWrite)).toBe(
       'Your move: 9 events can happen next. The clock is stopped. S1, the leader of term 1, needs entry 2 to be stored on 3 of 5 servers.',
     );
     const olderTermView = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], {
       logs: ['1', '1', '1'],
-      manual: true,
+      isManualClock: true,
     });
-    expect(headlineOf(olderTermView).support).toBe(
+    expect(headlineOf(olderTermView).detail).toBe(
       'The clock is stopped. Entry 1 from term 1 is stored on 3 of 3 servers. S1 can’t advance commitIndex until it replicates an entry from its own term.',
     );
-    const storedByMajority = cluster([leader(1), follower(2), follower(3)], { logs: ['1', '1', ''], manual: true });
-    expect(headlineOf(storedByMajority).support).toBe(
+    const storedByMajority = cluster([leader(1), follower(2), follower(3)], {
+      logs: ['1', '1', ''],
+      isManualClock: true,
+    });
+    expect(headlineOf(storedByMajority).detail).toBe(
       'The clock is stopped. Entry 1 is stored on 2 of 3 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
-    const allDown = cluster([1, 2, 3].map(downServer), { manual: true, choices: 0 });
+    const allDown = cluster([1, 2, 3].map(downServer), { isManualClock: true, choiceCount: 0 });
     expect(headlineText(allDown)).toBe(
       'No event can happen next. The clock is stopped. Resume or restart a server to continue.',
     );
-    expect(headlineOf(cluster(fiveServers(leader(1)), { manual: true, choices: 1 })).text).toBe(
+    expect(headlineOf(cluster(fiveServers(leader(1)), { isManualClock: true, choiceCount: 1 })).text).toBe(
       'Your move: 1 event can happen next',
     );
   });
 
   test('says which branch is shown, and how far the run is recorded', () => {
-    const branch = { number: 2, of: 3, name: 'S5 crashes' };
-    // `behind` is the time from this state to the end of the recorded run, in microseconds.
-    const pastView = cluster(fiveServers(leader(1)), { branch, behind: 1_912_000 });
-    expect(headlineOf(pastView).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
-    expect(headlineOf(cluster(fiveServers(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
+    const branch = { number: 2, branchCount: 3, name: 'S5 crashes' };
+    const pastView = cluster(fiveServers(leader(1)), { branch, timeBeforeEnd: 1_912_000 });
+    expect(headlineOf(pastView).detail).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
+    expect(headlineOf(cluster(fiveServers(leader(1)), { branch: { ...branch, number: 7 } })).detail).toBe(
       'Branch 7. All logs are empty.',
     );
     const minority = [leader(1, 3), follower(2, 3), downServer(3), downServer(4), downServer(5)];
-    expect(headlineOf(cluster(minority, { branch, behind: 1 })).support).toBe(
+    expect(headlineOf(cluster(minority, { branch, timeBeforeEnd: 1 })).detail).toBe(
       'Branch 2 of 3. S1 is the leader of term 3 but can’t commit new entries, and no server can win a new election. The run is recorded up to 1.288 s.',
     );
   });
@@ -355,7 +362,7 @@ describe('the headline', () => {
       'S3 and S4 are requesting pre-votes. A server starts an election once it has 3 pre-votes, which is a majority.',
     );
     // A follower that hears from a leader denies pre-votes, whether or not that leader can commit.
-    const stickyFollowers = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
+    const stickyFollowers = [2, 3, 4].map((id) => ({ ...follower(id, 2), hasRecentLeaderContact: true }));
     expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, preCandidate(5)]))).toBe(
       'S5 is requesting pre-votes, but S1 remains the leader. S5 can’t start an election, because too few servers would vote for it.',
     );
@@ -376,7 +383,7 @@ describe('the headline', () => {
       'S1 is the leader of term 2 but can’t commit new entries. S2 has recently heard from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
     );
     const isolatedView = cluster([leader(1, 2), ...stickyFollowers, preCandidate(5)], {
-      network: sides([1, 2, 3, 4], [5]),
+      network: partitionInto([1, 2, 3, 4], [5]),
     });
     expect(headlineText(isolatedView)).toBe(
       'S1 is the leader of term 2. S5 is requesting pre-votes, but it can’t exchange messages with a majority.',
@@ -400,7 +407,7 @@ describe('the headline', () => {
   test('says that a leader is sending a snapshot, to which servers, and what follows it', () => {
     const leaderSendingTo = (...to: number[]) => ({
       ...leader(1, 2, 10),
-      sending: to.map((entry) => ({ to: entry, last: 8, part: 1, of: 4 })),
+      outgoingSnapshots: to.map((entry) => ({ to: entry, last: 8, chunkNumber: 1, chunkCount: 4 })),
     });
     const [fullLog, shortLog] = [Array(10).fill(2).join(' '), '2 2'];
     const headlineFor = (from: ServerView, ...logs: string[]) =>
@@ -422,12 +429,12 @@ describe('the headline', () => {
   });
 
   test('says that an isolated leader with CheckQuorum will step down', () => {
-    const network = { ...sides([1, 2], [3, 4, 5]), options: { checkQuorum: true, stickiness: false } };
+    const network = { ...partitionInto([1, 2], [3, 4, 5]), options: { checkQuorum: true, stickiness: false } };
     expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3. S1 will step down unless it hears from a majority soon.',
     );
-    const unsafe = ['leadsUnheard'] as const;
-    expect(headlineText(cluster(fiveServers(leader(1, 3)), { network, unsafe }))).toMatch(
+    const disabledRules = ['leadsUnheard'] as const;
+    expect(headlineText(cluster(fiveServers(leader(1, 3)), { network, disabledRules }))).toMatch(
       /including itself, but it needs 3\.$/,
     );
   });
@@ -447,7 +454,7 @@ describe('the headline', () => {
     const violation = {
       check: 'electionSafety',
       event: 7,
-      against: 3,
+      conflictingEvent: 3,
       servers: [2, 4],
       index: 0,
       term: 4,
@@ -457,13 +464,13 @@ describe('the headline', () => {
     expect(headline).toEqual({
       term: 4,
       text: 'Safety violation: two leaders in term 4',
-      support: 'S2 and S4 were both elected leader in term 4.',
-      broken: true,
+      detail: 'S2 and S4 were both elected leader in term 4.',
+      isViolation: true,
     });
   });
 
   test('reports a commit rule violation only until one of the five safety properties is violated', () => {
-    const violationDefaults = { event: 7, against: -1, index: 2, term: 2 };
+    const violationDefaults = { event: 7, conflictingEvent: -1, index: 2, term: 2 };
     const earlyCommit = {
       ...violationDefaults,
       check: 'commitRule',
@@ -492,9 +499,9 @@ const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
       lastIndex: fc.integer({ min: 0, max: 3 }),
       lastTerm: fc.integer({ min: 0, max: 3 }),
       votes: fc.array(fc.integer({ min: 0, max: 2 }), { minLength: size, maxLength: size }),
-      hearsLeader: fc.boolean(),
+      hasRecentLeaderContact: fc.boolean(),
       transferee: fc.constantFrom(0, 0, 0, 1 + (id % size)),
-      sending: fc.constantFrom([], [], [{ to: 1 + (id % size), last: 3, part: 1, of: 4 }]),
+      outgoingSnapshots: fc.constantFrom([], [], [{ to: 1 + (id % size), last: 3, chunkNumber: 1, chunkCount: 4 }]),
     } as const)
     .map((s) => {
       const role = s.status === 'down' ? 'follower' : s.role;
@@ -509,9 +516,9 @@ const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
             ...s,
             role,
             votes: role === 'preCandidate' ? [0, ...votes] : [],
-            hearsLeader: role === 'follower' && s.hearsLeader,
+            hasRecentLeaderContact: role === 'follower' && s.hasRecentLeaderContact,
             transferee: role === 'leader' && s.transferee !== id ? s.transferee : 0,
-            sending: role === 'leader' ? s.sending.filter(({ to }) => to !== id) : [],
+            outgoingSnapshots: role === 'leader' ? s.outgoingSnapshots.filter(({ to }) => to !== id) : [],
           });
     });
 const anyCluster = fc.integer({ min: 1, max: 9 }).chain((size) =>
@@ -527,12 +534,12 @@ describe('in any state', () => {
   test('the text is well formed', () => {
     fc.assert(
       fc.property(anyCluster, (view) => {
-        const { text, support: detail } = headlineOf(view);
+        const { text, detail } = headlineOf(view);
         expect(`${text} ${detail}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
         expect(text).not.toMatch(/\.$/);
         expect(detail).toMatch(/\.$/);
       }),
-      { numRuns: cases(2000) },
+      { numRuns: scaledCaseCount(2000) },
     );
   });
 
@@ -541,7 +548,7 @@ describe('in any state', () => {
       fc.property(anyCluster, (view) => {
         const { text } = headlineOf(view);
         const servers = view.servers.slice(1);
-        const quorum = Math.floor(view.size / 2) + 1;
+        const quorum = Math.floor(view.serverCount / 2) + 1;
         const namedServer = servers.find(({ id }) => text.match(/S\d/)?.[0] === `S${id}`);
         const reachableCount = (a: number) =>
           servers.filter(
@@ -557,14 +564,16 @@ describe('in any state', () => {
           const [, preCandidateId, leaderId] = /^S(\d) .* S(\d) remains/.exec(text)!.map(Number);
           expect(byRole('leader').map(({ id }) => id)).toContain(leaderId);
           expect(byRole('preCandidate').map(({ id }) => id)).toContain(preCandidateId);
-          expect(servers.filter((s) => s.role !== 'leader' && !s.hearsLeader && s.status === 'up').length).toBeLessThan(
-            quorum + view.network.cuts.length,
-          );
+          expect(
+            servers.filter((s) => s.role !== 'leader' && !s.hasRecentLeaderContact && s.status === 'up').length,
+          ).toBeLessThan(quorum + view.network.cuts.length);
         } else if (/transferring leadership/.test(text)) {
           expect(text).toBe(`S${namedServer!.id} is transferring leadership to S${namedServer!.transferee}`);
           expect(namedServer).toMatchObject({ role: 'leader', status: 'up' });
         } else if (/sending a snapshot/.test(text)) {
-          const pendingSnapshots = namedServer!.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
+          const pendingSnapshots = namedServer!.outgoingSnapshots!.filter(
+            ({ to, last: lastIncludedIndex }) => servers[to - 1]!.lastIndex < lastIncludedIndex,
+          );
           expect(pendingSnapshots.length).toBeGreaterThan(0);
           expect(text).toContain(`a snapshot to S${pendingSnapshots[0]!.to},`);
         } else if (/the leader of term/.test(text)) {
@@ -592,7 +601,7 @@ describe('in any state', () => {
           expect(servers.filter(({ status, role }) => status === 'up' && role !== 'follower')).toEqual([]);
         } else expect(text).toMatch(/can’t win/);
       }),
-      { numRuns: cases(4000) },
+      { numRuns: scaledCaseCount(4000) },
     );
   });
 });

@@ -2,7 +2,7 @@
  * The headline: the most important thing to say about a state, with a supporting sentence. It claims only what follows
  * from the state, so it allows for replies that may be in flight.
  */
-import { allVotersIn, membersIn } from '../../raft/core/configuration.ts';
+import { allVotersIn } from '../../raft/core/configuration.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type QuorumStatus } from '../../sim/analysis/quorum-status.ts';
@@ -12,14 +12,15 @@ import { conflictHeadline, conflictDetail } from '../linearizability/conflict-he
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
+import { replicationText } from './replication-headline.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { isBehind, leaderOf, leaderCommitProgress, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
+import { leaderOf, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
 import {
   quorumStatusForServer,
   quorumStatusForCluster,
   type ClusterView,
   isCut,
-  isRuleOff,
+  isRuleDisabled,
   configurationKnownTo,
   type ServerView,
   serversOf,
@@ -30,8 +31,8 @@ import {
 export interface Headline {
   readonly term: Term;
   readonly text: string;
-  readonly support: string;
-  readonly broken: boolean;
+  readonly detail: string;
+  readonly isViolation: boolean;
 }
 
 export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEXT): Headline {
@@ -45,40 +46,50 @@ export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEX
     preVoteHeadline(view, overview, strings) ??
     waitingHeadline(view, overview, strings);
   // The user chooses the next event only at the end of the recorded run. Earlier states get the normal headline.
-  const isUsersTurn = view.manual === true && (view.behind ?? 0) === 0 && !stateHeadline.broken;
-  const result = isUsersTurn ? yourMove(view, overview, stateHeadline, strings) : stateHeadline;
-  return { ...result, support: withPosition(view, result.support, strings) };
+  const isUsersTurn = view.isManualClock === true && (view.timeBeforeEnd ?? 0) === 0 && !stateHeadline.isViolation;
+  const result = isUsersTurn ? manualClockHeadline(view, overview, stateHeadline, strings) : stateHeadline;
+  return { ...result, detail: withPosition(view, result.detail, strings) };
 }
 
 /** Under the manual clock, the headline asks the user to choose, and the supporting line describes the state. */
-function yourMove(view: ClusterView, overview: Overview, { term, text }: Headline, strings: StateMessages): Headline {
-  const { choices } = view;
+function manualClockHeadline(
+  view: ClusterView,
+  overview: Overview,
+  { term, text }: Headline,
+  strings: StateMessages,
+): Headline {
+  const { choiceCount } = view;
   const leader = leaderOf(view);
   // If the leader has entries to commit, saying what it needs is more useful than saying that it is the leader.
   const hasWorkingLeader =
     leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
   const status =
     hasWorkingLeader && leader.lastIndex > leader.commitIndex
-      ? leaderNeeds(view, overview, leader, strings)
+      ? commitRequirementText(view, overview, leader, strings)
       : say`${text}.`;
   return headline(
     term,
-    strings.yourMove(choices),
-    say`${strings.clockStopped} ${choices === 0 ? strings.noChoices : status}`,
+    strings.yourMove(choiceCount),
+    say`${strings.clockStopped} ${choiceCount === 0 ? strings.noChoices : status}`,
   );
 }
 
-function leaderNeeds(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
+function commitRequirementText(
+  view: ClusterView,
+  overview: Overview,
+  leader: ServerView,
+  strings: StateMessages,
+): RichText {
   const progress = leaderCommitProgress(view, leader);
-  return progress.needs === 'copies'
-    ? strings.needsReplicas(leader.id, leader.currentTerm, progress.next, view.size)
-    : replicationText(view, overview, leader, strings);
+  return progress.needs === 'replicas'
+    ? strings.needsReplicas(leader.id, leader.currentTerm, progress.nextToCommit, view.serverCount)
+    : replicationText(view, leader, strings);
 }
 
 /** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
 function withPosition(view: ClusterView, detail: string, strings: StateMessages): string {
-  const { branch, behind: timeBehind = 0, clock } = view;
-  const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.of)} ${detail}`;
+  const { branch, timeBeforeEnd: timeBehind = 0, clock } = view;
+  const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.branchCount)} ${detail}`;
   return timeBehind > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBehind)}` : prefixed;
 }
 
@@ -94,7 +105,7 @@ interface Overview {
   /** The running servers that are requesting pre-votes (PV-1). */
   readonly preCandidates: readonly ServerView[];
   /** Counts the voters that a server can exchange messages with, including itself. */
-  readonly reach: (server: ServerView) => QuorumStatus;
+  readonly reachableVoters: (server: ServerView) => QuorumStatus;
   readonly reachesQuorum: (server: ServerView) => boolean;
   /** Whether the candidate can still win, counting votes that are in flight despite cut links and crashes. */
   readonly mayStillWin: (candidate: ServerView) => boolean;
@@ -106,20 +117,21 @@ function overviewOf(view: ClusterView): Overview {
   const upServers = allServers.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
     upServers.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
-  const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).responding);
+  const reachableVoters = ({ id }: ServerView) =>
+    quorumStatusForServer(view, id, serverReachability(view, id).responding);
   return {
-    votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
+    votesAreFinal: !isRuleDisabled(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
     allServers,
     upServers,
     highestTerm: Math.max(0, ...allServers.map(({ currentTerm }) => currentTerm)),
     leaders: byTerm('leader'),
     candidates: byTerm('candidate'),
     preCandidates: byTerm('preCandidate'),
-    reach,
-    reachesQuorum: (server) => hasQuorum(reach(server)),
+    reachableVoters,
+    reachesQuorum: (server) => hasQuorum(reachableVoters(server)),
     mayStillWin: (candidate) => mayStillWin(view, candidate),
     hasRepliesInFlight: (to) =>
-      view.messages.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteRefused')),
+      view.messagesInFlight.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteRefused')),
   };
 }
 
@@ -127,14 +139,15 @@ function overviewOf(view: ClusterView): Overview {
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
   // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
   // resumed and is about to process its queued messages.
-  // `since` is the time at which the server's status last changed.
-  const hasResumed = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
-  if (view.messagesLeftOut > 0 || hasResumed || isRuleOff(view, 'countsLateVotes')) return true;
+  const hasResumed = serversOf(view).some(
+    ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.clock,
+  );
+  if (view.omittedMessageCount > 0 || hasResumed || isRuleDisabled(view, 'countsLateVotes')) return true;
   const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
-    view.messages.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
+    view.messagesInFlight.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
   const canGrantVote = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
-    const mayVote = votedFor === 0 || isRuleOff(view, 'votesTwice');
+    const mayVote = votedFor === 0 || isRuleDisabled(view, 'votesTwice');
     const getsRequest = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
   };
@@ -147,8 +160,8 @@ function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView):
 const headline = (term: Term, text: RichText, detail: RichText): Headline => ({
   term,
   text: plainText(text),
-  support: plainText(detail),
-  broken: false,
+  detail: plainText(detail),
+  isViolation: false,
 });
 
 function violationHeadline(
@@ -162,15 +175,15 @@ function violationHeadline(
   return {
     term: violation.check === 'electionSafety' ? violation.term : highestTerm,
     text: plainText(strings.violationTitle(strings.violation(violation), name)),
-    support: violationSentence(violation),
-    broken: true,
+    detail: violationSentence(violation),
+    isViolation: true,
   };
 }
 
-function notLinearizableHeadline({ verdict }: ClusterView, { highestTerm }: Overview): Headline | undefined {
-  if (verdict?.kind !== 'notLinearizable') return undefined;
-  const { conflict } = verdict;
-  return { term: highestTerm, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
+function notLinearizableHeadline({ clientVerdict }: ClusterView, { highestTerm }: Overview): Headline | undefined {
+  if (clientVerdict?.kind !== 'notLinearizable') return undefined;
+  const { conflict } = clientVerdict;
+  return { term: highestTerm, text: conflictHeadline(conflict), detail: conflictDetail(conflict), isViolation: true };
 }
 
 /** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
@@ -178,7 +191,7 @@ function noMajorityHeadline(view: ClusterView, overview: Overview, strings: Stat
   const { upServers, highestTerm, leaders, candidates } = overview;
   if (candidates.some(overview.mayStillWin) || upServers.some(overview.reachesQuorum)) return undefined;
   const upStatus = quorumStatusForCluster(view, idsOf(upServers));
-  const text = hasQuorum(upStatus) ? strings.tooFewConnected : strings.tooFewUp(upStatus, view.size);
+  const text = hasQuorum(upStatus) ? strings.tooFewConnected : strings.tooFewUp(upStatus, view.serverCount);
   const [leader] = leaders;
   const detail =
     leader === undefined ? strings.noServerCanWin : strings.noServerCanWinWithLeader(leader.id, leader.currentTerm);
@@ -198,16 +211,20 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   // A leader with a majority matters more than a candidate that can't reach one.
   if (viableRivals.length === 0 && leader !== undefined && overview.reachesQuorum(leader)) return undefined;
 
-  if (isSplit(view, overview, term))
-    return headline(term, strings.split(term), strings.votesEach(contenders.map((server) => tally(view, server))));
+  if (isSplitVote(view, overview, term))
+    return headline(
+      term,
+      strings.splitVote(term),
+      strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server))),
+    );
   const rivals = viableRivals.length > 0 ? viableRivals : contenders;
   const candidate = rivals[0]!;
   const detail = oldLeaderText(view, candidate, leader, strings);
   if (rivals.length > 1)
     return headline(
       term,
-      strings.rivals(idsOf(rivals), rivals.every(hasRequestedVotes)),
-      detail ?? strings.votesEach(contenders.map((server) => tally(view, server))),
+      strings.competingCandidates(idsOf(rivals), rivals.every(hasRequestedVotes)),
+      detail ?? strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server))),
     );
   const candidateText = hasRequestedVotes(candidate)
     ? strings.requestingVotes(candidate.id)
@@ -222,7 +239,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
     return headline(
       term,
       strings.cannotWin(candidate.id, term),
-      strings.rejections(candidate.id, rejecters.length, voters.length, view.size),
+      strings.rejections(candidate.id, rejecters.length, voters.length, view.serverCount),
     );
   const hasReplies =
     candidate.votes.filter((vote) => vote !== 0).length > 1 || overview.hasRepliesInFlight(candidate.id);
@@ -232,7 +249,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
 
 /** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
 const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === 1;
-function tally(view: ClusterView, server: ServerView) {
+function voteTallyOf(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
   const votes = votersFor(server).filter((id) => members.includes(id)).length;
   return { id: server.id, votes, isVoter: members.includes(server.id) };
@@ -243,12 +260,12 @@ function tally(view: ClusterView, server: ServerView) {
  * returns false if a server is in a higher term (its vote is unknown), if a log has an entry from this term (the term
  * had a leader), or if servers use different configurations (a candidate may gain other voters).
  */
-function isSplit(
+function isSplitVote(
   view: ClusterView,
   { allServers, highestTerm, candidates, votesAreFinal }: Overview,
   term: Term,
 ): boolean {
-  if (new Set(view.members?.configurationByServer.slice(1)).size > 1) return false;
+  if (new Set(view.membership?.configurationByServer.slice(1)).size > 1) return false;
   if (term !== highestTerm || !votesAreFinal || allServers.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
     allServers.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
@@ -264,7 +281,7 @@ function isSplit(
 function explainNoMajority(view: ClusterView, server: ServerView, strings: StateMessages): RichText {
   const { reached: reachable, responding } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, reachable);
-  if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
+  if (!hasQuorum(reached)) return strings.reachesTooFew(server.id, reached, view.serverCount);
   const { id, currentTerm, role, votes } = server;
   const unheardServers = serversOf(view).filter(
     (other) => reachable.includes(other.id) && !responding.includes(other.id),
@@ -279,12 +296,12 @@ function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView 
   if (leader === undefined) return undefined;
   if (leader.transferee === rival.id) return strings.transferNote(leader.id, rival.id);
   const isApart = sideOf(view, leader.id) !== sideOf(view, rival.id);
-  const { id, currentTerm, reads, lease } = leader;
-  if (reads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, reads);
-  if (lease !== undefined && lease.ends > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
+  const { id, currentTerm, pendingReads, lease } = leader;
+  if (pendingReads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, pendingReads);
+  if (lease !== undefined && lease.endsAt > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
   return isApart
     ? strings.oldLeaderAcrossPartition(id, currentTerm, view.network.sides.length)
-    : strings.oldLeader(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
+    : strings.oldLeader(id, currentTerm, !isRuleDisabled(view, 'ignoresTermOfReplies'));
 }
 
 function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
@@ -299,7 +316,7 @@ function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMes
     rival === undefined
       ? (membershipActivityOf(view, leader, strings) ?? leaderActivityOf(view, leader, strings))
       : undefined;
-  if (activity !== undefined) return headline(currentTerm, activity.text, activity.support);
+  if (activity !== undefined) return headline(currentTerm, activity.text, activity.detail);
   const isolatedRival = [...candidates, ...preCandidates].find(
     (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !overview.reachesQuorum(server),
   );
@@ -307,27 +324,27 @@ function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMes
     (rival && oldLeaderText(view, leader, rival, strings)) ??
     (isolatedRival && strings.isolatedCandidate(isolatedRival.id, isolatedRival.role === 'preCandidate')) ??
     waitingReads(overview, strings) ??
-    replicationText(view, overview, leader, strings);
+    replicationText(view, leader, strings);
   return headline(currentTerm, strings.isLeaderOf(id, currentTerm), detail);
 }
 
 /** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
 function waitingReads({ leaders, upServers }: Overview, strings: StateMessages): RichText | undefined {
-  const server = [...leaders, ...upServers].find(({ reads }) => reads !== undefined);
-  return server?.reads && strings.readsWait(server.id, server.reads);
+  const server = [...leaders, ...upServers].find(({ pendingReads }) => pendingReads !== undefined);
+  return server?.pendingReads && strings.readsWait(server.id, server.pendingReads);
 }
 
 /** Explains what keeps a leader from committing new entries, or what keeps other servers from replacing it. */
 function explainStuckLeader(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const blockage = rivalsBlockedBy(view, leader);
-  if (blockage !== undefined) return strings.rivalsBlocked(blockage.sticky, leader.id, blockage.rivals);
+  if (blockage !== undefined) return strings.rivalsBlocked(blockage.stickyFollowers, leader.id, blockage.rivals);
   const reason =
-    whyLeaderIsIsolated(view, leader) === 'overtaken'
+    whyLeaderIsIsolated(view, leader) === 'majorityInLaterTerm'
       ? strings.higherTerms(leader.id)
       : explainNoMajority(view, leader, strings);
-  const checksQuorum = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
+  const checksQuorum = view.network.options?.checkQuorum === true && !isRuleDisabled(view, 'leadsUnheard');
   if (checksQuorum) return say`${reason} ${strings.stepsDownSoon(leader.id)}`;
-  return leader.reads ? say`${reason} ${strings.readsWait(leader.id, leader.reads)}` : reason;
+  return leader.pendingReads ? say`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;
 }
 
 /** The headline for when there is no leader and servers are still requesting pre-votes (PV-1). */
@@ -343,44 +360,6 @@ function preVoteHeadline(view: ClusterView, { preCandidates }: Overview, strings
   return headline(preCandidate.currentTerm, strings.requestingPreVotes(ids), detail);
 }
 
-/** Says how far the leader's log is replicated, and what the leader needs to commit more. */
-function replicationText(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
-  const { size } = view;
-  const { id, lastIndex, commitIndex } = leader;
-  if (overview.allServers.every((server) => server.lastIndex === 0)) return strings.noEntries;
-  const progress = leaderCommitProgress(view, leader);
-  switch (progress.needs) {
-    case 'nothing':
-      return followersText(view, leader, strings);
-    case 'unknown':
-      return strings.uncommitted(lastIndex - commitIndex);
-    case 'ownEntry':
-      return strings.needsOwnEntry(id, progress.inherited, size);
-    case 'copies': {
-      const { next: nextEntry, inherited } = progress;
-      return inherited === null ? strings.copies(nextEntry, size) : strings.waitsFor(id, inherited, size, nextEntry);
-    }
-    case 'answers':
-      return strings.awaitingAcknowledgments(progress.next, size, id);
-  }
-}
-
-/** Says which followers don't have the leader's whole log yet. */
-function followersText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
-  const { id, lastIndex, lastTerm } = leader;
-  // The leader sends nothing to servers that are not members.
-  const members = membersIn(configurationKnownTo(view, id).configuration);
-  const memberViews = serversOf(view).filter((server) => members.includes(server.id));
-  const mismatched = memberViews.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
-  if (mismatched.length > 0)
-    return mismatched.every((server) => isBehind(view, leader, server))
-      ? strings.behind(mismatched.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
-      : strings.differ(idsOf(mismatched), id);
-  // `durable.sameTo` is the last index up to which the log on disk matches the log in memory.
-  const stillWriting = memberViews.filter(({ durable }) => durable.sameTo < lastIndex);
-  if (stillWriting.length > 0) return strings.writing(idsOf(stillWriting));
-  return memberViews.length === view.size ? strings.allServersStored : strings.membersStored;
-}
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
 function waitingHeadline(
@@ -388,13 +367,12 @@ function waitingHeadline(
   { allServers, highestTerm }: Overview,
   strings: StateMessages,
 ): Headline {
-  const timerNote = strings.firstTimer(network.options?.preVote === true);
+  const timerNote = strings.firstTimeoutNote(network.options?.preVote === true);
   const [pausedLeader] = allServers
     .filter((server) => server.status === 'paused' && server.role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (pausedLeader === undefined)
-    return headline(highestTerm, highestTerm === 0 ? strings.waiting : strings.noLeader, timerNote);
-  // A stalled server is paused, but its clock keeps running.
-  const { id, currentTerm, stalled } = pausedLeader;
-  return headline(currentTerm, strings.leaderPaused(id, currentTerm, stalled), timerNote);
+    return headline(highestTerm, highestTerm === 0 ? strings.waitingForFirstElection : strings.noLeader, timerNote);
+  const { id, currentTerm, isPausedWithClockRunning } = pausedLeader;
+  return headline(currentTerm, strings.leaderPaused(id, currentTerm, isPausedWithClockRunning), timerNote);
 }

@@ -30,7 +30,7 @@ test.each<[Partial<LastHeard>, string, string]>([
     'pre-candidate in term 3',
   ],
   [
-    { role: 'supporter', lastIndex: 0 },
+    { role: 'preVoteGranter', lastIndex: 0 },
     'The last message from S1 arrived 12 ms ago. S1 granted a pre-vote for term 3.',
     'granted a pre-vote for term 3',
   ],

@@ -11,7 +11,7 @@ import { quorumStatusForServer, type ClusterView, isCut, type ServerView, server
 
 export interface LeaderActivity {
   readonly text: RichText;
-  readonly support: RichText;
+  readonly detail: RichText;
 }
 
 /** Describes a leader that has a majority. Returns undefined if the leader is only replicating its log. */
@@ -29,13 +29,13 @@ function transferActivity(view: ClusterView, { id, lastIndex, transferee = 0 }: 
   if (transferee === 0 || target === undefined) return undefined;
   return {
     text: strings.transferring(id, transferee),
-    support: strings.waitsForTarget(id, transferee, target.lastIndex < lastIndex),
+    detail: strings.waitsForTarget(id, transferee, target.lastIndex < lastIndex),
   };
 }
 
 function snapshotActivity(
   view: ClusterView,
-  { id, lastIndex, snapshotIndex = 0, sending: snapshotTransfers = [] }: ServerView,
+  { id, lastIndex, snapshotIndex = 0, outgoingSnapshots: snapshotTransfers = [] }: ServerView,
   strings: StateMessages,
 ) {
   // `responding` lists the servers that can exchange messages with the leader.
@@ -49,7 +49,7 @@ function snapshotActivity(
   const ids = pendingTransfers.map(({ to }) => to).sort((a, b) => a - b);
   return {
     text: strings.sendsSnapshot(id, ids),
-    support: strings.snapshotCovers(firstTransfer.last, snapshotIndex + 1, lastIndex),
+    detail: strings.snapshotCovers(firstTransfer.last, snapshotIndex + 1, lastIndex),
   };
 }
 
@@ -58,7 +58,7 @@ function preVoteActivity(view: ClusterView, { id, currentTerm }: ServerView, str
   const rival = rivalsOf(view).find((server) => {
     return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
   });
-  return rival && { text: strings.remainsLeader(id, rival.id), support: strings.tooFewPreVotes(rival.id) };
+  return rival && { text: strings.remainsLeader(id, rival.id), detail: strings.tooFewPreVotes(rival.id) };
 }
 
 /** Returns the candidates and pre-candidates that can exchange messages with a majority. */
@@ -79,7 +79,7 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
   const stickyFollowers = serversOf(view).filter((server) => {
     return (
       server.status === 'up' &&
-      server.hearsLeader === true &&
+      server.hasRecentLeaderContact === true &&
       server.currentTerm === currentTerm &&
       !isCut(view, id, server.id)
     );
@@ -87,7 +87,7 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
   const rivals = rivalsOf(view).filter((rival) => isBlocked(view, rival));
   return stickyFollowers.length === 0 || rivals.length === 0
     ? undefined
-    : { sticky: idsOf(stickyFollowers), rivals: idsOf(rivals) };
+    : { stickyFollowers: idsOf(stickyFollowers), rivals: idsOf(rivals) };
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
@@ -98,9 +98,9 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
 function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
   const reachableServers = serverReachability(view, rival.id).responding;
-  const possibleVoters = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
+  const possibleVoters = serversOf(view).filter(({ id, role, hasRecentLeaderContact = false }) => {
     // In `votes`, 1 means that the vote was granted.
-    return rival.votes[id] === 1 || (reachableServers.includes(id) && role !== 'leader' && !hearsLeader);
+    return rival.votes[id] === 1 || (reachableServers.includes(id) && role !== 'leader' && !hasRecentLeaderContact);
   });
   return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(possibleVoters)));
 }

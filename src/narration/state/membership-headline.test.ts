@@ -19,9 +19,9 @@ const sharedConfiguration = (
   index = 0,
   change: MembershipView['change'] = null,
 ): MembershipView => ({
-  now: configuration,
+  current: configuration,
   configurationByServer: [-1, ...Array<number>(size).fill(0)],
-  known: [{ index, configuration }],
+  configurationsInUse: [{ index, configuration }],
   change,
 });
 
@@ -29,7 +29,7 @@ const leader = (id: number, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm: 2, votedFor: id, commitIndex });
 const followers = (...ids: readonly number[]) => ids.map((id) => server(id, { currentTerm: 2 }));
 const headlineText = (view: ClusterView) => {
-  const { text, support: detail } = headlineOf(view);
+  const { text, detail } = headlineOf(view);
   return `${text}. ${detail}`;
 };
 
@@ -39,7 +39,7 @@ test('in joint consensus, an entry needs two majorities, and the headline names 
   const configuration = configurationOf([3, 4, 5], { outgoing: [1, 2, 3] });
   const headlineFor = (...logs: readonly string[]) =>
     headlineText(
-      cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { members: sharedConfiguration(configuration, 5, 2), logs }),
+      cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { membership: sharedConfiguration(configuration, 5, 2), logs }),
     );
   expect(headlineFor('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 still needs a majority of C_new. ${JOINT_NOTE}`);
   expect(headlineFor('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 still needs a majority of C_old. ${JOINT_NOTE}`);
@@ -56,13 +56,15 @@ test('learners and removed servers do not count toward a majority', () => {
   const servers = [leader(1), ...followers(2, 3, 4, 5)];
   const logs = ['2', '2', '', '2', '2'];
   expect(
-    headlineText(cluster(servers, { members: sharedConfiguration(configuration, 5), logs: ['2', '', '', '2', '2'] })),
+    headlineText(
+      cluster(servers, { membership: sharedConfiguration(configuration, 5), logs: ['2', '', '', '2', '2'] }),
+    ),
   ).toBe('S1 is the leader of term 2. Entry 1 is stored on 1 of 3 voters.');
-  expect(headlineText(cluster(servers, { members: sharedConfiguration(configuration, 5), logs }))).toMatch(
+  expect(headlineText(cluster(servers, { membership: sharedConfiguration(configuration, 5), logs }))).toMatch(
     /stored on 2 of 3 voters, but S1/,
   );
   const minority = [leader(1), ...[2, 3].map((id) => server(id, { status: 'down' })), ...followers(4, 5)];
-  expect(headlineText(cluster(minority, { members: sharedConfiguration(configuration, 5) }))).toMatch(
+  expect(headlineText(cluster(minority, { membership: sharedConfiguration(configuration, 5) }))).toMatch(
     /^No majority: only 1 of 3 voters is up\./,
   );
 });
@@ -70,11 +72,13 @@ test('learners and removed servers do not count toward a majority', () => {
 test('a removed leader remains leader until the change is committed', () => {
   const servers = [leader(1, 3), ...followers(2, 3, 4)];
   const logs = Array<string>(4).fill('2 2 2 2');
-  expect(headlineText(cluster(servers, { members: sharedConfiguration(configurationOf([2, 3, 4]), 4, 4), logs }))).toBe(
+  expect(
+    headlineText(cluster(servers, { membership: sharedConfiguration(configurationOf([2, 3, 4]), 4, 4), logs })),
+  ).toBe(
     'S1 is still the leader but is not in the new configuration. S1 will step down when its commitIndex reaches configuration entry 4.',
   );
   const demotedMembership = sharedConfiguration(configurationOf([2, 3, 4], { learners: [1] }), 4, 4);
-  expect(headlineText(cluster(servers, { members: demotedMembership, logs }))).toMatch(
+  expect(headlineText(cluster(servers, { membership: demotedMembership, logs }))).toMatch(
     /^S1 is still the leader but is only a learner in the new configuration\./,
   );
 });
@@ -83,15 +87,21 @@ test('names the servers that are catching up, and what a change is waiting for',
   const configuration = configurationOf([1, 2, 3]);
   const targetConfigurations = [configurationOf([1, 2, 3, 4])];
   const headlineFor = (change: Partial<NonNullable<MembershipView['change']>>) => {
-    const pendingChange = { leader: 1, wanted: targetConfigurations, catchUp: null, waitsFor: null, ...change };
+    const pendingChange = {
+      leader: 1,
+      requestedConfigurations: targetConfigurations,
+      catchUp: null,
+      waitsFor: null,
+      ...change,
+    };
     return headlineText(
       cluster([leader(1), ...followers(2, 3, 4)], {
-        members: sharedConfiguration(configuration, 4, 5, pendingChange),
+        membership: sharedConfiguration(configuration, 4, 5, pendingChange),
         logs: ['2', '2', '2'],
       }),
     );
   };
-  expect(headlineFor({ catchUp: { servers: [4], round: 2, upTo: 7 }, waitsFor: 'MC-7' })).toBe(
+  expect(headlineFor({ catchUp: { servers: [4], round: 2, targetIndex: 7 }, waitsFor: 'MC-7' })).toBe(
     'S4 is catching up before becoming a voter. In catch-up round 2, S1 is replicating its log up to index 7.',
   );
   expect(headlineFor({ waitsFor: 'MC-4' })).toBe(
@@ -102,7 +112,7 @@ test('names the servers that are catching up, and what a change is waiting for',
 
 test('a removed candidate cannot count its own vote', () => {
   const servers = [candidate(1, 3, [1, 1, 0]), ...followers(2, 3)];
-  expect(headlineText(cluster(servers, { members: sharedConfiguration(configurationOf([2, 3]), 3) }))).toBe(
+  expect(headlineText(cluster(servers, { membership: sharedConfiguration(configurationOf([2, 3]), 3) }))).toBe(
     'Election: S1 needs 1 more vote. S1 has 1 of the 2 votes it needs. S1 is not a voter, so its own vote doesn’t count.',
   );
 });

@@ -26,7 +26,7 @@ function selfRemovalActivity(
   if (isVoterIn(configuration, id) || index <= commitIndex) return undefined;
   return {
     text: strings.removedLeader(id, configuration.learners.includes(id)),
-    support: strings.untilCommitted(id, index),
+    detail: strings.stepsDownOnCommit(id, index),
   };
 }
 
@@ -38,38 +38,36 @@ function jointConsensusActivity(
 ): LeaderActivity | undefined {
   const { configuration } = configurationKnownTo(view, leader.id);
   const progress = leaderCommitProgress(view, leader);
-  // `copies` means that the leader needs more replicas of the entry `progress.next`.
-  if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
-  const { index } = progress.next;
+  if (!isJoint(configuration) || progress.needs !== 'replicas') return undefined;
+  const { index } = progress.nextToCommit;
   const rowsWithoutMajority = quorumRows(configuration, serversStoringEntryAt(view, leader.id, index)).filter(
-    (row) => row.agreed.length < row.needed,
+    (row) => row.agreeingServers.length < row.quorumSize,
   );
   const group =
     rowsWithoutMajority.length === 1 && rowsWithoutMajority[0]!.group !== 'all'
       ? rowsWithoutMajority[0]!.group
       : 'both';
-  return { text: strings.waitsForGroup(index, group), support: strings.jointConsensusNote };
+  return { text: strings.needsJointMajority(index, group), detail: strings.jointConsensusNote };
 }
 
 /** Says what a requested change is waiting for before it can start. */
 function pendingChangeActivity(
-  { members }: ClusterView,
+  { membership }: ClusterView,
   { id }: ServerView,
   strings: StateMessages,
 ): LeaderActivity | undefined {
-  const change = members?.change;
+  const change = membership?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;
-  // `upTo` is the index that the new servers must reach in this round.
   if (catchUp !== null)
-    return { text: strings.catchesUp(catchUp.servers), support: strings.round(id, catchUp.round, catchUp.upTo) };
+    return { text: strings.catchingUp(catchUp.servers), detail: strings.round(id, catchUp.round, catchUp.targetIndex) };
   // MC-4 waits for the previous change to be committed, and MC-5 for an entry from the leader's own term.
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
     text: strings.changeWaits,
-    support:
+    detail:
       waitsFor === 'MC-4'
-        ? strings.waitsForConfiguration(configurationKnownTo({ members, size: 0 }, id).index)
+        ? strings.waitsForConfiguration(configurationKnownTo({ membership, serverCount: 0 }, id).index)
         : strings.waitsForOwnTermEntry(id),
   };
 }

@@ -10,7 +10,7 @@ const lastMessage = (changes: Partial<LastHeard>): LastHeard => ({
 const viewer = { id: 3, role: 'follower', status: 'up', currentTerm: 1, leaderId: 1 } as const;
 
 test('names the leader that a follower hears from', () => {
-  const { term, text, support: detail } = perspectiveHeadline(viewer, [lastMessage({})], 1000);
+  const { term, text, detail } = perspectiveHeadline(viewer, [lastMessage({})], 1000);
   expect([term, text]).toEqual([1, 'S3’s view: S1 is the leader of term 1']);
   expect(detail).toContain('S1');
 });
@@ -29,7 +29,7 @@ test('describes only the server itself if it has received no messages', () => {
   const noMessages = [lastMessage({ event: NO_EVENT })];
   expect(perspectiveHeadline({ ...viewer, leaderId: 0 }, noMessages, 1000)).toMatchObject({
     text: 'S3 hasn’t received any messages',
-    support: '',
+    detail: '',
   });
   expect(perspectiveHeadline({ ...viewer, role: 'candidate' }, noMessages, 1000).text).toContain(
     'it is a candidate in term 1',

@@ -10,13 +10,13 @@ import type { ServerView } from './cluster-view.ts';
 export const PERSPECTIVE_TEXT = {
   viewOf: (id: number, belief: RichText): RichText => say`${S(id)}’s view: ${belief}`,
   isLeaderOf: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
-  itself: {
+  ownRole: {
     leader: (term: number): RichText => say`it is the leader of term ${T(term)}`,
     preCandidate: (term: number): RichText => say`it is requesting pre-votes for term ${T(term + 1)}`,
     candidate: (term: number): RichText => say`it is a candidate in term ${T(term)}`,
   },
   noLeader: (term: number): RichText => say`it doesn’t know of a leader in term ${T(term)}`,
-  heardNothing: (id: number): RichText => say`${S(id)} hasn’t received any messages`,
+  noMessagesReceived: (id: number): RichText => say`${S(id)} hasn’t received any messages`,
   notRunning: (id: number, status: 'down' | 'paused'): RichText =>
     say`${S(id)} is ${status} and isn’t processing messages`,
 };
@@ -37,15 +37,17 @@ export function perspectiveHeadline(
   const receivedMessages = lastMessages.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
     if (status !== 'up') return strings.notRunning(id, status);
-    if (role !== 'follower') return strings.viewOf(id, strings.itself[role](currentTerm));
+    if (role !== 'follower') return strings.viewOf(id, strings.ownRole[role](currentTerm));
     if (leaderId !== 0) return strings.viewOf(id, strings.isLeaderOf(leaderId, currentTerm));
-    return receivedMessages.length === 0 ? strings.heardNothing(id) : strings.viewOf(id, strings.noLeader(currentTerm));
+    return receivedMessages.length === 0
+      ? strings.noMessagesReceived(id)
+      : strings.viewOf(id, strings.noLeader(currentTerm));
   };
   const [newestMessage] = receivedMessages;
   return {
     term: currentTerm,
     text: plainText(text()),
-    support: newestMessage ? plainText(lastHeardText(newestMessage, now)) : '',
-    broken: false,
+    detail: newestMessage ? plainText(lastHeardText(newestMessage, now)) : '',
+    isViolation: false,
   };
 }

@@ -14,8 +14,8 @@ import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, vo
 const groupSuffix = (group: QuorumStatus['group']): string =>
   group === undefined ? '' : ` in the ${group} configuration`;
 
-const votesOf = ({ agreed, needed, group }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
-  `${STATE_TEXT.votesNeeded({ agreed, needed }, noun)}${groupSuffix(group)}`;
+const votesOf = ({ agreedCount, needed, group }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
+  `${STATE_TEXT.votesNeeded({ agreedCount, needed }, noun)}${groupSuffix(group)}`;
 
 export const SPOKEN_TEXT = {
   servers: STATE_TEXT.servers,
@@ -28,10 +28,10 @@ export const SPOKEN_TEXT = {
   candidate: (id: ServerId, votes: QuorumStatus): string => `S${id} is a candidate and has ${votesOf(votes, 'vote')}.`,
   preCandidate: (id: ServerId, votes: QuorumStatus): string =>
     `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
-  heard: (id: ServerId, { agreed, of: total, needed, group }: QuorumStatus): string =>
-    `S${id} has recently heard from ${agreed} of ${total} ${plural(total, 'voter', 'voters')}${groupSuffix(group)} and needs ${needed} for a quorum.`,
+  recentContact: (id: ServerId, { agreedCount, voterCount: total, needed, group }: QuorumStatus): string =>
+    `S${id} has recently heard from ${agreedCount} of ${total} ${plural(total, 'voter', 'voters')}${groupSuffix(group)} and needs ${needed} for a quorum.`,
   transferring: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
-  sends: (id: ServerId, to: ServerId, chunkNumber: number, total: number): string =>
+  sendingChunk: (id: ServerId, to: ServerId, chunkNumber: number, total: number): string =>
     `S${id} is sending snapshot chunk ${chunkNumber} of ${total} to S${to}.`,
   leader: (
     id: ServerId,
@@ -45,11 +45,11 @@ export const SPOKEN_TEXT = {
   paused: (ids: RichText, isSingle: boolean): RichText => say`${ids} ${isSingle ? 'is' : 'are'} paused.`,
   partition: (sides: readonly RichText[]): RichText =>
     say`The network is partitioned into ${sides.length} groups: ${sides.flatMap((side, i) => (i === 0 ? side : ['; ', ...side]))}.`,
-  cuts: (count: number): string => `${count} ${plural(count, 'one-way link is', 'one-way links are')} cut.`,
+  cutLinks: (count: number): string => `${count} ${plural(count, 'one-way link is', 'one-way links are')} cut.`,
   inFlight: (count: number): string =>
     count === 0 ? 'No messages are in flight.' : `${count} ${plural(count, 'message is', 'messages are')} in flight.`,
-  safe: 'All safety properties hold.',
-  unsafe: (properties: readonly string[]): string => `The run violates ${formatList(properties, 'and')}.`,
+  noViolations: 'All safety properties hold.',
+  violations: (properties: readonly string[]): string => `The run violates ${formatList(properties, 'and')}.`,
 };
 export type SpokenMessages = typeof SPOKEN_TEXT;
 
@@ -64,38 +64,47 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
     allServers.filter((server) => server.status === status).map(({ id }) => id);
   const [downIds, pausedIds] = [idsOf('down'), idsOf('paused')];
   const { sides, cuts } = view.network;
-  const { branch, behind: timeBehind = 0 } = view;
+  const { branch, timeBeforeEnd: timeBehind = 0 } = view;
   const votesFor = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
-  const messageCount = view.messages.length + view.messagesLeftOut;
+  const messageCount = view.messagesInFlight.length + view.omittedMessageCount;
 
   return [
     strings.time(formatClock(view.clock), view.playing),
     ...(branch === undefined ? [] : [strings.branch(branch.number, branch.name)]),
     ...(timeBehind > 0 ? [strings.recordedUpTo(formatClock(view.clock + timeBehind))] : []),
-    ...(view.manual === true ? [strings.manualClock] : []),
+    ...(view.isManualClock === true ? [strings.manualClock] : []),
     strings.highestTerm(highestTerm),
     ...candidates.map((server) => strings.candidate(server.id, votesFor(server))),
     ...preCandidates.map((server) => strings.preCandidate(server.id, votesFor(server))),
     ...leaders.flatMap((server) => {
-      const { id, status, currentTerm, heard: heardServers, transferee = 0, sending: snapshotTransfers = [] } = server;
+      const {
+        id,
+        status,
+        currentTerm,
+        respondedServers: heardServers,
+        transferee = 0,
+        outgoingSnapshots: snapshotTransfers = [],
+      } = server;
       const limitation =
         status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can’t commit new entries';
       return [
         strings.leader(id, currentTerm, currentTerm < highestTerm, limitation),
-        ...(heardServers ? [strings.heard(id, quorumStatusForServer(view, id, heardServers))] : []),
+        ...(heardServers ? [strings.recentContact(id, quorumStatusForServer(view, id, heardServers))] : []),
         ...(transferee === 0 ? [] : [strings.transferring(id, transferee)]),
-        ...snapshotTransfers.map(({ to, part: chunkNumber, of: total }) => strings.sends(id, to, chunkNumber, total)),
+        ...snapshotTransfers.map(({ to, chunkNumber, chunkCount: total }) =>
+          strings.sendingChunk(id, to, chunkNumber, total),
+        ),
       ];
     }),
     ...(leaders.length === 0 && candidates.length === 0 ? [strings.noLeader] : []),
     ...(downIds.length > 0 ? [plainText(strings.down(strings.servers(downIds), downIds.length === 1))] : []),
     ...(pausedIds.length > 0 ? [plainText(strings.paused(strings.servers(pausedIds), pausedIds.length === 1))] : []),
     ...(sides.length > 1 ? [plainText(strings.partition(sides.map(strings.servers)))] : []),
-    ...(sides.length < 2 && cuts.length > 0 ? [strings.cuts(cuts.length)] : []),
+    ...(sides.length < 2 && cuts.length > 0 ? [strings.cutLinks(cuts.length)] : []),
     strings.inFlight(messageCount),
     view.violations.length === 0
-      ? strings.safe
-      : strings.unsafe([...new Set(view.violations.map(({ check }) => checkName(check)))]),
-    ...(view.verdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
+      ? strings.noViolations
+      : strings.violations([...new Set(view.violations.map(({ check }) => checkName(check)))]),
+    ...(view.clientVerdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
   ].join(' ');
 }

@@ -4,15 +4,15 @@ import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import type { EntryReplication } from '../../sim/analysis/commit-progress.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
-import { formatClock, formatSpan } from '../core/numbers.ts';
-import { listOf, lowercaseFirst, type RichText, S, say, T } from '../core/parts.ts';
+import { formatClock, formatDuration } from '../core/numbers.ts';
+import { joinList, lowercaseFirst, type RichText, S, say, T } from '../core/parts.ts';
 import type { ServerView } from './cluster-view.ts';
 import { violationText } from '../safety/violation-text.ts';
 
 /** Longer lists of servers are replaced by their count. */
 const MAX_NAMED_SERVERS = 4;
 
-const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
+const servers = (ids: readonly ServerId[]): RichText => joinList(ids.map(S), 'and');
 const namesOrCount = (ids: readonly ServerId[]): RichText =>
   ids.length <= MAX_NAMED_SERVERS ? servers(ids) : [`${ids.length} servers`];
 const isOrAre = (ids: readonly ServerId[]): string => plural(ids.length, 'is', 'are');
@@ -24,25 +24,22 @@ const stillLeaderText = (id: ServerId, term: Term): RichText =>
 /** Returns a note that explains how a candidate that has voted for itself can have no votes, or '' if it has some. */
 const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
 
-/**
- * `agreed` is the number of servers counted so far. During joint consensus, `group` names the configuration that the
- * count is about.
- */
-type VoteCount = Pick<QuorumStatus, 'agreed' | 'needed' | 'group'>;
+/** During joint consensus, `group` names the configuration that the count is about. */
+type VoteCount = Pick<QuorumStatus, 'agreedCount' | 'needed' | 'group'>;
 
 /**
  * Formats a count: "2 of the 3 votes it needs" or "1 of the 2 pre-votes it needs from C_old". `isPlural` makes it "they
  * need".
  */
-function votesNeeded({ agreed, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', isPlural = false): string {
+function votesNeeded({ agreedCount, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', isPlural = false): string {
   const count =
     needed === 1
-      ? `${agreed === 0 ? 'not yet received ' : ''}the one ${noun}`
-      : `${agreed === 0 ? 'none' : agreed} of the ${needed} ${noun}s`;
+      ? `${agreedCount === 0 ? 'not yet received ' : ''}the one ${noun}`
+      : `${agreedCount === 0 ? 'none' : agreedCount} of the ${needed} ${noun}s`;
   return `${count} ${isPlural ? 'they need' : 'it needs'}${group === undefined ? '' : ` from C_${group}`}`;
 }
 
-type Reads = NonNullable<ServerView['reads']>;
+type Reads = NonNullable<ServerView['pendingReads']>;
 function readsWait({ count, waitsFor, readIndex }: Reads): string {
   const waitDescriptions = {
     commit: 'an entry from the leader’s term to be committed',
@@ -59,7 +56,7 @@ const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, $
  * consensus.
  */
 const quorumNoun = (
-  { of: total, group }: Pick<QuorumStatus, 'of' | 'group'>,
+  { voterCount: total, group }: Pick<QuorumStatus, 'voterCount' | 'group'>,
   clusterSize: number,
   count = total,
 ): string =>
@@ -67,12 +64,15 @@ const quorumNoun = (
     ? plural(count, 'server', 'servers')
     : `${plural(count, 'voter', 'voters')}${group === undefined ? '' : ` in C_${group}`}`;
 /** Formats a count: "2 of 5 servers", "1 of 3 voters in C_old" or "the only server". */
-const formatShare = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, clusterSize: number): string =>
-  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${quorumNoun(count, clusterSize)}`;
+const formatCountOfTotal = (
+  count: Pick<QuorumStatus, 'agreedCount' | 'voterCount' | 'group'>,
+  clusterSize: number,
+): string =>
+  `${count.agreedCount === 1 && count.voterCount === 1 ? 'the only' : `${count.agreedCount} of ${count.voterCount}`} ${quorumNoun(count, clusterSize)}`;
 const storageText = (entry: EntryReplication, clusterSize: number): string =>
-  entry.agreed === 0
+  entry.agreedCount === 0
     ? `hasn’t been written to disk by any ${quorumNoun(entry, clusterSize, 1)} yet`
-    : `is stored on ${formatShare(entry, clusterSize)}`;
+    : `is stored on ${formatCountOfTotal(entry, clusterSize)}`;
 const olderEntryText = (entry: EntryReplication, clusterSize: number): RichText =>
   say`Entry ${entry.index} from term ${T(entry.term)} ${storageText(entry, clusterSize)}`;
 const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
@@ -110,9 +110,9 @@ export const STATE_TEXT = {
   violationTitle: (description: RichText, name = 'Safety'): RichText =>
     say`${name} violation: ${lowercaseFirst(description)}`,
   tooFewUp: (upStatus: QuorumStatus, clusterSize: number): RichText =>
-    upStatus.agreed === 0
+    upStatus.agreedCount === 0
       ? say`No majority: no ${quorumNoun(upStatus, clusterSize, 1)} is up`
-      : say`No majority: only ${formatShare(upStatus, clusterSize)} ${plural(upStatus.agreed, 'is', 'are')} up`,
+      : say`No majority: only ${formatCountOfTotal(upStatus, clusterSize)} ${plural(upStatus.agreedCount, 'is', 'are')} up`,
   tooFewConnected: say`No majority: too few servers can reach each other`,
   noServerCanWin: say`No server can win an election.`,
   noServerCanWinWithLeader: (leader: ServerId, term: Term): RichText =>
@@ -121,37 +121,37 @@ export const STATE_TEXT = {
   requestingVotes: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
   /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
   startingElection: (id: ServerId): RichText => say`${S(id)} is starting an election`,
-  needsMoreVotes: (id: ServerId, { agreed, needed }: QuorumStatus): RichText =>
-    say`Election: ${S(id)} needs ${needed - agreed} more ${plural(needed - agreed, 'vote', 'votes')}`,
+  needsMoreVotes: (id: ServerId, { agreedCount, needed }: QuorumStatus): RichText =>
+    say`Election: ${S(id)} needs ${needed - agreedCount} more ${plural(needed - agreedCount, 'vote', 'votes')}`,
   /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
-  rivals: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
+  competingCandidates: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
     say`Election: ${namesOrCount(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
   cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
   rejections: (id: ServerId, rejections: number, total: number, clusterSize: number): RichText =>
-    say`${S(id)}’s RequestVote was rejected by ${formatShare({ agreed: rejections, of: total }, clusterSize)}.`,
-  split: (term: Term): RichText => say`Split vote in term ${T(term)}`,
-  votesEach: (tallies: readonly Tally[]): RichText => {
+    say`${S(id)}’s RequestVote was rejected by ${formatCountOfTotal({ agreedCount: rejections, voterCount: total }, clusterSize)}.`,
+  splitVote: (term: Term): RichText => say`Split vote in term ${T(term)}`,
+  votesPerCandidate: (tallies: readonly Tally[]): RichText => {
     const [first, ...rest] = tallies;
     if (rest.length > 0 && rest.every((other) => other.votes === first!.votes))
       return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ isVoter }) => isVoter) ? noVotesNote(first!.votes) : ''}`;
     const tallyTexts = tallies.map(
       (tally, i) => say`${S(tally.id)} has ${i === 0 ? votes(tally.votes) : tally.votes || 'none'}`,
     );
-    return say`${listOf(tallyTexts, 'and')}.`;
+    return say`${joinList(tallyTexts, 'and')}.`;
   },
   /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count (MC-10). */
   votesSoFar: (id: ServerId, votes: QuorumStatus, isVoter: boolean): RichText =>
     isVoter
-      ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? noVotesNote(votes.agreed) : ''}`
+      ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? noVotesNote(votes.agreedCount) : ''}`
       : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
-  reaches: (id: ServerId, reach: QuorumStatus, clusterSize: number): RichText =>
-    reach.group === undefined && reach.of === clusterSize
-      ? reach.agreed === 1
+  reachesTooFew: (id: ServerId, reach: QuorumStatus, clusterSize: number): RichText =>
+    reach.group === undefined && reach.voterCount === clusterSize
+      ? reach.agreedCount === 1
         ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${clusterSize} servers.`
-        : say`${S(id)} can reach only ${formatShare(reach, clusterSize)}, including itself, but it needs ${reach.needed}.`
-      : reach.agreed === 0
+        : say`${S(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, including itself, but it needs ${reach.needed}.`
+      : reach.agreedCount === 0
         ? say`${S(id)} can’t reach any ${quorumNoun(reach, clusterSize, 1)}.`
-        : say`${S(id)} can reach only ${formatShare(reach, clusterSize)}, but it needs ${reach.needed}.`,
+        : say`${S(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, but it needs ${reach.needed}.`,
   /** The server's messages reach `ids`, but the links back are cut. `haveVoted` is true if they all voted for it. */
   repliesBlocked: (id: ServerId, ids: readonly ServerId[], haveVoted: boolean): RichText =>
     say`${namesOrCount(ids)} ${haveVoted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${haveVoted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
@@ -218,11 +218,11 @@ export const STATE_TEXT = {
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
     say`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: say`All logs are empty.`,
-  copies: (entry: EntryReplication, clusterSize: number): RichText =>
+  entryReplicas: (entry: EntryReplication, clusterSize: number): RichText =>
     say`Entry ${entry.index} ${storageText(entry, clusterSize)}.`,
   needsOwnEntry: (leader: ServerId, olderEntry: EntryReplication, clusterSize: number): RichText =>
     say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
-  waitsFor: (
+  waitsForOwnTermMajority: (
     leader: ServerId,
     olderEntry: EntryReplication,
     clusterSize: number,
@@ -230,40 +230,42 @@ export const STATE_TEXT = {
   ): RichText =>
     say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
   awaitingAcknowledgments: (entry: EntryReplication, clusterSize: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatShare(entry, clusterSize) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
+    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatCountOfTotal(entry, clusterSize) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.voterCount === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
-  writing: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
+  writingToDisk: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
   allServersStored: say`Every server has stored every entry.`,
   membersStored: say`Every member of the cluster has stored every entry.`,
-  behind: (laggingServers: readonly { readonly id: ServerId; readonly missing: number }[]): RichText => {
+  followersBehind: (
+    laggingServers: readonly { readonly id: ServerId; readonly missingEntryCount: number }[],
+  ): RichText => {
     const [first, ...rest] = laggingServers;
     return rest.length === 0
-      ? say`${S(first!.id)} is ${pluralize(first!.missing, 'entry', 'entries')} behind the leader.`
+      ? say`${S(first!.id)} is ${pluralize(first!.missingEntryCount, 'entry', 'entries')} behind the leader.`
       : say`${servers(laggingServers.map(({ id }) => id))} are behind the leader.`;
   },
-  differ: (ids: readonly ServerId[], leader: ServerId): RichText =>
+  logsDiffer: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
       ? say`${servers(ids)}’s log differs from ${S(leader)}’s.`
       : say`The logs of ${servers(ids)} differ from ${S(leader)}’s log.`,
-  waiting: say`Waiting for the first election`,
+  waitingForFirstElection: say`Waiting for the first election`,
   noLeader: say`The cluster has no leader`,
-  firstTimer: (hasPreVote: boolean): RichText =>
+  firstTimeoutNote: (hasPreVote: boolean): RichText =>
     say`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
   /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
-  waitsForGroup: (index: Index, group: 'old' | 'new' | 'both'): RichText =>
+  needsJointMajority: (index: Index, group: 'old' | 'new' | 'both'): RichText =>
     say`Entry ${index} still needs ${group === 'both' ? 'majorities of both C_old and C_new' : `a majority of C_${group}`}`,
   jointConsensusNote,
   /** For a leader that is removing or demoting itself (MC-9). */
   removedLeader: (id: ServerId, isLearner: boolean): RichText =>
     say`${S(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
-  untilCommitted: (id: ServerId, index: Index): RichText =>
+  stepsDownOnCommit: (id: ServerId, index: Index): RichText =>
     say`${S(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
-  catchesUp: (ids: readonly ServerId[]): RichText =>
+  catchingUp: (ids: readonly ServerId[]): RichText =>
     say`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
-  round: (leader: ServerId, round: number, targetIndex: Index): RichText =>
-    say`In catch-up round ${round}, ${S(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
+  round: (leader: ServerId, catchUpRound: number, targetIndex: Index): RichText =>
+    say`In catch-up round ${catchUpRound}, ${S(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
   changeWaits: say`The next membership change can’t start yet`,
   waitsForConfiguration: (index: Index): RichText =>
     say`The leader’s commitIndex must first reach configuration entry ${index}.`,
@@ -279,7 +281,7 @@ export const STATE_TEXT = {
   clockStopped: say`The clock is stopped.`,
   noChoices: say`Resume or restart a server to continue.`,
   needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, clusterSize: number): RichText =>
-    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatShare({ ...entry, agreed: entry.needed }, clusterSize)}.`,
+    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
@@ -289,26 +291,26 @@ export const STATE_TEXT = {
   noVotesNote,
 
   /** The parts of accessible names. */
-  names: {
+  nameParts: {
     role: { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
     status: { up: '', down: 'down', paused: 'paused', stalled: 'stalled' },
     reads: readsWait,
     clockRate: (percent: number): string => `clock speed ${percent}%`,
-    asks: { read: 'Client read', session: 'Session request' },
+    clientRequestKind: { read: 'Client read', session: 'Session request' },
     term: (term: Term): string => `term ${term}`,
     votes: (count: number, needed: number): string =>
       `${count} of ${needed} required ${plural(needed, 'vote', 'votes')}`,
     preVotes: (count: number, needed: number): string =>
       `${count} of ${needed} required ${plural(needed, 'pre-vote', 'pre-votes')}`,
-    heard: (count: number, needed: number): string =>
+    recentContact: (count: number, needed: number): string =>
       `recently heard from ${pluralize(count, 'server', 'servers')} (needs ${needed})`,
     transferring: (to: ServerId): string => `transferring leadership to S${to}`,
-    sends: (to: ServerId, chunkNumber: number, total: number): string =>
+    sendingChunk: (to: ServerId, chunkNumber: number, total: number): string =>
       `sending snapshot chunk ${chunkNumber} of ${total} to S${to}`,
     votedFor: (id: ServerId): string => `voted for S${id}`,
-    timer: (percent: number): string => `${percent}% of election timeout left`,
-    logTo: (index: Index): string => (index === 0 ? 'empty log' : `last log index ${index}`),
-    committedTo: (index: Index): string => `commitIndex ${index}`,
+    timeoutLeft: (percent: number): string => `${percent}% of election timeout left`,
+    lastLogIndex: (index: Index): string => (index === 0 ? 'empty log' : `last log index ${index}`),
+    commitIndex: (index: Index): string => `commitIndex ${index}`,
     message: messageKinds,
     fromTo: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
     client: (id?: number): string => (id === undefined ? 'a client' : `client ${id}`),
@@ -325,7 +327,7 @@ export const STATE_TEXT = {
 export type StateMessages = typeof STATE_TEXT;
 
 function spokenSpan(span: Micros): string {
-  const [value, unit] = formatSpan(span).split(' ');
+  const [value, unit] = formatDuration(span).split(' ');
   const name = unit === 'ms' ? 'millisecond' : 'second';
   return `${value} ${value === '1' ? name : `${name}s`}`;
 }

@@ -5,7 +5,7 @@ export function server(id: number, overrides: Partial<ServerView> = {}): ServerV
   return {
     id,
     status: 'up',
-    since: 0,
+    statusChangedAt: 0,
     role: 'follower',
     currentTerm: 0,
     votedFor: 0,
@@ -13,7 +13,7 @@ export function server(id: number, overrides: Partial<ServerView> = {}): ServerV
     lastIndex: 0,
     lastTerm: 0,
     votes: [],
-    durable: { sameTo: 0 },
+    durable: { lastIndexMatchingMemory: 0 },
     ...overrides,
   };
 }
@@ -45,12 +45,17 @@ export function cluster(
     const log = terms[i];
     return log === undefined
       ? serverView
-      : { ...serverView, lastIndex: log.length, lastTerm: log.at(-1) ?? 0, durable: { sameTo: log.length } };
+      : {
+          ...serverView,
+          lastIndex: log.length,
+          lastTerm: log.at(-1) ?? 0,
+          durable: { lastIndexMatchingMemory: log.length },
+        };
   });
   return {
-    size: servers.length,
-    messages: [],
-    messagesLeftOut: 0,
+    serverCount: servers.length,
+    messagesInFlight: [],
+    omittedMessageCount: 0,
     network: { cuts: [], sides: [] },
     violations: [],
     clock: 1_288_000,
@@ -62,7 +67,7 @@ export function cluster(
 }
 
 /** Creates a partition: it cuts the links between servers in different groups, in both directions. */
-export function sides(...groups: readonly (readonly number[])[]): ClusterView['network'] {
+export function partitionInto(...groups: readonly (readonly number[])[]): ClusterView['network'] {
   const sideOf = (id: number) => groups.findIndex((group) => group.includes(id));
   const ids = groups.flat();
   const cuts = ids.flatMap((a) => ids.filter((b) => sideOf(a) !== sideOf(b)).map((b) => [a, b] as const));

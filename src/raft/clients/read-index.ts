@@ -9,8 +9,8 @@ import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { termAt } from '../core/log.ts';
 import { readIndexResponse } from '../core/messages.ts';
 import { replicate } from '../replication/leader.ts';
-import { beginRound, countRound, roundsOf } from '../replication/heartbeat-rounds.ts';
-import { changeReads, emit, report, type Turn } from '../core/turn.ts';
+import { beginHeartbeatRound, countRoundAcks, heartbeatRoundsOf } from '../replication/heartbeat-rounds.ts';
+import { changeReads, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
 import { NOBODY, type Options, type Server, type WaitingRead } from '../core/types.ts';
 
 /** Beyond this limit, a server rejects its oldest read. Otherwise, an isolated server would queue reads forever. */
@@ -21,100 +21,103 @@ export const waitingReadsOf = ({ volatile }: Server): readonly WaitingRead[] => 
 /**
  * RI-1: a new leader has every committed entry, but doesn't know which ones until it commits an entry from its term.
  */
-export const knowsCommitIndex = ({ persistent, volatile }: Server, { rules }: Options): boolean =>
+export const hasCommittedInOwnTerm = ({ persistent, volatile }: Server, { rules }: Options): boolean =>
   rules.mayReadIn(persistent.currentTerm, termAt(persistent.log, volatile.commitIndex));
 
-export function beginReadIndex(turn: Turn, read: WaitingRead, options: Options): void {
-  const { persistent, volatile } = turn.server;
-  if (!knowsCommitIndex(turn.server, options)) {
-    report(turn, rejectedReport('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }));
+export function beginReadIndex(context: StepContext, read: WaitingRead, options: Options): void {
+  const { persistent, volatile } = context.server;
+  if (!hasCommittedInOwnTerm(context.server, options)) {
+    addReport(
+      context,
+      rejectedReport('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }),
+    );
   }
-  enqueueRead(turn, { ...read, waitsFor: 'commit' }, options);
+  enqueueRead(context, { ...read, waitsFor: 'commit' }, options);
 }
 
 /** Queues a read. If the read has nothing to wait for, it is served at the end of this step. */
-export function enqueueRead(turn: Turn, read: WaitingRead, options: Options): void {
-  const reads = [...waitingReadsOf(turn.server), read];
-  if (reads.length > MAX_WAITING_READS) rejectRead(turn, reads.shift()!, options);
-  changeReads(turn, reads);
+export function enqueueRead(context: StepContext, read: WaitingRead, options: Options): void {
+  const reads = [...waitingReadsOf(context.server), read];
+  if (reads.length > MAX_WAITING_READS) rejectRead(context, reads.shift()!, options);
+  changeReads(context, reads);
 }
 
 /**
  * Called at the end of every step while reads are queued. Only one heartbeat round for reads runs at a time, and the
  * next round serves all reads that arrived in the meantime.
  */
-export function continueReads(turn: Turn, options: Options): void {
-  advanceAll(turn, options);
-  const oldestRead = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
-  if (oldestRead === undefined || oldestRead.round <= roundsOf(turn.server).round) return;
-  beginRound(turn, options);
-  replicate(turn, 0, options);
+export function continueReads(context: StepContext, options: Options): void {
+  advanceAllReads(context, options);
+  const oldestRead = waitingReadsOf(context.server).find(({ waitsFor }) => waitsFor === 'round');
+  if (oldestRead === undefined || oldestRead.round <= heartbeatRoundsOf(context.server).round) return;
+  beginHeartbeatRound(context, options);
+  replicate(context, 0, options);
   // A leader that is the only voter completes the round immediately.
-  advanceAll(turn, options);
+  advanceAllReads(context, options);
 }
 
-function advanceAll(turn: Turn, options: Options): void {
-  const oldReads = waitingReadsOf(turn.server);
-  const newReads = oldReads.flatMap((read) => advance(turn, read, options) ?? []);
-  if (oldReads.some((read, i) => read !== newReads[i])) changeReads(turn, newReads);
+function advanceAllReads(context: StepContext, options: Options): void {
+  const oldReads = waitingReadsOf(context.server);
+  const newReads = oldReads.flatMap((read) => advanceRead(context, read, options) ?? []);
+  if (oldReads.some((read, i) => read !== newReads[i])) changeReads(context, newReads);
 }
 
 /** Advances a read as far as possible. Returns null once the read has been served or rejected. */
-function advance(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
-  const { role, leaderId } = turn.server.volatile;
-  if (read.waitsFor === 'apply') return awaitApply(turn, read);
-  if (read.waitsFor === 'leader') return leaderId === NOBODY ? rejectRead(turn, read, options) : read;
-  if (role.name !== 'leader') return rejectRead(turn, read, options);
-  return read.waitsFor === 'commit' ? awaitCommit(turn, read, options) : awaitRound(turn, read, options);
+function advanceRead(context: StepContext, read: WaitingRead, options: Options): WaitingRead | null {
+  const { role, leaderId } = context.server.volatile;
+  if (read.waitsFor === 'apply') return awaitApply(context, read);
+  if (read.waitsFor === 'leader') return leaderId === NOBODY ? rejectRead(context, read, options) : read;
+  if (role.name !== 'leader') return rejectRead(context, read, options);
+  return read.waitsFor === 'commit' ? awaitCommit(context, read, options) : awaitRound(context, read, options);
 }
 
 /**
  * RI-2: records commitIndex as the readIndex. Until the leader has committed in its term, commitIndex may be too low.
  */
-function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
-  if (!knowsCommitIndex(turn.server, options)) return read;
-  const readIndex = Math.max(read.readIndex, turn.server.volatile.commitIndex);
-  const round = roundsOf(turn.server).round + 1;
-  report(turn, actedReportWithFacts('RI-2', { readIndex, round }));
-  return awaitRound(turn, { ...read, waitsFor: 'round', readIndex, round }, options);
+function awaitCommit(context: StepContext, read: WaitingRead, options: Options): WaitingRead | null {
+  if (!hasCommittedInOwnTerm(context.server, options)) return read;
+  const readIndex = Math.max(read.readIndex, context.server.volatile.commitIndex);
+  const round = heartbeatRoundsOf(context.server).round + 1;
+  addReport(context, actedReportWithFacts('RI-2', { readIndex, round }));
+  return awaitRound(context, { ...read, waitsFor: 'round', readIndex, round }, options);
 }
 
 /**
  * RI-3: only a round that began after the read counts, because a new leader may have been elected since an earlier one.
  */
-function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
+function awaitRound(context: StepContext, read: WaitingRead, options: Options): WaitingRead | null {
   const { request, follower, readIndex, round } = read;
-  const { agreed: ackCount, needed } = countRound(turn.server, round, options);
+  const { agreedCount: ackCount, needed } = countRoundAcks(context.server, round, options);
   if (!options.rules.stillLeads(ackCount, needed)) return read;
-  report(turn, actedReportWithFacts('RI-3', { round, heard: ackCount, needed }));
-  if (follower === NOBODY) return awaitApply(turn, { ...read, waitsFor: 'apply' });
+  addReport(context, actedReportWithFacts('RI-3', { round, heard: ackCount, needed }));
+  if (follower === NOBODY) return awaitApply(context, { ...read, waitsFor: 'apply' });
   sendAfterTermWrite(
-    turn,
+    context,
     follower,
-    readIndexResponse(turn.server.persistent.currentTerm, request, true, readIndex),
+    readIndexResponse(context.server.persistent.currentTerm, request, true, readIndex),
     options,
   );
   return null;
 }
 
 /** RI-4, RI-6: serves the read once readIndex is applied. The response includes lastApplied, for monotonic reads. */
-function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
+function awaitApply(context: StepContext, read: WaitingRead): WaitingRead | null {
   const { request, readIndex } = read;
-  const { lastApplied } = turn.server.volatile;
+  const { lastApplied } = context.server.volatile;
   if (lastApplied < readIndex) return read;
-  if (readIndex > 0) report(turn, actedReportWithFacts('RI-4', { readIndex, lastApplied }));
-  emit(turn, clientResponse(request, { status: 'read', index: lastApplied }));
+  if (readIndex > 0) addReport(context, actedReportWithFacts('RI-4', { readIndex, lastApplied }));
+  emitEffect(context, clientResponse(request, { status: 'read', index: lastApplied }));
   return null;
 }
 
 /** A read has no side effects, so the client can safely retry it on another server. */
-export function rejectRead(turn: Turn, { request, follower }: WaitingRead, options: Options): null {
-  if (follower === NOBODY) redirectClient(turn, request, 'CL-1');
+export function rejectRead(context: StepContext, { request, follower }: WaitingRead, options: Options): null {
+  if (follower === NOBODY) redirectClient(context, request, 'CL-1');
   else
     sendAfterTermWrite(
-      turn,
+      context,
       follower,
-      readIndexResponse(turn.server.persistent.currentTerm, request, false, 0),
+      readIndexResponse(context.server.persistent.currentTerm, request, false, 0),
       options,
     );
   return null;

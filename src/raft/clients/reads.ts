@@ -2,9 +2,9 @@
 import { redirectClient } from './requests.ts';
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { requestReadIndex } from './follower-reads.ts';
-import { enqueueRead, beginReadIndex, knowsCommitIndex } from './read-index.ts';
-import { roundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
-import { report, type Turn } from '../core/turn.ts';
+import { enqueueRead, beginReadIndex, hasCommittedInOwnTerm } from './read-index.ts';
+import { heartbeatRoundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
+import { addReport, type StepContext } from '../core/step-context.ts';
 import { type Index, NOBODY, type Options, type ReadMode, type RequestId, type WaitingRead } from '../core/types.ts';
 
 /**
@@ -12,39 +12,39 @@ import { type Index, NOBODY, type Options, type ReadMode, type RequestId, type W
  * seen.
  */
 export function handleRead(
-  turn: Turn,
+  context: StepContext,
   request: RequestId,
   mode: ReadMode,
   lastSeenIndex: Index,
   options: Options,
 ): void {
-  const { role, leaderId, lastApplied } = turn.server.volatile;
+  const { role, leaderId, lastApplied } = context.server.volatile;
   const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: lastSeenIndex, round: 0 };
   if (role.name !== 'leader' && mode !== 'any') {
-    if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, read, options);
-    else redirectClient(turn, request, 'CL-1');
-  } else if (mode === 'any' || mode === 'leader' || (mode === 'lease' && holdsLease(turn, options))) {
-    if (lastSeenIndex > lastApplied) report(turn, rejectedReport('RI-6', { seen: lastSeenIndex, lastApplied }));
-    enqueueRead(turn, read, options);
+    if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(context, read, options);
+    else redirectClient(context, request, 'CL-1');
+  } else if (mode === 'any' || mode === 'leader' || (mode === 'lease' && holdsLease(context, options))) {
+    if (lastSeenIndex > lastApplied) addReport(context, rejectedReport('RI-6', { seen: lastSeenIndex, lastApplied }));
+    enqueueRead(context, read, options);
   } else {
-    beginReadIndex(turn, read, options);
+    beginReadIndex(context, read, options);
   }
 }
 
 /** LL-1 to LL-3: whether the leader may serve a read from its lease. If not, the read falls back to ReadIndex. */
-function holdsLease(turn: Turn, options: Options): boolean {
-  const { server, clock } = turn;
+function holdsLease(context: StepContext, options: Options): boolean {
+  const { server, clock } = context;
   if (clock === undefined || !usesLeases(options)) {
-    report(turn, rejectedReport('LL-2', { leases: Number(options.leases === true) }));
+    addReport(context, rejectedReport('LL-2', { leases: Number(options.leases === true) }));
     return false;
   }
-  if (!knowsCommitIndex(server, options)) {
-    report(turn, rejectedReport('LL-3', { currentTerm: server.persistent.currentTerm }));
+  if (!hasCommittedInOwnTerm(server, options)) {
+    addReport(context, rejectedReport('LL-3', { currentTerm: server.persistent.currentTerm }));
     return false;
   }
-  const facts = { now: clock.now, leaseUntil: roundsOf(server).leaseUntil };
+  const facts = { now: clock.now, leaseUntil: heartbeatRoundsOf(server).leaseUntil };
   const isLeaseValid = facts.now < facts.leaseUntil;
-  report(turn, isLeaseValid ? actedReportWithFacts('LL-3', facts) : rejectedReport('LL-1', facts));
+  addReport(context, isLeaseValid ? actedReportWithFacts('LL-3', facts) : rejectedReport('LL-1', facts));
   return isLeaseValid;
 }
 

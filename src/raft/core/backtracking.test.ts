@@ -4,11 +4,11 @@ import { nextIndexAfterRejection } from './backtracking.ts';
 import { appendEntriesResponse } from './messages.ts';
 import { rules } from './rules.ts';
 import { termAt } from './log.ts';
-import { logOf } from '../testing/logs.ts';
+import { logFromNotation } from '../testing/logs.ts';
 
 const anyLog = fc.array(fc.constantFrom(0, 0, 1, 2), { minLength: 1, maxLength: 10 }).map((increments) => {
   let term = 1;
-  return logOf(increments.map((increment) => (term += increment)).join(' '));
+  return logFromNotation(increments.map((increment) => (term += increment)).join(' '));
 });
 
 test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past the last matching entry', () => {
@@ -38,7 +38,7 @@ test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past 
 });
 
 test('LR-5: nextIndex stays above matchIndex regardless of the follower’s hint', () => {
-  const log = logOf('1 1 1 1');
+  const log = logFromNotation('1 1 1 1');
   expect(nextIndexAfterRejection(log, 4, 3, appendEntriesResponse(1, false, 0, 3, 0, 1))).toBe(4);
   expect(nextIndexAfterRejection(log, 5, 2, appendEntriesResponse(1, false, 0, 4, 0, 1))).toBe(3);
 });

@@ -1,5 +1,5 @@
 /** Finds where a follower's log diverges from the leader's (§5.3), going back one entry or one term at a time. */
-import { lastOfTerm, type Log } from './log.ts';
+import { lastIndexWithTerm, type Log } from './log.ts';
 import type { AppendEntriesResponse } from './messages.ts';
 import type { Index } from './types.ts';
 
@@ -23,6 +23,6 @@ export function nextIndexAfterRejection(
  * even if the leader has that term at a later index.
  */
 function skipTerm(log: Log, prevLogIndex: Index, conflictTerm: number, conflictIndex: Index): Index {
-  const lastIndexOfTerm = conflictTerm === 0 ? 0 : lastOfTerm(log, conflictTerm, prevLogIndex);
+  const lastIndexOfTerm = conflictTerm === 0 ? 0 : lastIndexWithTerm(log, conflictTerm, prevLogIndex);
   return lastIndexOfTerm === 0 ? conflictIndex : lastIndexOfTerm + 1;
 }

@@ -1,7 +1,7 @@
 /** The responses to client commands that a leader has accepted. */
 import { actedReport } from './reports.ts';
-import { leaderRoleOf } from './state.ts';
-import { changeRole, emit, report, type Turn } from './turn.ts';
+import { createLeaderRole } from './state.ts';
+import { changeRole, emitEffect, addReport, type StepContext } from './step-context.ts';
 import type { Answer, Effect, Options, PendingRequest, RequestId } from './types.ts';
 
 const RESPONDED_REPORT = actedReport('LR-2');
@@ -13,24 +13,27 @@ export function clientResponse(request: RequestId, answer: Answer): Effect {
 }
 
 /** LR-2: responds to the clients whose entries have been applied, in log order. */
-export function respondToApplied(turn: Turn, options: Options): void {
-  const { role, lastApplied } = turn.server.volatile;
+export function respondToApplied(context: StepContext, options: Options): void {
+  const { role, lastApplied } = context.server.volatile;
   if (role.name !== 'leader') return;
   const { pending } = role;
   let answeredCount = 0;
   while (answeredCount < pending.length && options.rules.mayAnswer(pending[answeredCount]!.index, lastApplied)) {
     const { index, request } = pending[answeredCount++]!;
-    emit(turn, clientResponse(request, { status: 'applied', index }));
+    emitEffect(context, clientResponse(request, { status: 'applied', index }));
   }
   if (answeredCount === 0) return;
-  report(turn, RESPONDED_REPORT);
+  addReport(context, RESPONDED_REPORT);
   const remainingRequests = answeredCount === pending.length ? NO_PENDING_REQUESTS : pending.slice(answeredCount);
-  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, remainingRequests, role.extras));
+  changeRole(
+    context,
+    createLeaderRole(role.nextIndex, role.matchIndex, role.sentIndex, remainingRequests, role.extras),
+  );
 }
 
 /**
  * A leader that steps down doesn't know the outcome of pending commands: each may still be committed or overwritten.
  */
-export function respondUnknown(turn: Turn, pending: readonly PendingRequest[]): void {
-  for (const { request } of pending) emit(turn, clientResponse(request, UNKNOWN_OUTCOME));
+export function respondUnknown(context: StepContext, pending: readonly PendingRequest[]): void {
+  for (const { request } of pending) emitEffect(context, clientResponse(request, UNKNOWN_OUTCOME));
 }

@@ -1,7 +1,7 @@
 /** Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). */
 import { configurationEntryUpTo, type Entry, type Log } from './log.ts';
 import type { Rules } from './rules.ts';
-import { extrasIn } from './state.ts';
+import { leaderExtrasOf } from './state.ts';
 import type { Configuration, Index, Leader, Options, Server, ServerId } from './types.ts';
 
 const NO_SERVERS: readonly ServerId[] = [];
@@ -48,7 +48,8 @@ export function isInitialVoter({ id, persistent }: Server, { voters }: Options):
 }
 
 /** Returns the index of the latest configuration entry, even if it is not in effect yet. */
-export const changeIndexOf = ({ change: configurationEntry, base }: Log): Index => (configurationEntry ?? base).index;
+export const latestConfigurationIndex = ({ change: configurationEntry, base }: Log): Index =>
+  (configurationEntry ?? base).index;
 
 export const latestConfiguration = (log: Log, options: Options): Configuration =>
   configurationFrom(log.change ?? null, log, options);
@@ -100,9 +101,9 @@ export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[])
   2 * union(a, b).length - a.length - b.length;
 
 /** LR-3, LN-1: returns the servers that a leader replicates to: all members, plus new servers catching up (MC-7). */
-export function receiversOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
+export function replicationTargetsOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
   const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
-  return union(members, extrasIn(leader).catchUp?.servers ?? NO_SERVERS);
+  return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
 }
 
 /** Returns a leader's voters and learners. With `membersAtApply`, includes servers that are being added or removed. */

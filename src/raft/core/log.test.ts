@@ -6,25 +6,25 @@ import {
   emptyLog,
   entriesFrom,
   entryAt,
-  extend,
-  firstOfTerm,
+  appendReceived,
+  firstIndexOfTerm,
   lastIndex,
-  lastOfTerm,
+  lastIndexWithTerm,
   lastTerm,
-  logAfter,
+  logFromSnapshot,
   NOOP,
   snapshotOf,
   termAt,
   truncate,
 } from './log.ts';
-import { logOf, snapshotAt, termsOf } from '../testing/logs.ts';
+import { logFromNotation, snapshotAt, termsOf } from '../testing/logs.ts';
 
 /** Generates the terms of a valid log: at least 1 and never decreasing. */
 const terms = fc.array(fc.nat(3), { maxLength: 12 }).map((increments) => {
   let term = 1;
   return increments.map((increment) => (term += increment > 1 ? increment - 1 : 0));
 });
-const logFromTerms = (logTerms: number[]) => logOf(logTerms.join(' '));
+const logFromTerms = (logTerms: number[]) => logFromNotation(logTerms.join(' '));
 
 describe('a log', () => {
   test('is empty at first, and index 0 has term 0', () => {
@@ -39,7 +39,7 @@ describe('a log', () => {
   });
 
   test('returns up to the requested number of entries from a given index', () => {
-    const log = logOf('1 1 2 2 3');
+    const log = logFromNotation('1 1 2 2 3');
     const indexes = (from: number, count: number) => entriesFrom(log, from, count).map((entry) => entry.index);
     expect([indexes(2, 2), indexes(4, 9), indexes(6, 9)]).toEqual([[2, 3], [4, 5], []]);
   });
@@ -47,7 +47,7 @@ describe('a log', () => {
 
 describe('a compacted log', () => {
   test('continues after the snapshot, and knows lastIncludedTerm but no earlier terms', () => {
-    const log = append(logAfter(snapshotAt(5, 2)), 3, NOOP);
+    const log = append(logFromSnapshot(snapshotAt(5, 2)), 3, NOOP);
     expect([lastIndex(log), termAt(log, 6), termAt(log, 5), termAt(log, 4)]).toEqual([6, 3, 2, 0]);
     expect(entryAt(log, 6)).toMatchObject({ index: 6, prevTerm: 2 });
     expect(entryAt(log, 5)).toBeUndefined();
@@ -55,13 +55,15 @@ describe('a compacted log', () => {
   });
 
   test('can be truncated back to the snapshot, but no further', () => {
-    for (const index of [5, 3]) expect(termsOf(truncate(logOf('[5:2] 2 3'), index))).toBe('[5:2]');
-    expect(snapshotOf(truncate(logOf('[5:2] 2 3'), 5))).toEqual(snapshotAt(5, 2));
+    for (const index of [5, 3]) expect(termsOf(truncate(logFromNotation('[5:2] 2 3'), index))).toBe('[5:2]');
+    expect(snapshotOf(truncate(logFromNotation('[5:2] 2 3'), 5))).toEqual(snapshotAt(5, 2));
   });
 
   test('returns its snapshot, or null if the log starts at entry 1', () => {
-    expect([logOf('[5:2] 2'), logAfter(snapshotAt(5, 2))].map(snapshotOf)).toEqual(Array(2).fill(snapshotAt(5, 2)));
-    expect([emptyLog(), logOf('1 1')].map(snapshotOf)).toEqual([null, null]);
+    expect([logFromNotation('[5:2] 2'), logFromSnapshot(snapshotAt(5, 2))].map(snapshotOf)).toEqual(
+      Array(2).fill(snapshotAt(5, 2)),
+    );
+    expect([emptyLog(), logFromNotation('1 1')].map(snapshotOf)).toEqual([null, null]);
   });
 
   test('agrees with the uncompacted log after the snapshot, even after a second snapshot', () => {
@@ -83,17 +85,17 @@ describe('a compacted log', () => {
         if (index <= snapshotIndex) return;
         expect(entryAt(log, index)).toBe(entryAt(fullLog, index));
         if (index <= logTerms.length)
-          expect(firstOfTerm(log, index)).toBe(Math.max(firstOfTerm(fullLog, index), snapshotIndex + 1));
+          expect(firstIndexOfTerm(log, index)).toBe(Math.max(firstIndexOfTerm(fullLog, index), snapshotIndex + 1));
         for (const term of logTerms) {
-          const last = lastOfTerm(fullLog, term, index);
-          expect(lastOfTerm(log, term, index)).toBe(last < snapshotIndex ? 0 : last);
+          const last = lastIndexWithTerm(fullLog, term, index);
+          expect(lastIndexWithTerm(log, term, index)).toBe(last < snapshotIndex ? 0 : last);
         }
       }),
     );
   });
 
   test('and the original log are unaffected by appends to each other', () => {
-    const fullLog = logOf('1 1 2');
+    const fullLog = logFromNotation('1 1 2');
     const compactedLog = append(compacted(fullLog, snapshotAt(2, 1)), 4, NOOP);
     expect([termsOf(append(fullLog, 3, NOOP)), termsOf(compactedLog), termsOf(fullLog)]).toEqual([
       '1 1 2 3',
@@ -103,7 +105,7 @@ describe('a compacted log', () => {
   });
 
   test('does not bring back truncated entries from the shared array', () => {
-    const truncatedLog = truncate(logOf('1 1 2 2'), 3);
+    const truncatedLog = truncate(logFromNotation('1 1 2 2'), 3);
     expect(termsOf(append(compacted(truncatedLog, snapshotAt(2, 1)), 3, NOOP))).toBe('[2:1] 2 3');
   });
 });
@@ -118,7 +120,7 @@ describe('logs that share an array', () => {
         for (let i = 0; i < Math.max(termsOfA.length, termsOfB.length); i++) {
           if (i < termsOfA.length) a = append(a, termsOfA[i]!, NOOP);
           if (i < termsOfB.length)
-            b = extend(b, [{ index: lastIndex(b) + 1, term: termsOfB[i]!, prevTerm: 0, payload: NOOP }], 0);
+            b = appendReceived(b, [{ index: lastIndex(b) + 1, term: termsOfB[i]!, prevTerm: 0, payload: NOOP }], 0);
         }
         expect(termsOf(log)).toBe(sharedTerms.join(' '));
         expect(termsOf(a)).toBe([...sharedTerms, ...termsOfA].join(' '));
@@ -141,7 +143,7 @@ describe('logs that share an array', () => {
   });
 
   test('an append at the end of the array happens in place, and any other append copies the array', () => {
-    const log = logOf('1 1');
+    const log = logFromNotation('1 1');
     const first = append(log, 2, NOOP);
     const second = append(log, 3, NOOP);
     expect(first.entries).toBe(log.entries);
@@ -156,8 +158,8 @@ test('a log that appends the same entries again shares the array until it append
   const replayedLog = append(truncatedLog, 2, original.entries[2]!.payload);
   expect([replayedLog.entries === original.entries, replayedLog.length]).toEqual([true, 3]);
   const receivedEntries = [...original.entries.slice(2)].map((entry) => ({ ...entry }));
-  expect(extend(truncatedLog, receivedEntries, 0)).toEqual(original);
-  expect(extend(truncatedLog, receivedEntries, 0).entries).toBe(original.entries);
+  expect(appendReceived(truncatedLog, receivedEntries, 0)).toEqual(original);
+  expect(appendReceived(truncatedLog, receivedEntries, 0).entries).toBe(original.entries);
   for (const other of [append(replayedLog, 3, NOOP), append(replayedLog, 2, command('another'))]) {
     expect(other.entries).not.toBe(original.entries);
     expect(termsOf(original)).toEqual(termsOf(logFromTerms([1, 1, 2, 2])));
@@ -165,36 +167,36 @@ test('a log that appends the same entries again shares the array until it append
   }
 });
 
-test('an entry that a broken rule puts at the wrong index is not confused with the original entry at that index', () => {
+test('an entry that a disabled rule puts at the wrong index is not confused with the original entry at that index', () => {
   const fullLog = logFromTerms([1, 1, 1]);
   const misplacedEntry = { ...entryAt(fullLog, 3)!, index: 2 };
-  expect(entryAt(extend(logFromTerms([1, 1, 1]), [misplacedEntry], 0), 4)).toBe(misplacedEntry);
+  expect(entryAt(appendReceived(logFromTerms([1, 1, 1]), [misplacedEntry], 0), 4)).toBe(misplacedEntry);
   const truncatedLog = truncate(fullLog, 2);
-  expect(entryAt(extend(truncatedLog, [misplacedEntry], 0), 3)!.index).toBe(2);
+  expect(entryAt(appendReceived(truncatedLog, [misplacedEntry], 0), 3)!.index).toBe(2);
 });
 
 describe('searching by term', () => {
-  test('firstOfTerm agrees with a linear search', () => {
+  test('firstIndexOfTerm agrees with a linear search', () => {
     fc.assert(
       fc.property(
         terms.filter((logTerms) => logTerms.length > 0),
         fc.nat(),
         (logTerms, randomNumber) => {
           const index = (randomNumber % logTerms.length) + 1;
-          expect(firstOfTerm(logFromTerms(logTerms), index)).toBe(logTerms.indexOf(logTerms[index - 1]!) + 1);
+          expect(firstIndexOfTerm(logFromTerms(logTerms), index)).toBe(logTerms.indexOf(logTerms[index - 1]!) + 1);
         },
       ),
     );
   });
 
-  test('lastOfTerm returns the last index of a term before a given index, or 0 if there is none', () => {
+  test('lastIndexWithTerm returns the last index of a term before a given index, or 0 if there is none', () => {
     fc.assert(
       fc.property(
         terms,
         fc.integer({ min: 1, max: 30 }),
         fc.integer({ min: 1, max: 14 }),
         (logTerms, term, beforeIndex) => {
-          expect(lastOfTerm(logFromTerms(logTerms), term, beforeIndex)).toBe(
+          expect(lastIndexWithTerm(logFromTerms(logTerms), term, beforeIndex)).toBe(
             logTerms.slice(0, beforeIndex - 1).lastIndexOf(term) + 1,
           );
         },

@@ -57,7 +57,7 @@ const EMPTY_BASE: LogBase = { index: 0, term: 0 };
  * configuration. Without it, `Options.voters` applies.
  */
 export const emptyLog = (lastConfig?: Configuration): Log =>
-  logOf(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig }, [], 0, null);
+  createLog(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig }, [], 0, null);
 
 /** MC-13: returns the log of a new server, which has no configuration until it receives one from a leader. */
 export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
@@ -86,11 +86,11 @@ export function termAt(log: Log, index: Index): Term {
 
 /** Returns the log with a new entry of `term` appended. */
 export function append(log: Log, term: Term, payload: Payload): Log {
-  return extend(log, [{ index: lastIndex(log) + 1, term, prevTerm: lastTerm(log), payload }], 0);
+  return appendReceived(log, [{ index: lastIndex(log) + 1, term, prevTerm: lastTerm(log), payload }], 0);
 }
 
 /** Returns the log with the entries from `received[from]` onward appended. */
-export function extend(log: Log, received: readonly Entry[], from: number): Log {
+export function appendReceived(log: Log, received: readonly Entry[], from: number): Log {
   let { length } = log;
   let next = from;
   while (next < received.length && length < log.entries.length && sameEntry(log.entries[length]!, received[next]!)) {
@@ -98,10 +98,10 @@ export function extend(log: Log, received: readonly Entry[], from: number): Log 
     next++;
   }
   const change = lastConfigurationEntry(received, from, received.length, log.change ?? null);
-  if (next === received.length) return logOf(log.base, log.entries, length, change, log.applied);
+  if (next === received.length) return createLog(log.base, log.entries, length, change, log.applied);
   const entries = writableEntries(log, length);
   for (; next < received.length; next++) entries.push(received[next]!);
-  return logOf(log.base, entries, entries.length, change, log.applied);
+  return createLog(log.base, entries, entries.length, change, log.applied);
 }
 
 /**
@@ -109,7 +109,7 @@ export function extend(log: Log, received: readonly Entry[], from: number): Log 
  */
 export function truncate(log: Log, index: Index): Log {
   const length = Math.max(0, index - log.base.index);
-  return logOf(log.base, log.entries, length, configurationEntryUpTo(log, index), log.applied);
+  return createLog(log.base, log.entries, length, configurationEntryUpTo(log, index), log.applied);
 }
 
 /**
@@ -117,7 +117,7 @@ export function truncate(log: Log, index: Index): Log {
  */
 export function configurationEntryUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
   if (change === null || change.index <= index) return change;
-  // A broken rule can leave a gap in the log, so an entry's index may not match its position in the array.
+  // A disabled rule can leave a gap in the log, so an entry's index may not match its position in the array.
   return lastConfigurationEntry(entries, 0, Math.min(index - base.index, length), null);
 }
 
@@ -137,15 +137,15 @@ export function compacted(log: Log, snapshot: Snapshot): Log {
   const entries = log.entries.slice(snapshot.index - log.base.index, log.length);
   const { change = null } = log;
   const keptConfigurationEntry = change !== null && change.index > snapshot.index ? change : null;
-  return logOf(snapshot, entries, entries.length, keptConfigurationEntry, log.applied);
+  return createLog(snapshot, entries, entries.length, keptConfigurationEntry, log.applied);
 }
 
 /** Records that the configuration entry at index `applied` has been applied. */
-export const withApplied = ({ base, entries, length, change = null }: Log, applied: Index): Log =>
-  logOf(base, entries, length, change, applied);
+export const withAppliedConfigurationIndex = ({ base, entries, length, change = null }: Log, applied: Index): Log =>
+  createLog(base, entries, length, change, applied);
 
 /** Returns a log that consists only of a snapshot. */
-export const logAfter = (snapshot: Snapshot): Log => logOf(snapshot, [], 0, null);
+export const logFromSnapshot = (snapshot: Snapshot): Log => createLog(snapshot, [], 0, null);
 
 /** Returns the log's snapshot, or null if the log starts at entry 1. */
 export const snapshotOf = ({ base }: Log): Snapshot | null => ('data' in base ? base : null);
@@ -158,7 +158,7 @@ export function entriesFrom(log: Log, index: Index, count: number): readonly Ent
 }
 
 /** Returns the lowest index with the same term as `index`. Binary search works because terms never decrease. */
-export function firstOfTerm(log: Log, index: Index): Index {
+export function firstIndexOfTerm(log: Log, index: Index): Index {
   const term = termAt(log, index);
   let low = log.base.index + 1;
   let high = index;
@@ -171,7 +171,7 @@ export function firstOfTerm(log: Log, index: Index): Index {
 }
 
 /** Returns the highest index below `before` whose term is `term`, or 0 if there is none. */
-export function lastOfTerm(log: Log, term: Term, before: Index): Index {
+export function lastIndexWithTerm(log: Log, term: Term, before: Index): Index {
   let low = log.base.index;
   let high = Math.min(before - 1, lastIndex(log));
   while (low < high) {
@@ -183,7 +183,7 @@ export function lastOfTerm(log: Log, term: Term, before: Index): Index {
 }
 
 /** Every log is created here, so that the JavaScript engine sees a single object shape. */
-function logOf(
+function createLog(
   base: Log['base'],
   entries: readonly Entry[],
   length: number,

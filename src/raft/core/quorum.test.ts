@@ -1,33 +1,33 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { majorityOf } from './configuration.ts';
-import { agreedIndex, countQuorum } from './quorum.ts';
+import { highestMajorityIndex, countQuorum } from './quorum.ts';
 import { rules } from './rules.ts';
 
 const copiesOf = (index: number, matchIndex: number[], voters: number[]) =>
-  countQuorum(matchIndex, index, [voters], 1, rules).agreed;
+  countQuorum(matchIndex, index, [voters], 1, rules).agreedCount;
 
 const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((matchIndexes) => ({
   voters: matchIndexes.map((_, i) => i + 1),
   matchIndex: [0, ...matchIndexes],
 }));
 
-test('CM-1: agreedIndex is the median matchIndex, or commitIndex if that is higher', () => {
+test('CM-1: highestMajorityIndex is the median matchIndex, or commitIndex if that is higher', () => {
   fc.assert(
     fc.property(cluster, fc.nat(9), ({ voters, matchIndex }, commitIndex) => {
       const quorumSize = majorityOf(voters);
       const sortedIndexes = matchIndex.slice(1).sort((a, b) => b - a);
       const expectedIndex = Math.max(commitIndex, sortedIndexes[quorumSize - 1]!);
-      expect(agreedIndex(matchIndex, voters, quorumSize, commitIndex)).toBe(expectedIndex);
+      expect(highestMajorityIndex(matchIndex, voters, quorumSize, commitIndex)).toBe(expectedIndex);
     }),
   );
 });
 
-test('CM-1: a majority stores the entry at agreedIndex, and no majority stores the next entry', () => {
+test('CM-1: a majority stores the entry at highestMajorityIndex, and no majority stores the next entry', () => {
   fc.assert(
     fc.property(cluster, ({ voters, matchIndex }) => {
       const quorumSize = majorityOf(voters);
-      const majorityIndex = agreedIndex(matchIndex, voters, quorumSize, 0);
+      const majorityIndex = highestMajorityIndex(matchIndex, voters, quorumSize, 0);
       expect(copiesOf(majorityIndex, matchIndex, voters)).toBeGreaterThanOrEqual(quorumSize);
       expect(copiesOf(majorityIndex + 1, matchIndex, voters)).toBeLessThan(quorumSize);
     }),
@@ -35,8 +35,8 @@ test('CM-1: a majority stores the entry at agreedIndex, and no majority stores t
 });
 
 test('CM-1: servers that are not voters do not count', () => {
-  expect(agreedIndex([0, 1, 9, 9, 9], [1, 2, 3], 2, 0)).toBe(9);
-  expect(agreedIndex([0, 1, 1, 9, 9], [1, 2, 3], 2, 0)).toBe(1);
+  expect(highestMajorityIndex([0, 1, 9, 9, 9], [1, 2, 3], 2, 0)).toBe(9);
+  expect(highestMajorityIndex([0, 1, 1, 9, 9], [1, 2, 3], 2, 0)).toBe(1);
 });
 
 test('EL-3: any two majorities of a configuration overlap', () => {

@@ -4,15 +4,15 @@ import type { Rules } from './rules.ts';
 import type { Index, ServerId } from './types.ts';
 
 /** A number for each server, indexed by server id. */
-export type ServerSlots = Readonly<Record<ServerId, number>>;
+export type ValuesByServer = Readonly<Record<ServerId, number>>;
 
 /**
  * Returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is none.
  * Each pass advances to the next higher matchIndex. This avoids sorting, and the common case of no progress takes a
  * single pass.
  */
-export function agreedIndex(
-  matchIndex: ServerSlots,
+export function highestMajorityIndex(
+  matchIndex: ValuesByServer,
   voters: readonly ServerId[],
   needed: number,
   commitIndex: Index,
@@ -28,7 +28,7 @@ export function agreedIndex(
         if (match < lowestMatch) lowestMatch = match;
       }
     }
-    // Also stop when there are no replicas, because a broken quorum rule can make `needed` 0.
+    // Also stop when there are no replicas, because a disabled quorum rule can make `needed` 0.
     if (replicaCount < needed || replicaCount === 0) return majorityIndex;
     majorityIndex = lowestMatch;
   }
@@ -36,31 +36,32 @@ export function agreedIndex(
 
 /** The tally of the first group that lacks a majority, or of the first group if every group has one. */
 export interface QuorumCount {
-  readonly agreed: number;
+  readonly agreedCount: number;
   readonly needed: number;
   /** JC-1: 1 if the tally is for C_old during joint consensus, and 0 otherwise. */
-  readonly group: number;
+  readonly groupIndex: number;
 }
 
-export const hasQuorum = ({ agreed, needed }: Pick<QuorumCount, 'agreed' | 'needed'>): boolean => agreed >= needed;
+export const hasQuorum = ({ agreedCount, needed }: Pick<QuorumCount, 'agreedCount' | 'needed'>): boolean =>
+  agreedCount >= needed;
 
 /** The groups that each need their own majority (JC-1). There is only one, except during joint consensus. */
 export type QuorumGroups = readonly (readonly ServerId[])[];
 
 /** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
-export function agreedIndexOfAllGroups(
-  matchIndex: ServerSlots,
+export function majorityIndexOfAllGroups(
+  matchIndex: ValuesByServer,
   groups: QuorumGroups,
   commitIndex: Index,
   self: ServerId,
   rules: Rules,
 ): Index {
-  if (groups.length === 1) return agreedIndexOfGroup(matchIndex, groups[0]!, commitIndex, self, rules);
-  return Math.min(...groups.map((group) => agreedIndexOfGroup(matchIndex, group, commitIndex, self, rules)));
+  if (groups.length === 1) return majorityIndexOfGroup(matchIndex, groups[0]!, commitIndex, self, rules);
+  return Math.min(...groups.map((group) => majorityIndexOfGroup(matchIndex, group, commitIndex, self, rules)));
 }
 
-const agreedIndexOfGroup = (
-  matchIndex: ServerSlots,
+const majorityIndexOfGroup = (
+  matchIndex: ValuesByServer,
   group: readonly ServerId[],
   commitIndex: Index,
   self: ServerId,
@@ -69,30 +70,30 @@ const agreedIndexOfGroup = (
 
 /** EL-3, CM-1: counts the servers whose slot is at least `threshold`. `self` is the server that is counting. */
 export function countQuorum(
-  slots: ServerSlots,
+  slots: ValuesByServer,
   threshold: number,
   groups: QuorumGroups,
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
-  const newVotersCount = countIn(slots, threshold, groups, 0, self, rules);
+  const newVotersCount = countInGroup(slots, threshold, groups, 0, self, rules);
   if (groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
-  const oldVotersCount = countIn(slots, threshold, groups, 1, self, rules);
+  const oldVotersCount = countInGroup(slots, threshold, groups, 1, self, rules);
   return hasQuorum(oldVotersCount) ? newVotersCount : oldVotersCount;
 }
 
-function countIn(
-  slots: ServerSlots,
+function countInGroup(
+  slots: ValuesByServer,
   threshold: number,
   groups: QuorumGroups,
-  group: number,
+  groupIndex: number,
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
-  const members = groups[group]!;
-  let agreed = 0;
-  for (const server of rules.counted(members, self)) if (slots[server]! >= threshold) agreed++;
-  return { agreed, needed: rules.quorum(members), group };
+  const members = groups[groupIndex]!;
+  let agreedCount = 0;
+  for (const server of rules.counted(members, self)) if (slots[server]! >= threshold) agreedCount++;
+  return { agreedCount, needed: rules.quorum(members), groupIndex };
 }
 
 /** EL-3: counts the granted votes among a candidate's ballots (see `Candidate.votes`). */
@@ -107,5 +108,5 @@ export function countVotes(
 }
 
 /** During joint consensus, adds the counted group to the facts of a report. */
-export const withGroup = (facts: Facts, groups: QuorumGroups, { group }: QuorumCount): Facts =>
-  groups.length === 1 ? facts : { ...facts, outgoing: group };
+export const withJointConsensusGroup = (facts: Facts, groups: QuorumGroups, { groupIndex }: QuorumCount): Facts =>
+  groups.length === 1 ? facts : { ...facts, outgoing: groupIndex };

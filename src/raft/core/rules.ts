@@ -1,11 +1,11 @@
 /**
  * Every decision of the protocol as a table of pure functions. The rest of the module always calls `options.rules`
- * instead of deciding for itself, so a lesson or a mutant can break Raft by replacing exactly one function.
+ * instead of deciding for itself, so a rule can be disabled by replacing exactly one function.
  */
 import { nextIndexAfterRejection } from './backtracking.ts';
 import { countDifferences, quorumGroupsIn, isVoterIn, majorityOf } from './configuration.ts';
-import { firstOfTerm, lastIndex, type Log, termAt } from './log.ts';
-import { agreedIndex, type ServerSlots } from './quorum.ts';
+import { firstIndexOfTerm, lastIndex, type Log, termAt } from './log.ts';
+import { highestMajorityIndex, type ValuesByServer } from './quorum.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
 import {
   NOBODY,
@@ -168,7 +168,7 @@ export interface Rules {
   readonly nextAfterRefusal: (log: Log, nextIndex: Index, matchIndex: Index, rejection: AppendEntriesResponse) => Index;
   /** CM-1, majority condition: the highest index that `needed` voters store, but at least `commitIndex`. */
   readonly agreedIndex: (
-    matchIndex: ServerSlots,
+    matchIndex: ValuesByServer,
     voters: readonly ServerId[],
     needed: number,
     commitIndex: Index,
@@ -263,13 +263,13 @@ export const rules: Rules = {
   followerCommitIndex: (commitIndex, leaderCommit, verified) => Math.max(commitIndex, Math.min(leaderCommit, verified)),
   conflictTerm: (log, prevLogIndex) => termAt(log, prevLogIndex),
   conflictIndex: (log, prevLogIndex) =>
-    prevLogIndex > lastIndex(log) ? lastIndex(log) + 1 : firstOfTerm(log, prevLogIndex),
+    prevLogIndex > lastIndex(log) ? lastIndex(log) + 1 : firstIndexOfTerm(log, prevLogIndex),
 
   takesCommand: (role) => role === 'leader',
   matchAfterSuccess: (matchIndex, verified) => Math.max(matchIndex, verified),
   staleRefusal: (prevLogIndex, nextIndex) => prevLogIndex !== nextIndex - 1,
   nextAfterRefusal: nextIndexAfterRejection,
-  agreedIndex,
+  agreedIndex: highestMajorityIndex,
   mayCommit: (log, index, currentTerm) => termAt(log, index) === currentTerm,
   mayAnswer: (index, lastApplied) => index <= lastApplied,
 

@@ -27,7 +27,7 @@ import {
 /** A follower in basic Raft has no state of its own, so all such followers share this object. */
 export const FOLLOWER: Follower = { name: 'follower' };
 
-export function followerOf(hearsLeader: boolean, receiving: Receiving | null): Follower {
+export function createFollowerRole(hearsLeader: boolean, receiving: Receiving | null): Follower {
   return hearsLeader || receiving !== null ? { name: 'follower', hearsLeader, receiving } : FOLLOWER;
 }
 
@@ -35,26 +35,26 @@ export function followerOf(hearsLeader: boolean, receiving: Receiving | null): F
 export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
 
 /** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
-export function extrasWith(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
+export function mergeExtras(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
   const mergedExtras = { ...extras, ...changed };
-  return isIdle(mergedExtras) && mergedExtras.hasHandedOver === undefined ? NO_EXTRAS : mergedExtras;
+  return usesNoExtensions(mergedExtras) && mergedExtras.hasHandedOver === undefined ? NO_EXTRAS : mergedExtras;
 }
 
 /** Whether the leader is not using any extension beyond Figure 2 right now. */
-export function isIdle({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
+export function usesNoExtensions({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
   const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
   return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
 }
 
-export function serverOf(id: ServerId, persistent: Persistent, volatile: Volatile): Server {
+export function createServerState(id: ServerId, persistent: Persistent, volatile: Volatile): Server {
   return { id, persistent, volatile };
 }
 
-export function persistentOf(currentTerm: Term, votedFor: ServerId, log: Log): Persistent {
+export function createPersistentState(currentTerm: Term, votedFor: ServerId, log: Log): Persistent {
   return { currentTerm, votedFor, log };
 }
 
-export function volatileOf(
+export function createVolatileState(
   commitIndex: Index,
   lastApplied: Index,
   leaderId: ServerId,
@@ -65,19 +65,19 @@ export function volatileOf(
   return { commitIndex, lastApplied, leaderId, role, writes, reads };
 }
 
-export function writesOf(issued: WriteId, written: WriteId, term: WriteId, log: WriteId): Writes {
+export function createWriteProgress(issued: WriteId, written: WriteId, term: WriteId, log: WriteId): Writes {
   return { issued, written, term, log };
 }
 
-export function preCandidateOf(votes: readonly number[]): PreCandidate {
+export function createPreCandidateRole(votes: readonly number[]): PreCandidate {
   return { name: 'preCandidate', votes };
 }
 
-export function candidateOf(votes: readonly number[]): Candidate {
+export function createCandidateRole(votes: readonly number[]): Candidate {
   return { name: 'candidate', votes };
 }
 
-export function leaderRoleOf(
+export function createLeaderRole(
   nextIndex: readonly Index[],
   matchIndex: readonly Index[],
   sentIndex: readonly Index[],
@@ -88,29 +88,29 @@ export function leaderRoleOf(
 }
 
 /** Tolerates leader states from older versions of the package, which have no `extras` field. */
-export const extrasIn = ({ extras }: Leader): LeaderExtras => extras ?? NO_EXTRAS;
+export const leaderExtrasOf = ({ extras }: Leader): LeaderExtras => extras ?? NO_EXTRAS;
 
 /** Returns the leader with some of its extras changed. */
 export const withExtras = (leader: Leader, changed: Partial<LeaderExtras>): Leader =>
-  leaderRoleOf(
+  createLeaderRole(
     leader.nextIndex,
     leader.matchIndex,
     leader.sentIndex,
     leader.pending,
-    extrasWith(extrasIn(leader), changed),
+    mergeExtras(leaderExtrasOf(leader), changed),
   );
 
 /** The persistent state on first boot (Figure 2): term 0, no vote and an empty log. */
-export const freshPersistent = (): Persistent => persistentOf(0, NOBODY, emptyLog());
+export const initialPersistentState = (): Persistent => createPersistentState(0, NOBODY, emptyLog());
 
 /**
  * PS-4: the volatile state after a start or restart. Entries covered by the snapshot count as committed and applied.
  */
-export const freshVolatile = (log: Log, writes: Writes): Volatile =>
-  volatileOf(log.base.index, log.base.index, NOBODY, FOLLOWER, writes);
+export const initialVolatileState = (log: Log, writes: Writes): Volatile =>
+  createVolatileState(log.base.index, log.base.index, NOBODY, FOLLOWER, writes);
 
 /** Returns a per-server array with one slot changed, or the same array if the slot already has that value. */
-export function withSlot(slots: readonly number[], slot: number, value: number): readonly number[] {
+export function withServerValue(slots: readonly number[], slot: number, value: number): readonly number[] {
   if (slots[slot] === value) return slots;
   const copy = slots.slice();
   copy[slot] = value;
@@ -118,7 +118,11 @@ export function withSlot(slots: readonly number[], slot: number, value: number):
 }
 
 /** Sets the slots of the given servers to `value`, growing the array for new servers. */
-export function withSlots(slots: readonly number[], servers: readonly ServerId[], value: number): readonly number[] {
+export function withServerValues(
+  slots: readonly number[],
+  servers: readonly ServerId[],
+  value: number,
+): readonly number[] {
   const updatedSlots = slots.slice();
   for (const server of servers) {
     while (updatedSlots.length < server) updatedSlots.push(0);
@@ -128,7 +132,7 @@ export function withSlots(slots: readonly number[], servers: readonly ServerId[]
 }
 
 /** Returns an array filled with `value` and indexed by server id. `servers` must be sorted. Slot 0 is unused. */
-export function slotsFor(servers: readonly ServerId[], value: number): number[] {
+export function perServerArray(servers: readonly ServerId[], value: number): number[] {
   const slots: number[] = [];
   for (let id = 0; id <= servers[servers.length - 1]!; id++) slots.push(value);
   return slots;

@@ -7,51 +7,56 @@ import { membersOf } from '../core/configuration.ts';
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { lastIndex } from '../core/log.ts';
 import { sendAppendEntries } from '../replication/leader.ts';
-import { extrasIn, leaderRoleOf, slotsFor, withExtras, withSlots } from '../core/state.ts';
+import { leaderExtrasOf, createLeaderRole, perServerArray, withExtras, withServerValues } from '../core/state.ts';
 import { SET_SILENCE_TIMER, CLEAR_SILENCE_TIMER } from '../core/timers.ts';
-import { changeRole, emit, report, type Turn } from '../core/turn.ts';
+import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
 import type { CatchUp, Index, Leader, Options, ServerId } from '../core/types.ts';
 
 const MAX_ROUNDS = 10;
 
 /** MC-7: whether these servers have caught up. If they have not, starts or continues the catch-up. */
-export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: Options): boolean {
-  const leader = turn.server.volatile.role as Leader;
+export function haveCaughtUp(context: StepContext, servers: readonly ServerId[], options: Options): boolean {
+  const leader = context.server.volatile.role as Leader;
   if (servers.length === 0 || !options.rules.mustCatchUp()) return true;
-  const { catchUp } = extrasIn(leader);
+  const { catchUp } = leaderExtrasOf(leader);
   if (catchUp === null) {
-    beginCatchUp(turn, leader, servers, options);
+    beginCatchUp(context, leader, servers, options);
     return false;
   }
   if (catchUp.isLevel) return true;
   if (laggingServers(leader, catchUp).length > 0) return false;
   if (catchUp.isSlow) {
-    if (catchUp.round === MAX_ROUNDS) abortChanges(turn, leader, catchUp);
-    else beginRound(turn, leader, catchUp.servers, catchUp.round + 1);
+    if (catchUp.round === MAX_ROUNDS) abortChanges(context, leader, catchUp);
+    else beginCatchUpRound(context, leader, catchUp.servers, catchUp.round + 1);
     return false;
   }
-  report(turn, actedReportWithFacts('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
-  emit(turn, CLEAR_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
+  addReport(context, actedReportWithFacts('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
+  emitEffect(context, CLEAR_SILENCE_TIMER);
+  changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
   return true;
 }
 
 /** Resets matchIndex so that every server must reply again: a learner that was up to date may have crashed since. */
-function beginCatchUp(turn: Turn, leader: Leader, servers: readonly ServerId[], options: Options): void {
-  const members = membersOf(turn.server, options);
+function beginCatchUp(context: StepContext, leader: Leader, servers: readonly ServerId[], options: Options): void {
+  const members = membersOf(context.server, options);
   const nonMembers = servers.filter((server) => !members.includes(server));
-  const updatedLeader = withNewServers(leader, nonMembers, lastIndex(turn.server.persistent.log));
+  const updatedLeader = withNewServers(leader, nonMembers, lastIndex(context.server.persistent.log));
   const { nextIndex, matchIndex, sentIndex, pending, extras } = updatedLeader;
-  beginRound(turn, leaderRoleOf(nextIndex, withSlots(matchIndex, servers, 0), sentIndex, pending, extras), servers, 1);
-  for (const server of servers) sendAppendEntries(turn, turn.server.volatile.role as Leader, server, options);
+  beginCatchUpRound(
+    context,
+    createLeaderRole(nextIndex, withServerValues(matchIndex, servers, 0), sentIndex, pending, extras),
+    servers,
+    1,
+  );
+  for (const server of servers) sendAppendEntries(context, context.server.volatile.role as Leader, server, options);
 }
 
-function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], round: number): void {
-  const upTo = lastIndex(turn.server.persistent.log);
-  report(turn, rejectedReport('MC-7', { round, upTo }));
-  emit(turn, SET_SILENCE_TIMER);
+function beginCatchUpRound(context: StepContext, leader: Leader, servers: readonly ServerId[], round: number): void {
+  const upTo = lastIndex(context.server.persistent.log);
+  addReport(context, rejectedReport('MC-7', { round, upTo }));
+  emitEffect(context, SET_SILENCE_TIMER);
   const catchUp = { servers, round, upTo, isSlow: false, ...measureRound(leader, { servers, upTo }), isLevel: false };
-  changeRole(turn, withExtras(leader, { catchUp }));
+  changeRole(context, withExtras(leader, { catchUp }));
 }
 
 /**
@@ -59,24 +64,24 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
  * waiting for has made progress. A server that has finished the round still acknowledges new entries, which must not
  * hide a dead one.
  */
-export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Options): void {
-  const { catchUp } = extrasIn(leader);
+export function handleCatchUpTimeout(context: StepContext, leader: Leader, { rules }: Options): void {
+  const { catchUp } = leaderExtrasOf(leader);
   if (catchUp === null || catchUp.isLevel) return;
   const measurement = measureRound(leader, catchUp);
   const extendsRound = (server: ServerId): boolean =>
     measurement.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
   if (measurement.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
-    abortChanges(turn, leader, catchUp);
+    abortChanges(context, leader, catchUp);
     return;
   }
-  emit(turn, SET_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...measurement } }));
+  emitEffect(context, SET_SILENCE_TIMER);
+  changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...measurement } }));
 }
 
 /** MC-7: aborts this change and all queued ones, so that no server is removed when its replacement failed (MC-14). */
-function abortChanges(turn: Turn, leader: Leader, { round }: CatchUp): void {
-  report(turn, rejectedReport('MC-7', { round, givenUp: 1 }));
-  changeRole(turn, withExtras(leader, { changes: [], catchUp: null }));
+function abortChanges(context: StepContext, leader: Leader, { round }: CatchUp): void {
+  addReport(context, rejectedReport('MC-7', { round, givenUp: 1 }));
+  changeRole(context, withExtras(leader, { changes: [], catchUp: null }));
 }
 
 type Round = Pick<CatchUp, 'servers' | 'upTo'>;
@@ -95,9 +100,9 @@ export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: Round)
  * chunk, or, before its first acknowledgment, when the leader decrements its nextIndex.
  */
 function progressOf(leader: Leader, servers: readonly ServerId[]): readonly number[] {
-  const progress = slotsFor(servers, 0);
+  const progress = perServerArray(servers, 0);
   for (const server of servers) {
-    const offset = snapshotInFlightTo(extrasIn(leader), server)?.offset ?? 0;
+    const offset = snapshotInFlightTo(leaderExtrasOf(leader), server)?.offset ?? 0;
     progress[server] = offset + (leader.matchIndex[server]! || -leader.nextIndex[server]!);
   }
   return progress;
@@ -109,11 +114,11 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
 export function withNewServers(leader: Leader, newServers: readonly ServerId[], lastLogIndex: Index): Leader {
   if (newServers.length === 0) return leader;
   const { nextIndex, matchIndex, sentIndex, pending } = leader;
-  const extras = extrasIn(leader);
-  const updatedLeader = leaderRoleOf(
-    withSlots(nextIndex, newServers, lastLogIndex + 1),
-    withSlots(matchIndex, newServers, 0),
-    withSlots(sentIndex, newServers, lastLogIndex),
+  const extras = leaderExtrasOf(leader);
+  const updatedLeader = createLeaderRole(
+    withServerValues(nextIndex, newServers, lastLogIndex + 1),
+    withServerValues(matchIndex, newServers, 0),
+    withServerValues(sentIndex, newServers, lastLogIndex),
     pending,
     extras,
   );
@@ -125,7 +130,7 @@ export type CatchUpBlocker = 'MC-7';
 
 /** Null if no new server is still catching up with this leader. */
 export function catchUpBlockerOf(leader: Leader): CatchUpBlocker | null {
-  const { catchUp } = extrasIn(leader);
+  const { catchUp } = leaderExtrasOf(leader);
   return catchUp !== null && !catchUp.isLevel ? 'MC-7' : null;
 }
 

@@ -4,14 +4,14 @@
  */
 import { haveCaughtUp, withNewServers } from './catch-up.ts';
 import {
-  changeIndexOf,
+  latestConfigurationIndex,
   isVoterIn,
   isInitialVoter,
   isJoint,
   latestConfiguration,
   membersIn,
   nextConfiguration,
-  receiversOf,
+  replicationTargetsOf,
   finalConfiguration,
   union,
 } from '../core/configuration.ts';
@@ -19,33 +19,33 @@ import { changeLog } from '../core/durability.ts';
 import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { append, lastIndex, sameConfiguration, termAt } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
-import { extrasIn, withExtras } from '../core/state.ts';
+import { leaderExtrasOf, withExtras } from '../core/state.ts';
 import { stepDown } from '../roles/terms.ts';
-import { changeRole, report, type Turn } from '../core/turn.ts';
+import { changeRole, addReport, type StepContext } from '../core/step-context.ts';
 import { type Configuration, type Leader, NOBODY, type Options, type Server, type ServerId } from '../core/types.ts';
 
 const CHANGE_REQUESTED = actedReport('MC-6');
 
 /** MC-6: queues a membership change. The leader starts it after all earlier changes have finished. */
 export function changeMembership(
-  turn: Turn,
+  context: StepContext,
   voters: readonly ServerId[],
   learners: readonly ServerId[],
   options: Options,
 ): void {
-  const { role, leaderId } = turn.server.volatile;
+  const { role, leaderId } = context.server.volatile;
   const target = requestedConfiguration(voters, learners);
   if (
     role.name !== 'leader' ||
     voters.length === 0 ||
-    sameConfiguration(target, plannedConfiguration(turn.server, options))
+    sameConfiguration(target, plannedConfiguration(context.server, options))
   ) {
-    report(turn, rejectedReport('MC-6', { leaderId }));
+    addReport(context, rejectedReport('MC-6', { leaderId }));
     return;
   }
-  report(turn, CHANGE_REQUESTED);
-  changeRole(turn, withExtras(role, { changes: [...extrasIn(role).changes, target] }));
-  reportWaiting(turn, options);
+  addReport(context, CHANGE_REQUESTED);
+  changeRole(context, withExtras(role, { changes: [...leaderExtrasOf(role).changes, target] }));
+  reportChangeBlocker(context, options);
 }
 
 /** Sorts the requested servers and removes duplicates. A server in both lists becomes a voter. */
@@ -58,66 +58,67 @@ function requestedConfiguration(voters: readonly ServerId[], learners: readonly 
  * Returns the configuration after all queued changes. Only a leader has a queue, so other servers return the latest.
  */
 export function plannedConfiguration({ persistent, volatile }: Server, options: Options): Configuration {
-  const lastQueuedChange = volatile.role.name === 'leader' ? extrasIn(volatile.role).changes.at(-1) : undefined;
+  const lastQueuedChange = volatile.role.name === 'leader' ? leaderExtrasOf(volatile.role).changes.at(-1) : undefined;
   return lastQueuedChange ?? finalConfiguration(latestConfiguration(persistent.log, options));
 }
 
 /** Called at the end of every step of a leader. Advances the current membership change if it is no longer blocked. */
-export function continueChange(turn: Turn, options: Options): void {
-  const { id, persistent, volatile } = turn.server;
+export function continueMembershipChange(context: StepContext, options: Options): void {
+  const { id, persistent, volatile } = context.server;
   const { role, commitIndex } = volatile;
-  if (role.name !== 'leader' || (isInitialVoter(turn.server, options) && extrasIn(role).changes.length === 0)) return;
+  if (role.name !== 'leader' || (isInitialVoter(context.server, options) && leaderExtrasOf(role).changes.length === 0))
+    return;
   const { rules } = options;
   const latestConfig = latestConfiguration(persistent.log, options);
-  const changeIndex = changeIndexOf(persistent.log);
+  const changeIndex = latestConfigurationIndex(persistent.log);
   // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
   if (!isVoterIn(latestConfig, id) && !rules.leadsOnRemoved(changeIndex, commitIndex)) {
-    report(turn, actedReportWithFacts('MC-9', { index: changeIndex }));
+    addReport(context, actedReportWithFacts('MC-9', { index: changeIndex }));
     // With `membersAtApply`, the followers still count on this server until they learn that the change is committed.
-    if (options.membersAtApply === true) replicate(turn, 0, options);
-    stepDown(turn, options);
+    if (options.membersAtApply === true) replicate(context, 0, options);
+    stepDown(context, options);
     return;
   }
-  const { changes, transferee } = extrasIn(role);
+  const { changes, transferee } = leaderExtrasOf(role);
   if (isJoint(latestConfig)) {
     // JC-4: also finishes a change that an earlier leader started. This need not wait for a commit in the current term
     // (MC-5), because every leader would append the same C_new.
     if (transferee === NOBODY && rules.mayChangeAfter(changeIndex, commitIndex)) {
-      appendConfiguration(turn, nextConfiguration(latestConfig, latestConfig, rules), options);
-      report(turn, actedReportWithFacts('JC-2', { index: lastIndex(turn.server.persistent.log) }));
+      appendConfiguration(context, nextConfiguration(latestConfig, latestConfig, rules), options);
+      addReport(context, actedReportWithFacts('JC-2', { index: lastIndex(context.server.persistent.log) }));
     }
     return;
   }
   const [target] = changes;
   if (target === undefined) return;
   const newServers = target.voters.filter((server) => server !== id && !latestConfig.voters.includes(server));
-  if (haveCaughtUp(turn, newServers, options) && changeBlockerOf(turn.server, options) === null)
-    beginChange(turn, target, options);
+  if (haveCaughtUp(context, newServers, options) && changeBlockerOf(context.server, options) === null)
+    beginChange(context, target, options);
 }
 
 /** MC-1, JC-1: appends the configuration entry for the first queued change. */
-function beginChange(turn: Turn, target: Configuration, options: Options): void {
-  const latestConfig = latestConfiguration(turn.server.persistent.log, options);
+function beginChange(context: StepContext, target: Configuration, options: Options): void {
+  const latestConfig = latestConfiguration(context.server.persistent.log, options);
   const nextConfig = nextConfiguration(latestConfig, target, options.rules);
-  appendConfiguration(turn, nextConfig, options);
-  const leader = turn.server.volatile.role as Leader;
-  changeRole(turn, withExtras(leader, { changes: extrasIn(leader).changes.slice(1), catchUp: null }));
-  report(
-    turn,
-    actedReportWithFacts(isJoint(nextConfig) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }),
+  appendConfiguration(context, nextConfig, options);
+  const leader = context.server.volatile.role as Leader;
+  changeRole(context, withExtras(leader, { changes: leaderExtrasOf(leader).changes.slice(1), catchUp: null }));
+  addReport(
+    context,
+    actedReportWithFacts(isJoint(nextConfig) ? 'JC-1' : 'MC-1', { index: lastIndex(context.server.persistent.log) }),
   );
 }
 
 /** MC-2: the configuration takes effect on append, so the leader stops replicating to removed servers (MC-8). */
-function appendConfiguration(turn: Turn, configuration: Configuration, options: Options): void {
-  const leader = turn.server.volatile.role as Leader;
-  const { currentTerm, log } = turn.server.persistent;
+function appendConfiguration(context: StepContext, configuration: Configuration, options: Options): void {
+  const leader = context.server.volatile.role as Leader;
+  const { currentTerm, log } = context.server.persistent;
   const oldLastIndex = lastIndex(log);
-  const knownServers = union(receiversOf(turn.server, leader, options), [turn.server.id]);
+  const knownServers = union(replicationTargetsOf(context.server, leader, options), [context.server.id]);
   const newServers = membersIn(configuration).filter((server) => !knownServers.includes(server));
-  changeRole(turn, withNewServers(leader, newServers, oldLastIndex));
-  changeLog(turn, append(log, currentTerm, { kind: 'configuration', configuration }));
-  replicate(turn, oldLastIndex, options);
+  changeRole(context, withNewServers(leader, newServers, oldLastIndex));
+  changeLog(context, append(log, currentTerm, { kind: 'configuration', configuration }));
+  replicate(context, oldLastIndex, options);
 }
 
 /** The rules that keep a leader from starting a membership change. */
@@ -128,17 +129,18 @@ export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Opt
   const { currentTerm, log } = persistent;
   const { commitIndex, role } = volatile;
   // A transfer target could not catch up if the log kept growing (LT-2).
-  if (role.name === 'leader' && extrasIn(role).transferee !== NOBODY) return 'LT-1';
-  if (!rules.mayChangeAfter(changeIndexOf(log), commitIndex)) return 'MC-4';
+  if (role.name === 'leader' && leaderExtrasOf(role).transferee !== NOBODY) return 'LT-1';
+  if (!rules.mayChangeAfter(latestConfigurationIndex(log), commitIndex)) return 'MC-4';
   return rules.mayChangeIn(currentTerm, termAt(log, commitIndex)) ? null : 'MC-5';
 }
 
-function reportWaiting(turn: Turn, options: Options): void {
-  const { persistent, volatile } = turn.server;
-  const rule = changeBlockerOf(turn.server, options);
+function reportChangeBlocker(context: StepContext, options: Options): void {
+  const { persistent, volatile } = context.server;
+  const rule = changeBlockerOf(context.server, options);
   const { commitIndex } = volatile;
-  if (rule === 'MC-4') report(turn, rejectedReport('MC-4', { index: changeIndexOf(persistent.log), commitIndex }));
-  if (rule === 'MC-5') report(turn, rejectedReport('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));
+  if (rule === 'MC-4')
+    addReport(context, rejectedReport('MC-4', { index: latestConfigurationIndex(persistent.log), commitIndex }));
+  if (rule === 'MC-5') addReport(context, rejectedReport('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));
 }
 
 /** The entry that must be committed to lift a blocker: the latest configuration entry, or one from the leader's term. */

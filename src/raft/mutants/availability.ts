@@ -1,33 +1,29 @@
-/**
- * Deliberately broken rules for PreVote, CheckQuorum and leader stickiness.
- *
- * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
- */
+/** The rules for PreVote, CheckQuorum and leader stickiness that can be disabled. */
 import type { Mutant } from './define.ts';
 
 export const AVAILABILITY_MUTANTS = {
   preVoteNamesOwnTerm: {
     rule: 'PV-3',
-    number: 'M36',
-    short: 'requirement that pre-votes carry the proposed term',
-    change: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
+    referenceNumber: 'M36',
+    requirementName: 'requirement that pre-votes carry the proposed term',
+    ruleOverride: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
   },
   timerHearsPreVotes: {
     rule: 'PV-4',
-    number: 'M37',
-    short: 'ban on resetting the timer for a pre-vote',
-    change: { restartsTimerOnPreVote: () => true },
+    referenceNumber: 'M37',
+    requirementName: 'ban on resetting the timer for a pre-vote',
+    ruleOverride: { restartsTimerOnPreVote: () => true },
   },
   leadsUnheard: {
     rule: 'CQ-1',
-    number: 'M32',
-    short: 'leader’s quorum check',
-    change: { mayLeadOn: () => true },
+    referenceNumber: 'M32',
+    requirementName: 'leader’s quorum check',
+    ruleOverride: { mayLeadOn: () => true },
   },
   ignoresSuccessor: {
     rule: 'CQ-3',
-    number: 'M38',
-    short: 'exemption of leadership transfers from stickiness',
-    change: { staysLoyal: () => true },
+    referenceNumber: 'M38',
+    requirementName: 'exemption of leadership transfers from stickiness',
+    ruleOverride: { staysLoyal: () => true },
   },
 } as const satisfies Record<string, Mutant>;

@@ -1,39 +1,35 @@
-/**
- * Broken rules that preserve all five safety properties but still give a client a wrong result.
- *
- * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
- */
+/** Disabling one of these rules preserves all five safety properties, but gives a client a wrong result. */
 import type { Mutant } from './define.ts';
 
 export const CLIENT_MUTANTS = {
   executesRepeats: {
     rule: 'CL-3',
-    number: 'M28',
-    short: 'detection of duplicate commands',
-    change: { logged: ({ clientId: _id, sequenceNum: _number, firstUnanswered: _first, ...command }) => command },
+    referenceNumber: 'M28',
+    requirementName: 'detection of duplicate commands',
+    ruleOverride: { logged: ({ clientId: _id, sequenceNum: _number, firstUnanswered: _first, ...command }) => command },
   },
   readsBeforeCommit: {
     rule: 'RI-1',
-    number: 'M26',
-    short: 'restriction on reads served by new leaders',
-    change: { mayReadIn: () => true },
+    referenceNumber: 'M26',
+    requirementName: 'restriction on reads served by new leaders',
+    ruleOverride: { mayReadIn: () => true },
   },
   readsUnconfirmed: {
     rule: 'RI-3',
-    number: 'M25',
-    short: 'leadership check for reads',
-    change: { stillLeads: () => true },
+    referenceNumber: 'M25',
+    requirementName: 'leadership check for reads',
+    ruleOverride: { stillLeads: () => true },
   },
   leasesWithoutLoyalty: {
     rule: 'LL-2',
-    number: 'M27',
-    short: 'rule that leases require leader stickiness',
-    change: { mayLease: () => true },
+    referenceNumber: 'M27',
+    requirementName: 'rule that leases require leader stickiness',
+    ruleOverride: { mayLease: () => true },
   },
   votesAfterRestart: {
     rule: 'LL-2',
-    number: 'M41',
-    short: 'ban on voting right after a restart',
-    change: { waitsAfterRestart: () => false },
+    referenceNumber: 'M41',
+    requirementName: 'ban on voting right after a restart',
+    ruleOverride: { waitsAfterRestart: () => false },
   },
 } as const satisfies Record<string, Mutant>;

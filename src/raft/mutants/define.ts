@@ -1,13 +1,13 @@
-/** The definition of a deliberately broken rule. */
+/** A mutant is one way to disable a rule: it replaces one function of the rule table with a faulty one. */
 import type { RuleId } from '../catalog/index.ts';
 import type { Rules } from '../core/rules.ts';
 
 export interface Mutant {
   readonly rule: RuleId;
   /** A unique, stable reference number, such as "M04". */
-  readonly number: string;
+  readonly referenceNumber: string;
   /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
-  readonly short: string;
+  readonly requirementName: string;
   /** The replacement for exactly one function of the rule table. */
-  readonly change: Partial<Rules>;
+  readonly ruleOverride: Partial<Rules>;
 }

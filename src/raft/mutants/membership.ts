@@ -1,58 +1,54 @@
-/**
- * Deliberately broken rules for membership changes.
- *
- * `number` is a stable reference number, `short` names the broken rule, and `change` replaces one function of `Rules`.
- */
+/** The rules for membership changes that can be disabled. */
 import { union } from '../core/configuration.ts';
 import type { Mutant } from './define.ts';
 
 export const MEMBERSHIP_MUTANTS = {
   switchesDirectly: {
     rule: 'MC-1',
-    number: 'M19',
-    short: 'requirement for overlapping majorities',
-    change: { needsBoth: () => false },
+    referenceNumber: 'M19',
+    requirementName: 'requirement for overlapping majorities',
+    ruleOverride: { needsBoth: () => false },
   },
   countsUnion: {
     rule: 'JC-1',
-    number: 'M20',
-    short: 'requirement for two separate majorities',
-    change: { groups: ({ voters, outgoing }) => [union(voters, outgoing)] },
+    referenceNumber: 'M20',
+    requirementName: 'requirement for two separate majorities',
+    ruleOverride: { groups: ({ voters, outgoing }) => [union(voters, outgoing)] },
   },
   newMembersDecide: {
     rule: 'JC-3',
-    number: 'M21',
-    short: 'requirement for a majority of C_old',
-    change: { groups: ({ voters }) => [voters] },
+    referenceNumber: 'M21',
+    requirementName: 'requirement for a majority of C_old',
+    ruleOverride: { groups: ({ voters }) => [voters] },
   },
   changesAgainAtOnce: {
     rule: 'MC-4',
-    number: 'M22',
-    short: 'one-change-at-a-time rule',
-    change: { mayChangeAfter: () => true },
+    referenceNumber: 'M22',
+    requirementName: 'one-change-at-a-time rule',
+    ruleOverride: { mayChangeAfter: () => true },
   },
   changesBeforeCommit: {
     rule: 'MC-5',
-    number: 'M23',
-    short: 'restriction on membership changes by new leaders',
-    change: { mayChangeIn: () => true },
+    referenceNumber: 'M23',
+    requirementName: 'restriction on membership changes by new leaders',
+    ruleOverride: { mayChangeIn: () => true },
   },
   countsRemovedLeader: {
     rule: 'MC-9',
-    number: 'M24',
-    short: 'rule against counting a removed leader toward a majority',
-    change: { counted: (group, self) => (group.includes(self) ? group : [...group, self]) },
+    referenceNumber: 'M24',
+    requirementName: 'rule against counting a removed leader toward a majority',
+    ruleOverride: { counted: (group, self) => (group.includes(self) ? group : [...group, self]) },
   },
   resignsEarly: {
     rule: 'MC-8',
-    number: 'M39',
-    short: 'delay before a removed leader steps down',
-    change: { leadsOnRemoved: () => false },
+    referenceNumber: 'M39',
+    requirementName: 'delay before a removed leader steps down',
+    ruleOverride: { leadsOnRemoved: () => false },
   },
   addsBehind: {
     rule: 'MC-7',
-    number: 'M40',
-    short: 'catch-up phase for new servers',
-    change: { mustCatchUp: () => false },
+    referenceNumber: 'M40',
+    requirementName: 'catch-up phase for new servers',
+    ruleOverride: { mustCatchUp: () => false },
   },
 } as const satisfies Record<string, Mutant>;

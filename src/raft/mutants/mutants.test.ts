@@ -1,23 +1,31 @@
 import { expect, test } from 'vitest';
-import { brokenRuleText } from '../../narration/rules/broken-rule-text.ts';
+import { disabledRuleText } from '../../narration/rules/disabled-rule-text.ts';
 import { RULES, rules } from '../index.ts';
-import { sortMutants, isMutantId, MUTANT_IDS, MUTANT_RULES, MUTANTS, conflictingMutant, rulesWith } from './index.ts';
+import {
+  sortDisabledRules,
+  isMutantId,
+  MUTANT_IDS,
+  MUTANT_RULES,
+  MUTANTS,
+  conflictingDisabledRule,
+  rulesWith,
+} from './index.ts';
 
 test.each(MUTANT_IDS)('%s replaces one function, breaks an existing rule, and has a description', (id) => {
-  const replacements = Object.entries(MUTANTS[id].change);
+  const replacements = Object.entries(MUTANTS[id].ruleOverride);
   expect(replacements).toHaveLength(1);
   const [[name, change]] = replacements as [[keyof typeof rules, unknown]];
   expect(change).not.toBe(rules[name]);
   expect(Object.keys(RULES)).toContain(MUTANT_RULES[id]);
-  const { number, short, label, help } = brokenRuleText(id);
-  expect(number).toMatch(/^M\d\db?$/);
-  expect(short).toMatch(/^[a-z].{5,}$/);
+  const { referenceNumber, requirementName, label, help } = disabledRuleText(id);
+  expect(referenceNumber).toMatch(/^M\d\db?$/);
+  expect(requirementName).toMatch(/^[a-z].{5,}$/);
   expect(label).toMatch(/^[A-Z].*[^.]$/);
   expect(help).toMatch(/^.*[a-z]\.$/);
 });
 
 test('numbers are unique', () => {
-  expect(new Set(Object.values(MUTANTS).map(({ number }) => number)).size).toBe(MUTANT_IDS.length);
+  expect(new Set(Object.values(MUTANTS).map(({ referenceNumber }) => referenceNumber)).size).toBe(MUTANT_IDS.length);
 });
 
 test('the rule table differs from the published one only in the rules that are off', () => {
@@ -30,11 +38,11 @@ test('the rule table differs from the published one only in the rules that are o
 });
 
 test('two mutants conflict if they replace the same function', () => {
-  expect(conflictingMutant('forgetsVote', ['commitsByCount', 'losesTail'])).toBe('losesTail');
-  expect(conflictingMutant('forgetsVote', ['commitsByCount', 'forgetsVote'])).toBeUndefined();
+  expect(conflictingDisabledRule('forgetsVote', ['commitsByCount', 'losesTail'])).toBe('losesTail');
+  expect(conflictingDisabledRule('forgetsVote', ['commitsByCount', 'forgetsVote'])).toBeUndefined();
 });
 
 test('mutants are sorted in registry order', () => {
-  expect(sortMutants(['lowersCommitIndex', 'forgetsVote'])).toEqual(['forgetsVote', 'lowersCommitIndex']);
+  expect(sortDisabledRules(['lowersCommitIndex', 'forgetsVote'])).toEqual(['forgetsVote', 'lowersCommitIndex']);
   expect([isMutantId('forgetsVote'), isMutantId('toString'), isMutantId(7)]).toEqual([true, false, false]);
 });

@@ -1,10 +1,9 @@
 /**
  * Tests each statement in §5.1 of the paper, "Raft basics".
  *
- * Ids such as EL-3 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'LR-1!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the
- * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
- * from the network, `arrive` delivers removed messages, and `client` sends a write.
+ * Ids such as EL-3 name rules in `../catalog`. In `reportedRules`, 'LR-1!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
@@ -20,13 +19,13 @@ import {
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   HEARTBEAT_TIMEOUT,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
@@ -49,9 +48,9 @@ describe('servers and roles', () => {
   test('RO-3: a server goes from follower to candidate to leader, with exactly one role at a time', () => {
     const cluster = new Cluster({ servers: 3 });
     const roles = [cluster.server(1).volatile.role.name];
-    cluster.timeout(1);
+    cluster.fireElectionTimer(1);
     roles.push(cluster.server(1).volatile.role.name);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     roles.push(cluster.server(1).volatile.role.name);
     expect(roles).toEqual(['follower', 'candidate', 'leader']);
   });
@@ -60,17 +59,19 @@ describe('servers and roles', () => {
     const s1 = leader(options, { term: 3 });
     expect(step(s1, ELECTION_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
     for (const message of messages(3)) {
-      expect(step(s1, from(2, message), options).server.volatile.role.name).toBe('leader');
+      expect(step(s1, messageFrom(2, message), options).server.volatile.role.name).toBe('leader');
     }
   });
 
   test('RO-1: a follower sends no requests and only responds to them', () => {
     const s1 = follower();
     expect(step(s1, HEARTBEAT_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
-    expect(messagesOf(step(s1, requestVoteInput(2, 1), options)).map((m) => m.type)).toEqual(['RequestVoteResponse']);
-    expect(messagesOf(step(s1, appendEntriesInput(2, 1, '', { first: 1 }), options)).map((m) => m.type)).toEqual([
-      'AppendEntriesResponse',
+    expect(sentMessagesOf(step(s1, requestVoteInput(2, 1), options)).map((m) => m.type)).toEqual([
+      'RequestVoteResponse',
     ]);
+    expect(
+      sentMessagesOf(step(s1, appendEntriesInput(2, 1, '', { firstIndex: 1 }), options)).map((m) => m.type),
+    ).toEqual(['AppendEntriesResponse']);
   });
 
   test('LR-1, AE-9: a follower redirects a client to the leader', () => {
@@ -80,13 +81,13 @@ describe('servers and roles', () => {
       options,
     );
     expect(effects).toEqual([{ type: 'answer', request: 7, answer: { status: 'notLeader', leaderId: 4 }, after: 0 }]);
-    expect(firedOf({ effects, ...rest })).toEqual(['LR-1!', 'AE-9']);
+    expect(reportedRules({ effects, ...rest })).toEqual(['LR-1!', 'AE-9']);
   });
 
   test('AE-9: the leaderId in AppendEntries affects only the leader hint', () => {
     const stepWithLeaderId = (leaderId: number) => {
       const message = appendEntriesRequest(1, leaderId, 0, 0, [], 0);
-      const { server, effects } = step(follower(), from(2, message), options);
+      const { server, effects } = step(follower(), messageFrom(2, message), options);
       expect(server.volatile.leaderId).toBe(leaderId);
       return { effects, persistent: server.persistent, volatile: { ...server.volatile, leaderId: NOBODY } };
     };
@@ -105,15 +106,15 @@ describe('terms', () => {
 
   test('TM-4: a term can end without a leader, and the next term can still elect one', () => {
     const cluster = new Cluster({ servers: 4 });
-    cluster.timeout(1);
-    cluster.timeout(3);
+    cluster.fireElectionTimer(1);
+    cluster.fireElectionTimer(3);
     cluster.deliver(1, 2);
     cluster.deliver(3, 4);
-    cluster.settle();
-    expect(cluster.all.map((server) => server.persistent.currentTerm)).toEqual([1, 1, 1, 1]);
-    expect(cluster.all.some((server) => cluster.isLeader(server.id))).toBe(false);
-    cluster.timeout(1);
-    cluster.settle();
+    cluster.deliverUntilIdle();
+    expect(cluster.allServers.map((server) => server.persistent.currentTerm)).toEqual([1, 1, 1, 1]);
+    expect(cluster.allServers.some((server) => cluster.isLeader(server.id))).toBe(false);
+    cluster.fireElectionTimer(1);
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(true);
     expect(cluster.server(1).persistent.currentTerm).toBe(2);
   });
@@ -128,7 +129,9 @@ describe('terms', () => {
   test('PS-2: votedFor is cleared only when the term increases', () => {
     const followerThatVoted = follower({ term: 3, votedFor: 4 });
     const votedFor = (term: number) =>
-      messages(term).map((message) => step(followerThatVoted, from(2, message), options).server.persistent.votedFor);
+      messages(term).map(
+        (message) => step(followerThatVoted, messageFrom(2, message), options).server.persistent.votedFor,
+      );
     expect(votedFor(2)).toEqual([4, 4, 4, 4]);
     expect(votedFor(3)).toEqual([4, 4, 4, 4]);
     // The first message is a RequestVote from S2, which gets the vote in the new term.
@@ -139,7 +142,7 @@ describe('terms', () => {
   test('PS-1: a message from an earlier term does not decrease currentTerm', () => {
     for (const server of [follower({ term: 5 }), candidate(options, { term: 5 }), leader(options, { term: 5 })]) {
       for (const message of messages(4)) {
-        expect(step(server, from(2, message), options).server.persistent.currentTerm).toBe(5);
+        expect(step(server, messageFrom(2, message), options).server.persistent.currentTerm).toBe(5);
       }
     }
   });
@@ -147,16 +150,16 @@ describe('terms', () => {
   test('TM-2: every request and reply carries the sender’s term', () => {
     const cluster = new Cluster({ servers: 3, term: 6 });
     cluster.elect(1, 2);
-    cluster.client(1);
-    while (cluster.inFlight.length > 0) {
-      for (const sent of cluster.inFlight) expect(sent.message.term).toBe(7);
-      cluster.arrive(cluster.take(() => true));
+    cluster.sendWrite(1);
+    while (cluster.messagesInFlight.length > 0) {
+      for (const sent of cluster.messagesInFlight) expect(sent.message.term).toBe(7);
+      cluster.deliverMessages(cluster.removeMessages(() => true));
     }
   });
 
   test('TM-1: a server adopts a higher term from a request or a reply', () => {
     for (const message of messages(9)) {
-      const { server } = step(follower({ term: 3, votedFor: 4 }), from(2, message), options);
+      const { server } = step(follower({ term: 3, votedFor: 4 }), messageFrom(2, message), options);
       expect(server.persistent.currentTerm).toBe(9);
       expect(server.persistent.votedFor).not.toBe(4);
     }
@@ -165,15 +168,15 @@ describe('terms', () => {
   test('TM-1: a candidate or leader that sees a higher term immediately becomes a follower', () => {
     for (const server of [candidate(options, { term: 3 }), leader(options, { term: 3 })]) {
       for (const message of messages(4)) {
-        const result = step(server, from(2, message), options);
+        const result = step(server, messageFrom(2, message), options);
         expect(result.server.volatile.role.name).toBe('follower');
-        expect(firedOf(result)).toContain('TM-1');
+        expect(reportedRules(result)).toContain('TM-1');
       }
     }
   });
 
   test('TM-1: a leader that steps down starts its election timer, and a candidate’s timer keeps running', () => {
-    const denial = from(2, requestVoteResponse(4, false));
+    const denial = messageFrom(2, requestVoteResponse(4, false));
     expect(setsTimer(step(leader(options, { term: 3 }), denial, options), 'election')).toBe(true);
     expect(effectsOf(step(leader(options, { term: 3 }), denial, options), 'clearTimer')).toHaveLength(1);
     expect(setsTimer(step(candidate(options, { term: 3 }), denial, options), 'election')).toBe(false);
@@ -181,30 +184,30 @@ describe('terms', () => {
 
   test('RV-1, TM-2: RequestVote from an earlier term is denied with the current term', () => {
     const result = step(follower({ term: 5 }), requestVoteInput(2, 4, '1 1 1'), options);
-    expect(messagesOf(result)).toEqual([requestVoteResponse(5, false)]);
-    expect(factsOf(result, 'RV-1')).toEqual({ term: 4, currentTerm: 5 });
+    expect(sentMessagesOf(result)).toEqual([requestVoteResponse(5, false)]);
+    expect(reportedFacts(result, 'RV-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
   test('AE-1, TM-2: AppendEntries from an earlier term is rejected with the current term and no conflict hint', () => {
-    const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { first: 3 }), options);
-    expect(messagesOf(result)).toEqual([appendEntriesResponse(5, false, 0, 2, 0, 0, true)]);
-    expect(factsOf(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
+    const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { firstIndex: 3 }), options);
+    expect(sentMessagesOf(result)).toEqual([appendEntriesResponse(5, false, 0, 2, 0, 0, true)]);
+    expect(reportedFacts(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
   test('TM-3: a reply from an earlier term is ignored', () => {
     const s1 = leader(options, { term: 5 });
     for (const message of [requestVoteResponse(4, true), appendEntriesResponse(4, true, 3, 0, 0, 0)]) {
-      const result = step(s1, from(2, message), options);
+      const result = step(s1, messageFrom(2, message), options);
       expect(result.server).toBe(s1);
-      expect(factsOf(result, 'TM-3')).toEqual({ term: 4, currentTerm: 5 });
+      expect(reportedFacts(result, 'TM-3')).toEqual({ term: 4, currentTerm: 5 });
     }
   });
 
   test('TM-3: a vote that arrives after the candidate has won is ignored', () => {
     const s1 = leader(options, { term: 5 });
-    const result = step(s1, from(5, requestVoteResponse(5, true)), options);
+    const result = step(s1, messageFrom(5, requestVoteResponse(5, true)), options);
     expect(result.server).toBe(s1);
-    expect(firedOf(result)).toEqual(['TM-3!']);
+    expect(reportedRules(result)).toEqual(['TM-3!']);
   });
 
   test('EL-8: a server forgets the leader when its term changes', () => {
@@ -212,7 +215,7 @@ describe('terms', () => {
     for (const input of [ELECTION_TIMEOUT, requestVoteInput(3, 4)]) {
       const result = step(s1, input, options);
       expect(result.server.volatile.leaderId).toBe(NOBODY);
-      expect(firedOf(result)).toContain('EL-8');
+      expect(reportedRules(result)).toContain('EL-8');
     }
   });
 });

@@ -1,10 +1,9 @@
 /**
  * Tests each statement in §5.2 of the paper, "Leader election".
  *
- * Ids such as RO-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'RV-2!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
- * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. On a `Cluster`, `take`
- * removes messages from the network.
+ * Ids such as RO-1 name rules in `../catalog`. In `reportedRules`, 'RV-2!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
  */
 import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
@@ -15,12 +14,12 @@ import {
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
@@ -33,13 +32,17 @@ test('RO-1: a server starts as a follower with a running election timer', () => 
   expect(result.server.persistent).toMatchObject({ currentTerm: 0, votedFor: NOBODY });
   expect(setsTimer(result, 'election')).toBe(true);
   // A first start loses no volatile state, so PS-4 is not reported.
-  expect(firedOf(result)).toEqual(['RO-1']);
+  expect(reportedRules(result)).toEqual(['RO-1']);
 });
 
 describe('staying a follower', () => {
   test('AE-2: AppendEntries from the current leader resets the election timer, even after a log mismatch', () => {
-    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election')).toBe(true);
-    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '1 1', { first: 3 }), options), 'election')).toBe(true);
+    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '', { firstIndex: 1 }), options), 'election')).toBe(
+      true,
+    );
+    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options), 'election')).toBe(
+      true,
+    );
   });
 
   test('RV-5: granting a vote resets the election timer, and denying one does not', () => {
@@ -49,9 +52,9 @@ describe('staying a follower', () => {
   });
 
   test('RV-5: a follower that denies a vote reports that its timer was not reset, but a leader does not', () => {
-    expect(firedOf(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
-    expect(firedOf(step(follower({ term: 2 }), requestVoteInput(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
-    expect(firedOf(step(leader(options), requestVoteInput(2, 1), options))).toEqual(['RV-2!']);
+    expect(reportedRules(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
+    expect(reportedRules(step(follower({ term: 2 }), requestVoteInput(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
+    expect(reportedRules(step(leader(options), requestVoteInput(2, 1), options))).toEqual(['RV-2!']);
   });
 
   test('AE-6: a leader sends heartbeats to every follower each time its heartbeat timer expires', () => {
@@ -59,7 +62,7 @@ describe('staying a follower', () => {
     for (let round = 0; round < 2; round++) {
       const result = step(server, { type: 'timeout', timer: 'heartbeat' }, options);
       expect(effectsOf(result, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
-      expect(messagesOf(result)[0]).toMatchObject({ type: 'AppendEntriesRequest', prevLogIndex: 1, entries: [] });
+      expect(sentMessagesOf(result)[0]).toMatchObject({ type: 'AppendEntriesRequest', prevLogIndex: 1, entries: [] });
       expect(setsTimer(result, 'heartbeat')).toBe(true);
       expect(result.server).toBe(server);
       server = result.server;
@@ -73,12 +76,12 @@ describe('starting an election', () => {
   test('EL-1: a follower that times out increments its term, becomes a candidate and votes for itself', () => {
     expect(electionStart.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
     expect(electionStart.server.volatile.role.name).toBe('candidate');
-    expect(firedOf(electionStart)).toEqual(['EL-1', 'EL-2', 'PS-1']);
+    expect(reportedRules(electionStart)).toEqual(['EL-1', 'EL-2', 'PS-1']);
   });
 
   test('EL-1: a candidate sends RequestVote to all other servers in parallel', () => {
     expect(effectsOf(electionStart, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
-    expect(messagesOf(electionStart)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
+    expect(sentMessagesOf(electionStart)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
   });
 
   test('EL-2: a candidate resets its election timer when the election starts', () => {
@@ -88,18 +91,18 @@ describe('starting an election', () => {
 
 describe('winning', () => {
   test('EL-3: a candidate needs three of five votes to become leader', () => {
-    const afterTwoVotes = step(candidate(options), from(2, requestVoteResponse(1, true)), options);
+    const afterTwoVotes = step(candidate(options), messageFrom(2, requestVoteResponse(1, true)), options);
     expect(afterTwoVotes.server.volatile.role.name).toBe('candidate');
-    expect(factsOf(afterTwoVotes, 'EL-3')).toEqual({ votes: 2, needed: 3 });
-    const afterThreeVotes = step(afterTwoVotes.server, from(3, requestVoteResponse(1, true)), options);
+    expect(reportedFacts(afterTwoVotes, 'EL-3')).toEqual({ votes: 2, needed: 3 });
+    const afterThreeVotes = step(afterTwoVotes.server, messageFrom(3, requestVoteResponse(1, true)), options);
     expect(afterThreeVotes.server.volatile.role.name).toBe('leader');
-    expect(factsOf(afterThreeVotes, 'EL-3')).toEqual({ votes: 3, needed: 3 });
+    expect(reportedFacts(afterThreeVotes, 'EL-3')).toEqual({ votes: 3, needed: 3 });
   });
 
   test('EL-3: a denied vote is recorded but not counted', () => {
-    const result = step(candidate(options), from(2, requestVoteResponse(1, false)), options);
+    const result = step(candidate(options), messageFrom(2, requestVoteResponse(1, false)), options);
     expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 1, 2, 0, 0, 0] });
-    expect(factsOf(result, 'EL-3')).toEqual({ votes: 1, needed: 3 });
+    expect(reportedFacts(result, 'EL-3')).toEqual({ votes: 1, needed: 3 });
   });
 
   test('EL-1, EL-3: the only server in a cluster wins as soon as its own vote is on disk', () => {
@@ -113,17 +116,17 @@ describe('winning', () => {
 
   test('RV-2: a server votes only for the first candidate that asks in a term', () => {
     const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
-    expect(messagesOf(firstResult)).toEqual([requestVoteResponse(2, true)]);
+    expect(sentMessagesOf(firstResult)).toEqual([requestVoteResponse(2, true)]);
     const secondResult = step(firstResult.server, requestVoteInput(3, 2), options);
-    expect(messagesOf(secondResult)).toEqual([requestVoteResponse(2, false)]);
-    expect(factsOf(secondResult, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
+    expect(sentMessagesOf(secondResult)).toEqual([requestVoteResponse(2, false)]);
+    expect(reportedFacts(secondResult, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
     expect(secondResult.server).toBe(firstResult.server);
   });
 
   test('RV-2: a server grants a repeated request from the same candidate', () => {
     const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
     const repeatedResult = step(firstResult.server, requestVoteInput(2, 2), options);
-    expect(messagesOf(repeatedResult)).toEqual([requestVoteResponse(2, true)]);
+    expect(sentMessagesOf(repeatedResult)).toEqual([requestVoteResponse(2, true)]);
     expect(repeatedResult.server).toBe(firstResult.server);
   });
 
@@ -133,12 +136,12 @@ describe('winning', () => {
   });
 
   test('RV-6: a server votes for a candidate that is not in its configuration', () => {
-    expect(messagesOf(step(follower(), requestVoteInput(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
+    expect(sentMessagesOf(step(follower(), requestVoteInput(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
   });
 
   test('EL-5: a new leader immediately sends heartbeats and stops its election timer', () => {
-    const withTwoVotes = step(candidate(options), from(2, requestVoteResponse(1, true)), options).server;
-    const result = step(withTwoVotes, from(3, requestVoteResponse(1, true)), options);
+    const withTwoVotes = step(candidate(options), messageFrom(2, requestVoteResponse(1, true)), options).server;
+    const result = step(withTwoVotes, messageFrom(3, requestVoteResponse(1, true)), options);
     expect(effectsOf(result, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
     expect(effectsOf(result, 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'election' }]);
     expect(setsTimer(result, 'heartbeat')).toBe(true);
@@ -148,8 +151,8 @@ describe('winning', () => {
   test('EL-6: with no-op entries on, a new leader’s first AppendEntries contains a no-op from its term', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { noop: true } });
     cluster.elect(1, 2);
-    expect(cluster.log(1)).toBe('1 2');
-    expect(cluster.take((s) => s.from === 1 && s.message.type === 'AppendEntriesRequest')).toMatchObject([
+    expect(cluster.logTerms(1)).toBe('1 2');
+    expect(cluster.removeMessages((s) => s.from === 1 && s.message.type === 'AppendEntriesRequest')).toMatchObject([
       { to: 2, message: { prevLogIndex: 1, entries: [{ index: 2, term: 2, payload: { kind: 'noop' } }] } },
       { to: 3, message: { prevLogIndex: 1, entries: [{ index: 2, term: 2, payload: { kind: 'noop' } }] } },
     ]);
@@ -158,30 +161,30 @@ describe('winning', () => {
 
 describe('losing', () => {
   test('RO-2: a candidate becomes a follower when it hears from the leader of its term', () => {
-    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
+    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 2, '', { firstIndex: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.votedFor).toBe(1);
-    expect(firedOf(result)).toContain('RO-2');
+    expect(reportedRules(result)).toContain('RO-2');
   });
 
   test('RO-2, TM-1: a candidate becomes a follower when it hears from the leader of a later term', () => {
-    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 4, '', { first: 1 }), options);
+    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 4, '', { firstIndex: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.currentTerm).toBe(4);
   });
 
   test('AE-1: a candidate rejects a leader from an earlier term and remains a candidate', () => {
     const s1 = candidate(options, { term: 2 });
-    const result = step(s1, appendEntriesInput(3, 1, '', { first: 1 }), options);
+    const result = step(s1, appendEntriesInput(3, 1, '', { firstIndex: 1 }), options);
     expect(result.server).toBe(s1);
-    expect(messagesOf(result)).toMatchObject([{ success: false, term: 2 }]);
+    expect(sentMessagesOf(result)).toMatchObject([{ success: false, term: 2 }]);
   });
 
   test('EL-4: a candidate that times out starts a new election in the next term', () => {
     const result = step(candidate(options, { term: 2 }), ELECTION_TIMEOUT, options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
     expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-    expect(firedOf(result)).toContain('EL-4');
+    expect(reportedRules(result)).toContain('EL-4');
     expect(setsTimer(result, 'election')).toBe(true);
   });
 

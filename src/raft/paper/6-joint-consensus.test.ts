@@ -2,19 +2,19 @@
  * Tests joint consensus (§6, diss. §4.3), in which decisions need a majority of both C_old and C_new.
  *
  * Ids such as JC-1 name rules in `../catalog`. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages from the network, `arrive`
- * delivers removed messages, and `client` sends a write. `oracle.broken` holds the violated safety properties.
+ * prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { ELECTION_TIMEOUT, factsOf, from, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
+import { ELECTION_TIMEOUT, reportedFacts, messageFrom, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const jointEntry = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
 const spec: ServerSpec = { id: 1, currentTerm: 1, log: [1, jointEntry], commitIndex: 1 };
-const ackFrom = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
+const ackFrom = (id: number, index: number): Input =>
+  messageFrom(id, appendEntriesResponse(1, true, index, index, 0, 0));
 const roleAfter = (server: ReturnType<typeof serverFromSpec>, ...inputs: Input[]) =>
   inputs.reduce((state, input) => step(state, input, options).server, server).volatile.role.name;
 
@@ -33,18 +33,22 @@ describe('during joint consensus', () => {
       isCommittedWith(2, 4, 5),
       isCommittedWith(3, 4),
     ]).toEqual([false, false, false, true, true]);
-    expect(factsOf(step(s1, ackFrom(4, 2), options), 'CM-1')).toMatchObject({ copies: 1, needed: 2, outgoing: 0 });
+    expect(reportedFacts(step(s1, ackFrom(4, 2), options), 'CM-1')).toMatchObject({
+      copies: 1,
+      needed: 2,
+      outgoing: 0,
+    });
     const newMajorityResult = step(
       serverFromSpec({ ...spec, role: 'leader', matchIndex: { 1: 1, 4: 2 } }, options),
       ackFrom(5, 2),
       options,
     );
-    expect(factsOf(newMajorityResult, 'CM-1')).toMatchObject({ copies: 0, needed: 2, outgoing: 1 });
+    expect(reportedFacts(newMajorityResult, 'CM-1')).toMatchObject({ copies: 0, needed: 2, outgoing: 1 });
   });
 
   test('JC-1, EL-3: an election needs separate majorities of C_old and C_new', () => {
     const s1 = serverFromSpec({ ...spec, role: 'candidate' }, options);
-    const votes = (...ids: number[]) => ids.map((id) => from(id, requestVoteResponse(1, true)));
+    const votes = (...ids: number[]) => ids.map((id) => messageFrom(id, requestVoteResponse(1, true)));
     expect(roleAfter(s1, ...votes(4, 5))).toBe('candidate');
     expect(roleAfter(s1, ...votes(2, 4))).toBe('candidate');
     expect(roleAfter(s1, ...votes(3, 4))).toBe('leader');
@@ -54,13 +58,13 @@ describe('during joint consensus', () => {
     const extendedOptions = { ...options, preVote: true, checkQuorum: true };
     const preCandidate = step(serverFromSpec(spec, options), ELECTION_TIMEOUT, extendedOptions).server;
     const withNewMajority = [4, 5].reduce(
-      (state, id) => step(state, from(id, preVoteResponse(2, true)), extendedOptions).server,
+      (state, id) => step(state, messageFrom(id, preVoteResponse(2, true)), extendedOptions).server,
       preCandidate,
     );
     expect(withNewMajority.volatile.role.name).toBe('preCandidate');
-    expect(step(withNewMajority, from(2, preVoteResponse(2, true)), extendedOptions).server.volatile.role.name).toBe(
-      'candidate',
-    );
+    expect(
+      step(withNewMajority, messageFrom(2, preVoteResponse(2, true)), extendedOptions).server.volatile.role.name,
+    ).toBe('candidate');
     const s1 = serverFromSpec({ ...spec, role: 'leader' }, options);
     const remainsLeader = (...ids: number[]) => {
       const leaderAfterAcks = ids.reduce((state, id) => step(state, ackFrom(id, 1), extendedOptions).server, s1);
@@ -76,7 +80,7 @@ describe('during joint consensus', () => {
       const recipients = effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
       expect(recipients).toEqual(others);
       const writeCompletion: Input = { type: 'written', write: server.volatile.writes.issued, lastIndex: 2 };
-      const votes = others.map((other) => from(other, requestVoteResponse(2, true)));
+      const votes = others.map((other) => messageFrom(other, requestVoteResponse(2, true)));
       expect(roleAfter(server, writeCompletion, ...votes)).toBe('leader');
     }
   });
@@ -86,7 +90,7 @@ describe('during joint consensus', () => {
 function createCluster(overrides: Partial<typeof options> = {}): Cluster {
   const cluster = new Cluster({ servers: 3, newServers: 2, options: { noop: true, ...overrides } });
   cluster.elect(1, 2);
-  cluster.settle();
+  cluster.deliverUntilIdle();
   return cluster;
 }
 
@@ -94,7 +98,7 @@ describe('the transition from C_old to C_new', () => {
   test('JC-1, JC-2: the leader appends C_old,new and then C_new', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3, 4, 5]);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     const configurationEntries = cluster.history
       .filter(({ server }) => server === 1)
       .map(({ after }) => after.persistent.log.change);
@@ -107,25 +111,25 @@ describe('the transition from C_old to C_new', () => {
         })),
       ]),
     );
-    expect(cluster.ids.map((id) => cluster.members(id))).toEqual(Array(5).fill('1 2 3 4 5'));
+    expect(cluster.ids.map((id) => cluster.configurationText(id))).toEqual(Array(5).fill('1 2 3 4 5'));
   });
 
   test('JC-2: a queued change does not start before the transition is complete', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [3, 4, 5]);
     cluster.changeMembers(1, [3, 4]);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     cluster.elect(3, 4, 5);
     // The second change was queued on S1, and was lost when S1 stepped down.
-    expect(cluster.members(3)).toBe('3 4 5');
+    expect(cluster.configurationText(3)).toBe('3 4 5');
   });
 
   test('JC-5: a leader that is not in C_new steps down once C_new is committed', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [3, 4, 5]);
-    while (cluster.members(1) !== '3 4 5') cluster.arrive(cluster.take(() => true));
+    while (cluster.configurationText(1) !== '3 4 5') cluster.deliverMessages(cluster.removeMessages(() => true));
     expect(cluster.isLeader(1)).toBe(true);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(false);
     expect(cluster.server(1).volatile.commitIndex).toBe(3);
   });
@@ -133,23 +137,23 @@ describe('the transition from C_old to C_new', () => {
   test('JC-4: a new leader completes a change that its predecessor started', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [3, 4, 5]);
-    while (cluster.server(1).volatile.commitIndex < 2) cluster.arrive(cluster.take(() => true));
-    cluster.take(() => true);
+    while (cluster.server(1).volatile.commitIndex < 2) cluster.deliverMessages(cluster.removeMessages(() => true));
+    cluster.removeMessages(() => true);
     cluster.crash(1);
     // S3 has C_old,new but doesn't know that it is committed.
     cluster.elect(3, 2, 4);
-    expect(cluster.members(3)).toBe('1 2 3 -> 3 4 5');
-    cluster.settle();
-    expect(cluster.members(3)).toBe('3 4 5');
+    expect(cluster.configurationText(3)).toBe('1 2 3 -> 3 4 5');
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(3)).toBe('3 4 5');
   });
 
   test('JC-4, LT-3: the target of a leadership transfer completes a change in progress', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 4, 5]);
-    while (cluster.members(1) === '1 2 3') cluster.arrive(cluster.take(() => true));
-    cluster.transfer(1, 4);
-    cluster.settle();
-    expect([cluster.isLeader(4), cluster.members(4)]).toEqual([true, '1 2 4 5']);
+    while (cluster.configurationText(1) === '1 2 3') cluster.deliverMessages(cluster.removeMessages(() => true));
+    cluster.transferLeadership(1, 4);
+    cluster.deliverUntilIdle();
+    expect([cluster.isLeader(4), cluster.configurationText(4)]).toEqual([true, '1 2 4 5']);
   });
 });
 
@@ -159,23 +163,23 @@ test('JC-4: the cluster ends up in C_old or C_new, no matter when the leader cra
     const cluster = createCluster();
     cluster.changeMembers(1, [3, 4, 5]);
     for (let delivered = 0; delivered < messagesBeforeCrash; delivered++) {
-      const [nextMessage] = cluster.inFlight;
+      const [nextMessage] = cluster.messagesInFlight;
       if (nextMessage === undefined) isOver = true;
-      else cluster.arrive(cluster.take((sent) => sent === nextMessage));
+      else cluster.deliverMessages(cluster.removeMessages((sent) => sent === nextMessage));
     }
-    cluster.take(() => true);
+    cluster.removeMessages(() => true);
     cluster.crash(1);
     for (const id of [2, 3, 4, 5, 2, 3, 4, 5]) {
       if (cluster.ids.some((other) => cluster.isLeader(other))) break;
-      cluster.timeout(id);
-      cluster.settle();
+      cluster.fireElectionTimer(id);
+      cluster.deliverUntilIdle();
     }
     const [leader] = cluster.ids.filter((id) => cluster.isLeader(id));
-    const request = cluster.client(leader!);
-    cluster.settle();
-    expect(cluster.answers.get(request)?.status).toBe('applied');
-    expect([...cluster.oracle.broken]).toEqual([]);
-    outcomes.push(cluster.members(leader!));
+    const request = cluster.sendWrite(leader!);
+    cluster.deliverUntilIdle();
+    expect(cluster.clientResponses.get(request)?.status).toBe('applied');
+    expect([...cluster.safetyOracle.violations]).toEqual([]);
+    outcomes.push(cluster.configurationText(leader!));
   }
   // Every crash before some point ends in C_old, and every later crash ends in C_new.
   const firstCompleted = outcomes.indexOf('3 4 5');

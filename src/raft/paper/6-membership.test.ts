@@ -1,12 +1,9 @@
 /**
  * Tests single-server membership changes (diss. §4.1 to §4.4), including Ongaro's 2015 safety fix (MC-5).
  *
- * Ids such as MC-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'LN-1!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
- * server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex,
- * conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages from the network, `talk` delivers all
- * messages between two servers, `client` sends a write, and `silence` lets the minimum election timeout pass on a
- * server.
+ * Ids such as MC-1 name rules in `../catalog`. In `reportedRules`, 'LN-1!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
@@ -16,12 +13,12 @@ import { formatTestConfiguration } from '../testing/logs.ts';
 import {
   requestVoteInput,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
@@ -29,16 +26,17 @@ import {
 const options = { ...defaultOptions(3), noop: false };
 const changeTo = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });
 const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
-const ackFrom = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
+const ackFrom = (id: number, index: number): Input =>
+  messageFrom(id, appendEntriesResponse(1, true, index, index, 0, 0));
 
 /** Returns a cluster in which S1 is the leader and has committed one entry. */
 function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof options> = {}): Cluster {
   const cluster = new Cluster({ servers, newServers, options: overrides });
   const others = cluster.options.voters.filter((id) => id > 1);
   cluster.elect(1, ...others);
-  cluster.settle();
-  cluster.client(1);
-  cluster.settle();
+  cluster.deliverUntilIdle();
+  cluster.sendWrite(1);
+  cluster.deliverUntilIdle();
   return cluster;
 }
 
@@ -46,27 +44,27 @@ describe('a membership change', () => {
   test('MC-1: adding or removing one voter takes a single entry, which each server uses as soon as it has it', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3, 4]);
-    cluster.settle();
-    expect(cluster.ids.map((id) => cluster.members(id))).toEqual(Array(4).fill('1 2 3 4'));
+    cluster.deliverUntilIdle();
+    expect(cluster.ids.map((id) => cluster.configurationText(id))).toEqual(Array(4).fill('1 2 3 4'));
     cluster.changeMembers(1, [1, 3, 4]);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     // S2 was removed, so it never receives the entry.
-    expect(cluster.ids.map((id) => cluster.members(id))).toEqual(['1 3 4', '1 2 3 4', '1 3 4', '1 3 4']);
-    expect(cluster.log(1)).toBe('1 1 1');
+    expect(cluster.ids.map((id) => cluster.configurationText(id))).toEqual(['1 3 4', '1 2 3 4', '1 3 4', '1 3 4']);
+    expect(cluster.logTerms(1)).toBe('1 1 1');
   });
 
   test('MC-2: a configuration takes effect before it is committed, and is reverted if its entry is deleted', () => {
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
     expect(members(s2)).toBe('1 2');
-    const afterOverwrite = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
-    expect(firedOf(afterOverwrite)).toContain('AE-3');
+    const afterOverwrite = step(s2, appendEntriesInput(3, 2, '1 2', { firstIndex: 2 }), options);
+    expect(reportedRules(afterOverwrite)).toContain('AE-3');
     expect(members(afterOverwrite.server)).toBe('1 2 3');
   });
 
   test('MC-2: deleting a configuration entry restores the previous configuration, from the log or the snapshot', () => {
     const log = [1, { term: 1, voters: [1, 2, 3, 4] }, 1, { term: 1, voters: [1, 2, 3] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
-    const overwriteEntry4 = appendEntriesInput(3, 2, '1 1 1 2', { first: 4 });
+    const overwriteEntry4 = appendEntriesInput(3, 2, '1 1 1 2', { firstIndex: 4 });
     expect([s2, step(s2, overwriteEntry4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
     const compactedServer = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
     expect([compactedServer, step(compactedServer, overwriteEntry4, options).server].map(members)).toEqual([
@@ -79,7 +77,7 @@ describe('a membership change', () => {
     const spec = { id: 1, role: 'leader', currentTerm: 1, log: [1, { term: 1, voters: [1, 2, 3, 4] }] } as const;
     const s1 = serverFromSpec({ ...spec, commitIndex: 1, matchIndex: { 2: 1, 3: 1, 4: 1 } }, options);
     const afterTwoReplicas = step(s1, ackFrom(4, 2), options);
-    expect(factsOf(afterTwoReplicas, 'CM-1')).toEqual({ index: 2, copies: 2, needed: 3 });
+    expect(reportedFacts(afterTwoReplicas, 'CM-1')).toEqual({ index: 2, copies: 2, needed: 3 });
     expect(step(afterTwoReplicas.server, ackFrom(2, 2), options).server.volatile.commitIndex).toBe(2);
   });
 
@@ -90,37 +88,37 @@ describe('a membership change', () => {
     expect(cluster.history.at(-1)!.fired).toContainEqual(
       expect.objectContaining({ rule: 'MC-4', verdict: 'refused', facts: { index: 2, commitIndex: 1 } }),
     );
-    expect(cluster.members(1)).toBe('1 2 3 4');
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 2 3');
+    expect(cluster.configurationText(1)).toBe('1 2 3 4');
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 2 3');
   });
 
   test('MC-5: a change waits until the leader has committed an entry from its own term', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'] });
     cluster.elect(1, 2);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     cluster.changeMembers(1, [1, 2]);
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 2 3');
-    cluster.client(1);
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 2');
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 2 3');
+    cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 2');
   });
 
   test('EL-6, MC-5: committing the no-op entry lets a new leader start a change', () => {
     const cluster = new Cluster({ servers: 3, options: { noop: true } });
     cluster.elect(1, 2);
     cluster.changeMembers(1, [1, 2]);
-    expect(cluster.members(1)).toBe('1 2 3');
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 2');
+    expect(cluster.configurationText(1)).toBe('1 2 3');
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 2');
   });
 
   test('MC-6: a follower rejects a change with a leader hint, and the leader ignores an empty or unchanged configuration', () => {
     const s2 = follower({ id: 2, leaderId: 1 });
     const followerResult = step(s2, changeTo(1, 2), options);
     expect(followerResult).toMatchObject({ server: s2, effects: [] });
-    expect(factsOf(followerResult, 'MC-6')).toEqual({ leaderId: 1 });
+    expect(reportedFacts(followerResult, 'MC-6')).toEqual({ leaderId: 1 });
     const s1 = leader(options, { log: '1', commitIndex: 1 });
     for (const voters of [[], [1, 2, 3], [3, 2, 1, 1]]) {
       expect(step(s1, changeTo(...voters), options)).toMatchObject({ server: s1, effects: [] });
@@ -130,20 +128,20 @@ describe('a membership change', () => {
   test('MC-6, LT-1: a change waits during a leadership transfer, and proceeds if the transfer is aborted', () => {
     const cluster = createCluster(4, 0);
     cluster.crash(2);
-    cluster.transfer(1, 2);
+    cluster.transferLeadership(1, 2);
     cluster.changeMembers(1, [1, 3, 4]);
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 2 3 4');
-    cluster.timeout(1);
-    cluster.settle();
-    expect(cluster.members(1)).toBe('1 3 4');
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 2 3 4');
+    cluster.fireElectionTimer(1);
+    cluster.deliverUntilIdle();
+    expect(cluster.configurationText(1)).toBe('1 3 4');
   });
 
   test('MC-11: a server handles requests from a sender that is not a member', () => {
     const log = [1, { term: 1, voters: [1, 2] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
-    expect(messagesOf(step(s2, requestVoteInput(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(messagesOf(step(s2, appendEntriesInput(3, 2, '1 1', { first: 3 }), options))).toMatchObject([
+    expect(sentMessagesOf(step(s2, requestVoteInput(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
+    expect(sentMessagesOf(step(s2, appendEntriesInput(3, 2, '1 1', { firstIndex: 3 }), options))).toMatchObject([
       { success: true },
     ]);
   });
@@ -152,40 +150,40 @@ describe('a membership change', () => {
 describe('a removed server', () => {
   test('MC-8: the leader stops replicating to it and ignores its late replies', () => {
     const cluster = createCluster();
-    cluster.client(1);
+    cluster.sendWrite(1);
     cluster.deliver(1, 3);
     cluster.changeMembers(1, [1, 2]);
-    const messagesToS3 = cluster.inFlight.filter(({ to }) => to === 3);
+    const messagesToS3 = cluster.messagesInFlight.filter(({ to }) => to === 3);
     expect(messagesToS3).toEqual([]);
     cluster.deliver(3, 1);
     expect(cluster.history.at(-1)!.fired).toMatchObject([{ rule: 'MC-8', verdict: 'refused', facts: { server: 3 } }]);
-    cluster.heartbeat(1);
-    expect(cluster.inFlight.some(({ to }) => to === 3)).toBe(false);
+    cluster.sendHeartbeats(1);
+    expect(cluster.messagesInFlight.some(({ to }) => to === 3)).toBe(false);
   });
 
   test('MC-8, PS-6: its matchIndex restarts at 0 if the same leader adds it again', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2]);
-    cluster.settle();
-    cluster.join(3);
+    cluster.deliverUntilIdle();
+    cluster.startNewServer(3);
     cluster.changeMembers(1, [1, 2], [3]);
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 3, 2, 0] });
-    cluster.settle();
-    expect(cluster.log(3)).toBe(cluster.log(1));
+    cluster.deliverUntilIdle();
+    expect(cluster.logTerms(3)).toBe(cluster.logTerms(1));
   });
 
   test('MC-9: a removed leader leads until its removal is committed, without counting itself', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [2, 3]);
-    cluster.talk(1, 2);
+    cluster.exchangeMessages(1, 2);
     // S1 and S2 have the entry, but committing it needs both S2 and S3.
     expect(cluster.server(1).volatile.commitIndex).toBe(1);
     expect(cluster.isLeader(1)).toBe(true);
-    cluster.talk(1, 3);
+    cluster.exchangeMessages(1, 3);
     expect(cluster.server(1).volatile.commitIndex).toBe(2);
     expect(cluster.isLeader(1)).toBe(false);
     // S1 has no election timer now, and would not start an election even on a timeout.
-    expect(firedOf(step(cluster.server(1), ELECTION_TIMEOUT, cluster.options))).toEqual(['LN-1!']);
+    expect(reportedRules(step(cluster.server(1), ELECTION_TIMEOUT, cluster.options))).toEqual(['LN-1!']);
   });
 
   test.each([
@@ -194,21 +192,21 @@ describe('a removed server', () => {
   ])('MC-10: a leader that is %s may need reelection to commit that change', (_, learners) => {
     const cluster = createCluster(2);
     cluster.changeMembers(1, [2], learners);
-    cluster.take(() => true);
+    cluster.removeMessages(() => true);
     cluster.crash(1);
     cluster.restart(1);
     // S2 has not received the change, and cannot win because S1's log is longer.
-    cluster.timeout(2);
-    cluster.settle();
+    cluster.fireElectionTimer(2);
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(2)).toBe(false);
-    for (let tries = 0; tries < 2; tries++) cluster.timeout(1);
+    for (let tries = 0; tries < 2; tries++) cluster.fireElectionTimer(1);
     expect(cluster.isLeader(1)).toBe(false);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(true);
-    cluster.client(1);
-    cluster.settle();
-    expect([cluster.isLeader(1), cluster.members(2)]).toEqual([false, cluster.members(1)]);
-    cluster.timeout(2);
+    cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
+    expect([cluster.isLeader(1), cluster.configurationText(2)]).toEqual([false, cluster.configurationText(1)]);
+    cluster.fireElectionTimer(2);
     expect(cluster.isLeader(2)).toBe(true);
   });
 
@@ -219,10 +217,10 @@ describe('a removed server', () => {
   ])('MC-12: a removed server times out and %s', (_, extensions, term) => {
     const cluster = createCluster(4, 0, extensions);
     cluster.changeMembers(1, [1, 2, 3]);
-    cluster.settle();
-    cluster.silence(4);
-    cluster.timeout(4);
-    cluster.settle();
+    cluster.deliverUntilIdle();
+    cluster.passMinElectionTimeout(4);
+    cluster.fireElectionTimer(4);
+    cluster.deliverUntilIdle();
     expect(cluster.server(1).persistent.currentTerm).toBe(term);
     expect(cluster.isLeader(1)).toBe(term === 1);
   });
@@ -231,11 +229,11 @@ describe('a removed server', () => {
 describe('a new server', () => {
   test('MC-13: has no configuration and starts no election until a leader adds it', () => {
     const cluster = createCluster();
-    expect(cluster.members(4)).toBe('');
-    cluster.timeout(4);
+    expect(cluster.configurationText(4)).toBe('');
+    cluster.fireElectionTimer(4);
     expect(cluster.server(4).persistent.currentTerm).toBe(0);
     cluster.changeMembers(1, [1, 2, 3, 4]);
-    cluster.settle();
+    cluster.deliverUntilIdle();
     const receivedConfiguration = cluster.history.find(
       ({ server, after }) => server === 4 && after.persistent.log.change != null,
     )!;
@@ -244,26 +242,26 @@ describe('a new server', () => {
 
   test('MC-13: can join a cluster that started with a single server', () => {
     const cluster = new Cluster({ servers: 1, newServers: 2 });
-    cluster.timeout(1);
-    cluster.client(1);
+    cluster.fireElectionTimer(1);
+    cluster.sendWrite(1);
     for (const voters of [
       [1, 2],
       [1, 2, 3],
     ]) {
       cluster.changeMembers(1, voters);
-      cluster.settle();
+      cluster.deliverUntilIdle();
     }
     cluster.crash(1);
     cluster.elect(3, 2);
-    expect(cluster.members(3)).toBe('1 2 3');
+    expect(cluster.configurationText(3)).toBe('1 2 3');
   });
 
   test('MC-13, SN-1: takes a snapshot with the configuration as of its last entry, even from before it joined', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3], [4]);
-    cluster.settle();
-    cluster.heartbeat(1);
-    cluster.settle();
+    cluster.deliverUntilIdle();
+    cluster.sendHeartbeats(1);
+    cluster.deliverUntilIdle();
     cluster.compact(4, 1);
     expect(cluster.server(4).persistent.log.base.lastConfig).toMatchObject({ voters: [1, 2, 3] });
   });
@@ -274,13 +272,13 @@ describe('a new server', () => {
       cluster.crash(3);
       for (const voters of changes) {
         cluster.changeMembers(1, voters);
-        cluster.settle();
+        cluster.deliverUntilIdle();
       }
       // A second server crashes after the change.
       cluster.crash(2);
-      const request = cluster.client(1);
-      cluster.settle();
-      return cluster.answers.get(request)?.status === 'applied';
+      const request = cluster.sendWrite(1);
+      cluster.deliverUntilIdle();
+      return cluster.clientResponses.get(request)?.status === 'applied';
     };
     expect(staysAvailable([1, 2, 3, 4], [1, 2, 4])).toBe(true);
     // After only the removal, two voters remain, and the cluster needs both.

@@ -1,30 +1,28 @@
 /**
  * Tests log compaction: §7 and Figure 13 of the paper, and chapter 5 of the dissertation.
  *
- * Ids such as SN-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'SN-5!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3
- * with term 1. Per-server arrays are indexed by server id, so slot 0 is unused. `appendEntriesResponse` takes the
- * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
- * from the network, `talk` delivers all messages between two servers, and `client` sends a write. `oracle.broken`
- * holds the violated safety properties.
+ * Ids such as SN-1 name rules in `../catalog`. In `reportedRules`, 'SN-5!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. Per-server
+ * arrays are indexed by server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse } from '../core/messages.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
-import { logOf, snapshotAt, termsOf } from '../testing/logs.ts';
+import { logFromNotation, snapshotAt, termsOf } from '../testing/logs.ts';
 import {
   requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   HEARTBEAT_TIMEOUT,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   installSnapshotInput,
   setsTimer,
@@ -55,7 +53,7 @@ describe('taking a snapshot', () => {
   test('SN-1: a server does not compact entries that are unapplied or already compacted', () => {
     const result = step(appliedFollower, compact(4), options);
     expect(result.server).toBe(appliedFollower);
-    expect(factsOf(result, 'SN-1')).toEqual({ index: 4, lastApplied: 3, lastIncludedIndex: 0 });
+    expect(reportedFacts(result, 'SN-1')).toEqual({ index: 4, lastApplied: 3, lastIncludedIndex: 0 });
     const { server } = step(appliedFollower, compact(2), options);
     for (const index of [0, 1, 2]) expect(step(server, compact(index), options).server).toBe(server);
   });
@@ -63,25 +61,30 @@ describe('taking a snapshot', () => {
   test('SN-1, RV-3: a fully compacted log uses the snapshot’s last index and term', () => {
     const { server } = step(follower({ term: 2, log: '1 2', commitIndex: 2 }), compact(2), options);
     expect(log(server)).toBe('[2:2]');
-    expect(messagesOf(step(server, ELECTION_TIMEOUT, options))[0]).toMatchObject({ lastLogIndex: 2, lastLogTerm: 2 });
-    expect(messagesOf(step(server, requestVoteInput(2, 3, '1 1 1'), options))).toMatchObject([{ voteGranted: false }]);
-    expect(messagesOf(step(server, requestVoteInput(2, 3, '1 2'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(log(step(server, appendEntriesInput(2, 2, '1 2 2', { first: 3 }), options).server)).toBe('[2:2] 2');
+    expect(sentMessagesOf(step(server, ELECTION_TIMEOUT, options))[0]).toMatchObject({
+      lastLogIndex: 2,
+      lastLogTerm: 2,
+    });
+    expect(sentMessagesOf(step(server, requestVoteInput(2, 3, '1 1 1'), options))).toMatchObject([
+      { voteGranted: false },
+    ]);
+    expect(sentMessagesOf(step(server, requestVoteInput(2, 3, '1 2'), options))).toMatchObject([{ voteGranted: true }]);
+    expect(log(step(server, appendEntriesInput(2, 2, '1 2 2', { firstIndex: 3 }), options).server)).toBe('[2:2] 2');
   });
 
   test('SN-2: storing the snapshot and discarding the entries is atomic across a crash', () => {
     const stateAfterCrash = (isWritten: boolean) => {
       const cluster = new Cluster({ servers: 1, slowDisks: true });
-      cluster.timeout(1);
-      cluster.flush(1);
-      for (let i = 0; i < 2; i++) cluster.client(1);
-      cluster.flush(1);
+      cluster.fireElectionTimer(1);
+      cluster.flushDisk(1);
+      for (let i = 0; i < 2; i++) cluster.sendWrite(1);
+      cluster.flushDisk(1);
       cluster.compact(1);
-      expect(cluster.log(1)).toBe('[2:1]');
-      if (isWritten) cluster.flush(1);
+      expect(cluster.logTerms(1)).toBe('[2:1]');
+      if (isWritten) cluster.flushDisk(1);
       cluster.crash(1);
       cluster.restart(1);
-      return [cluster.log(1), cluster.applied[1]!.length];
+      return [cluster.logTerms(1), cluster.appliedEntries[1]!.length];
     };
     expect([stateAfterCrash(false), stateAfterCrash(true)]).toEqual([
       ['1 1', 0],
@@ -111,9 +114,9 @@ describe('sending a snapshot', () => {
 
   test('SN-3, LR-5: the leader sends the snapshot immediately if backtracking reaches the compacted entries', () => {
     const newLeader = leader(options, { term: 2, log: '[4:1] 1 1', commitIndex: 5 });
-    const result = step(newLeader, from(2, appendEntriesResponse(2, false, 0, 6, 0, 2)), options);
-    expect(firedOf(result)).toEqual(['LR-6', 'SN-3']);
-    expect(messagesOf(result)).toMatchObject([{ type: 'InstallSnapshotRequest' }]);
+    const result = step(newLeader, messageFrom(2, appendEntriesResponse(2, false, 0, 6, 0, 2)), options);
+    expect(reportedRules(result)).toEqual(['LR-6', 'SN-3']);
+    expect(sentMessagesOf(result)).toMatchObject([{ type: 'InstallSnapshotRequest' }]);
   });
 
   test('SN-5: the leader resends a chunk with each heartbeat, and sends the next one after it is acknowledged', () => {
@@ -129,10 +132,10 @@ describe('sending a snapshot', () => {
       sentChunks.push([chunk.offset, chunk.data, chunk.done]);
       const heartbeatResult = step(server, HEARTBEAT_TIMEOUT, options);
       expect(heartbeatResult.server).toBe(server);
-      expect(messagesOf(heartbeatResult)).toContainEqual(chunk);
+      expect(sentMessagesOf(heartbeatResult)).toContainEqual(chunk);
       received += chunk.data.length;
       const answer = installSnapshotResponse(1, chunk, received, chunk.done);
-      ({ server, effects } = step(server, from(3, answer), options));
+      ({ server, effects } = step(server, messageFrom(3, answer), options));
     }
     expect(sentChunks).toEqual([
       [0, 'all ', false],
@@ -150,42 +153,42 @@ describe('sending a snapshot', () => {
       { lastIncludedIndex: 4, offset: 3 },
       { lastIncludedIndex: 2, offset: 0 },
     ]) {
-      const result = step(server, from(3, installSnapshotResponse(1, staleReply, 6, false)), options);
+      const result = step(server, messageFrom(3, installSnapshotResponse(1, staleReply, 6, false)), options);
       expect(result).toMatchObject({ server, effects: [] });
-      expect(factsOf(result, 'SN-5')).toEqual(staleReply);
+      expect(reportedFacts(result, 'SN-5')).toEqual(staleReply);
     }
   });
 
   test('SN-5: the leader starts over if the follower has lost the earlier chunks', () => {
     const answer = (offset: number, received: number) =>
-      from(3, installSnapshotResponse(1, { lastIncludedIndex: 4, offset }, received, false));
+      messageFrom(3, installSnapshotResponse(1, { lastIncludedIndex: 4, offset }, received, false));
     const first = step(s1, HEARTBEAT_TIMEOUT, { ...options, snapshotParts: 2 });
     const second = step(first.server, answer(0, 6), options);
-    expect(messagesOf(second)).toMatchObject([{ offset: 6, done: true }]);
-    expect(messagesOf(step(second.server, answer(6, 0), options))).toMatchObject([{ offset: 0, done: false }]);
+    expect(sentMessagesOf(second)).toMatchObject([{ offset: 6, done: true }]);
+    expect(sentMessagesOf(step(second.server, answer(6, 0), options))).toMatchObject([{ offset: 0, done: false }]);
   });
 
   test('SN-10, SN-5: the leader finishes sending a snapshot before it sends a newer one', () => {
     const cluster = new Cluster({ servers: 3, options: { snapshotParts: 2 } });
     cluster.elect(1, 2);
-    for (let i = 0; i < 2; i++) cluster.client(1);
-    cluster.talk(1, 2);
-    cluster.take(() => true);
+    for (let i = 0; i < 2; i++) cluster.sendWrite(1);
+    cluster.exchangeMessages(1, 2);
+    cluster.removeMessages(() => true);
     cluster.compact(1);
-    cluster.heartbeat(1);
+    cluster.sendHeartbeats(1);
     cluster.deliver(1, 3);
-    cluster.client(1);
-    cluster.talk(1, 2);
+    cluster.sendWrite(1);
+    cluster.exchangeMessages(1, 2);
     cluster.compact(1);
     const earlierEventCount = cluster.history.length;
-    cluster.talk(1, 3);
+    cluster.exchangeMessages(1, 3);
     const installedIndexes = cluster.history
       .slice(earlierEventCount)
       .flatMap(({ effects }) =>
         effects.flatMap((effect) => (effect.type === 'restore' ? [effect.snapshot.index] : [])),
       );
     expect(installedIndexes).toEqual([2, 3]);
-    expect(cluster.applied[3]).toEqual(cluster.applied[1]);
+    expect(cluster.appliedEntries[3]).toEqual(cluster.appliedEntries[1]);
   });
 
   test('SN-5, LR-1: the leader sends no new entries to a follower that is receiving a snapshot', () => {
@@ -200,7 +203,7 @@ describe('receiving a snapshot', () => {
     const s2 = follower({ id: 2, term: 3 });
     const result = step(s2, installSnapshotInput(1, 2, [4, 1]), options);
     expect(result.server).toBe(s2);
-    expect(messagesOf(result)).toMatchObject([{ term: 3, installed: false, oldTerm: true }]);
+    expect(sentMessagesOf(result)).toMatchObject([{ term: 3, installed: false, oldTerm: true }]);
     expect(setsTimer(result, 'election')).toBe(false);
   });
 
@@ -218,8 +221,10 @@ describe('receiving a snapshot', () => {
     const received: unknown[] = [];
     for (const input of [chunk(4, 8), chunk(0, 4), chunk(0, 4), chunk(8, 11), chunk(4, 8), chunk(0, 4), chunk(8, 11)]) {
       const result = step(server, input, options);
-      received.push(messagesOf(result).map((answer) => 'received' in answer && [answer.received, answer.installed])[0]);
-      if (firedOf(result).includes('SN-5!')) expect(result.server.volatile.role).toBe(server.volatile.role);
+      received.push(
+        sentMessagesOf(result).map((answer) => 'received' in answer && [answer.received, answer.installed])[0],
+      );
+      if (reportedRules(result).includes('SN-5!')) expect(result.server.volatile.role).toBe(server.volatile.role);
       ({ server } = result);
     }
     expect(received).toEqual([
@@ -251,7 +256,7 @@ describe('receiving a snapshot', () => {
         installSnapshotInput(1, 1, [8, 1], [5, 11]),
         options,
       ),
-    ].map(messagesOf);
+    ].map(sentMessagesOf);
     expect(answers).toMatchObject([[{ received: 0, installed: false }], [{ received: 0, installed: false }]]);
   });
 
@@ -260,8 +265,8 @@ describe('receiving a snapshot', () => {
       const s2 = follower({ id: 2, leaderId: 1, log: initialLog, commitIndex: 5 });
       const result = step(s2, installSnapshotInput(1, 1, [4, 1]), options);
       expect(result.server).toBe(s2);
-      expect(messagesOf(result)).toMatchObject([{ lastIncludedIndex: 4, installed: true }]);
-      expect(factsOf(result, 'SN-6')).toEqual({ lastIncludedIndex: 4, commitIndex: 5 });
+      expect(sentMessagesOf(result)).toMatchObject([{ lastIncludedIndex: 4, installed: true }]);
+      expect(reportedFacts(result, 'SN-6')).toEqual({ lastIncludedIndex: 4, commitIndex: 5 });
     }
   });
 
@@ -273,7 +278,7 @@ describe('receiving a snapshot', () => {
     expect(effectsOf(result, 'restore')).toEqual([]);
     expect(result.server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
     // The first chunk is enough, because it identifies the last included entry.
-    expect(messagesOf(result)).toMatchObject([{ lastIncludedIndex: 3, installed: true }]);
+    expect(sentMessagesOf(result)).toMatchObject([{ lastIncludedIndex: 3, installed: true }]);
   });
 
   test('SN-8: a follower without the last included entry discards its log and restores the snapshot', () => {
@@ -299,9 +304,9 @@ describe('receiving a snapshot', () => {
 describe('running with a compacted log', () => {
   test('SN-9: the consistency check uses lastIncludedTerm at lastIncludedIndex, and always passes below it', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '[3:1] 2', commitIndex: 3 });
-    const logAndReply = (entries: string, first: number) => {
-      const result = step(s2, appendEntriesInput(1, 2, entries, { first }), options);
-      return [log(result.server), messagesOf(result)[0]];
+    const logAndReply = (entries: string, firstIndex: number) => {
+      const result = step(s2, appendEntriesInput(1, 2, entries, { firstIndex }), options);
+      return [log(result.server), sentMessagesOf(result)[0]];
     };
     expect(logAndReply('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);
     expect(logAndReply('1 2 2 2 2', 4)).toMatchObject(['[3:1] 2', { success: false }]);
@@ -326,20 +331,21 @@ describe('running with a compacted log', () => {
   test('SN-3, SN-8, LR-3: a follower that missed ten writes gets eight in a snapshot and two as entries', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    cluster.take((sent) => sent.to === 3);
-    for (let i = 0; i < 10; i++) cluster.client(1);
-    cluster.talk(1, 2);
-    cluster.take(() => true);
+    cluster.removeMessages((sent) => sent.to === 3);
+    for (let i = 0; i < 10; i++) cluster.sendWrite(1);
+    cluster.exchangeMessages(1, 2);
+    cluster.removeMessages(() => true);
     cluster.compact(1, 8);
-    cluster.heartbeat(1);
-    expect(cluster.inFlight.filter(isSnapshot)).toMatchObject([{ to: 3, message: { lastIncludedIndex: 8 } }]);
-    cluster.settle();
-    expect(cluster.log(3)).toBe('[8:1] 1 1');
-    expect(cluster.applied[3]).toEqual(cluster.applied[1]);
-    expect([...cluster.oracle.broken]).toEqual([]);
+    cluster.sendHeartbeats(1);
+    expect(cluster.messagesInFlight.filter(isSnapshot)).toMatchObject([{ to: 3, message: { lastIncludedIndex: 8 } }]);
+    cluster.deliverUntilIdle();
+    expect(cluster.logTerms(3)).toBe('[8:1] 1 1');
+    expect(cluster.appliedEntries[3]).toEqual(cluster.appliedEntries[1]);
+    expect([...cluster.safetyOracle.violations]).toEqual([]);
   });
 
   test('the log notation of the test helpers round-trips', () => {
-    for (const notation of ['', '1 1 4', '[3:2]', '[3:2] 2 4']) expect(termsOf(logOf(notation))).toBe(notation);
+    for (const notation of ['', '1 1 4', '[3:2]', '[3:2] 2 4'])
+      expect(termsOf(logFromNotation(notation))).toBe(notation);
   });
 });

@@ -1,7 +1,7 @@
 /**
  * Tests client sessions (§8, diss. §6.3), with a counter as the state machine.
  *
- * Ids such as CL-2 name rules in `../catalog`. On a `Cluster`, `client` sends a write.
+ * Ids such as CL-2 name rules in `../catalog`.
  */
 import { expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
@@ -39,20 +39,20 @@ test('CL-3: a duplicate gets the original response, even after other clients’ 
 });
 
 test('CL-3: a command that two leaders both append is executed once, but twice without sessions', () => {
-  const run = (...mutants: MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(mutants) } });
+  const run = (...disabledRules: MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
     for (const leader of [1, 2]) {
       cluster.elect(leader, 3);
-      cluster.client(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });
-      cluster.settle();
+      cluster.sendWrite(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });
+      cluster.deliverUntilIdle();
     }
     const state = counter();
-    for (const { payload } of cluster.applied[2]!) {
+    for (const { payload } of cluster.appliedEntries[2]!) {
       const serial = payload.kind === 'command' ? serialOf(payload.command) : null;
       if (serial === null) state.value++;
       else state.increment(serial.clientId, serial.sequenceNum);
     }
-    return [cluster.log(2), state.value];
+    return [cluster.logTerms(2), state.value];
   };
   expect([run(), run('executesRepeats')]).toEqual([
     ['1 2', 1],

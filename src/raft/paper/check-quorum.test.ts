@@ -1,11 +1,9 @@
 /**
  * Tests CheckQuorum (diss. §6.2) and leader stickiness (§6, diss. §4.2.3).
  *
- * Ids such as CQ-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'CQ-3!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the
- * term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes messages
- * from the network, `talk` delivers all messages between two servers, and `silence` lets the minimum election timeout
- * pass on a server.
+ * Ids such as CQ-1 name rules in `../catalog`. In `reportedRules`, 'CQ-3!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
@@ -17,15 +15,15 @@ import {
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   setsTimer,
-  SILENCE_TIMEOUT,
+  MIN_ELECTION_TIMEOUT_PASSED,
 } from '../testing/servers.ts';
 
 describe('a leader with CheckQuorum', () => {
@@ -33,13 +31,13 @@ describe('a leader with CheckQuorum', () => {
   const s1 = leader(options, { term: 3, log: '1 3', matchIndex: { 2: 2 } });
   const afterRepliesFrom = (...others: number[]) =>
     others.reduce(
-      (server, id) => step(server, from(id, appendEntriesResponse(3, true, 2, 1, 0, 0)), options).server,
+      (server, id) => step(server, messageFrom(id, appendEntriesResponse(3, true, 2, 1, 0, 0)), options).server,
       s1,
     );
 
   test('CQ-1: steps down without changing its term if a majority has not replied within an election timeout', () => {
     const result = step(afterRepliesFrom(2), ELECTION_TIMEOUT, options);
-    expect(factsOf(result, 'CQ-1')).toEqual({ heard: 2, needed: 3 });
+    expect(reportedFacts(result, 'CQ-1')).toEqual({ heard: 2, needed: 3 });
     expect(result.server.persistent).toBe(s1.persistent);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: NOBODY });
     expect(effectsOf(result, 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'heartbeat' }]);
@@ -57,32 +55,36 @@ describe('a leader with CheckQuorum', () => {
       { answer: { status: 'notLeader', leaderId: NOBODY } },
     ]);
     // Followers may still store the entry, but the former leader ignores their replies.
-    const lateReplyResult = step(afterStepDown.server, from(2, appendEntriesResponse(3, true, 3, 2, 0, 0)), options);
+    const lateReplyResult = step(
+      afterStepDown.server,
+      messageFrom(2, appendEntriesResponse(3, true, 3, 2, 0, 0)),
+      options,
+    );
     expect(lateReplyResult).toMatchObject({ server: afterStepDown.server, effects: [] });
   });
 
   test('CQ-1: remains leader if a majority has replied, and checks again after another election timeout', () => {
     const result = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options);
-    expect(factsOf(result, 'CQ-1')).toEqual({ heard: 3, needed: 3 });
+    expect(reportedFacts(result, 'CQ-1')).toEqual({ heard: 3, needed: 3 });
     expect(result.server.volatile.role.name).toBe('leader');
     expect(result.effects).toEqual([{ type: 'setTimer', timer: 'election' }]);
   });
 
   test('CQ-2: starts a new count after each check', () => {
     const leaderAfterCheck = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options).server;
-    expect(factsOf(step(leaderAfterCheck, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 1, needed: 3 });
+    expect(reportedFacts(step(leaderAfterCheck, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 1, needed: 3 });
   });
 
   test('CQ-2: counts each follower once for any AppendEntries or InstallSnapshot reply in its term, even a rejection', () => {
     const answers = [
-      from(2, appendEntriesResponse(3, false, 0, 2, 1, 1)),
-      from(2, appendEntriesResponse(3, true, 1, 0, 0, 0)),
-      from(3, installSnapshotResponse(3, { lastIncludedIndex: 1, offset: 0 }, 0, false)),
-      from(4, appendEntriesResponse(2, true, 1, 0, 0, 0)),
-      from(5, requestVoteResponse(3, true)),
+      messageFrom(2, appendEntriesResponse(3, false, 0, 2, 1, 1)),
+      messageFrom(2, appendEntriesResponse(3, true, 1, 0, 0, 0)),
+      messageFrom(3, installSnapshotResponse(3, { lastIncludedIndex: 1, offset: 0 }, 0, false)),
+      messageFrom(4, appendEntriesResponse(2, true, 1, 0, 0, 0)),
+      messageFrom(5, requestVoteResponse(3, true)),
     ];
     const server = answers.reduce((before, answer) => step(before, answer, options).server, s1);
-    expect(factsOf(step(server, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 3, needed: 3 });
+    expect(reportedFacts(step(server, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 3, needed: 3 });
   });
 
   test('CQ-1: passes the check if it is the only server', () => {
@@ -93,7 +95,7 @@ describe('a leader with CheckQuorum', () => {
   test('CQ-1: starts its election timer when elected, unlike a leader without CheckQuorum', () => {
     const electionResult = (checkQuorum: boolean) => {
       const leaderOptions = { ...defaultOptions(3), checkQuorum };
-      return step(candidate(leaderOptions), from(2, requestVoteResponse(1, true)), leaderOptions);
+      return step(candidate(leaderOptions), messageFrom(2, requestVoteResponse(1, true)), leaderOptions);
     };
     expect([electionResult(true), electionResult(false)].map((result) => setsTimer(result, 'election'))).toEqual([
       true,
@@ -116,43 +118,43 @@ describe('a server with leader stickiness', () => {
     ]) {
       const result = step(s2, input, options);
       expect(result).toMatchObject({ server: s2, effects: [] });
-      expect(firedOf(result)).toEqual(['CQ-3!']);
+      expect(reportedRules(result)).toEqual(['CQ-3!']);
     }
   });
 
   test('CQ-3, TM-2: still rejects a candidate from an earlier term with its current term', () => {
-    expect(messagesOf(step(s2, requestVoteInput(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
+    expect(sentMessagesOf(step(s2, requestVoteInput(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
   });
 
   test('CQ-3: votes again once it has not heard from the leader for the minimum election timeout', () => {
-    const afterSilence = step(s2, SILENCE_TIMEOUT, options);
-    expect(firedOf(afterSilence)).toEqual(['CQ-3']);
+    const afterSilence = step(s2, MIN_ELECTION_TIMEOUT_PASSED, options);
+    expect(reportedRules(afterSilence)).toEqual(['CQ-3']);
     expect(afterSilence.server.volatile.leaderId).toBe(3);
-    expect(messagesOf(step(afterSilence.server, requestVoteInput(1, 4), options))).toEqual([
+    expect(sentMessagesOf(step(afterSilence.server, requestVoteInput(1, 4), options))).toEqual([
       requestVoteResponse(4, true),
     ]);
     // A second timeout has no effect.
-    expect(step(afterSilence.server, SILENCE_TIMEOUT, options)).toMatchObject({
+    expect(step(afterSilence.server, MIN_ELECTION_TIMEOUT_PASSED, options)).toMatchObject({
       server: afterSilence.server,
       fired: [],
     });
   });
 
   test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
-    const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { first: 1 }), options);
+    const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { firstIndex: 1 }), options);
     expect(setsTimer(afterHeartbeat, 'silence')).toBe(true);
-    expect(messagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
-    const serverInNewTerm = step(afterHeartbeat.server, from(4, requestVoteResponse(4, false)), options).server;
+    expect(sentMessagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
+    const serverInNewTerm = step(afterHeartbeat.server, messageFrom(4, requestVoteResponse(4, false)), options).server;
     const restartedServer = step(afterHeartbeat.server, { type: 'restart' }, options).server;
     for (const server of [serverInNewTerm, restartedServer])
-      expect(messagesOf(step(server, requestVoteInput(1, 5), options))).toHaveLength(1);
+      expect(sentMessagesOf(step(server, requestVoteInput(1, 5), options))).toHaveLength(1);
   });
 
   test('CQ-3: ignores candidates as the leader too, but not after it starts its own election', () => {
     const s1 = leader(options, { term: 3 });
     expect(step(s1, requestVoteInput(2, 4), options)).toMatchObject({ server: s1, effects: [] });
     const campaigningServer = step(s2, ELECTION_TIMEOUT, options).server;
-    expect(messagesOf(step(campaigningServer, requestVoteInput(1, 5), options))).toEqual([
+    expect(sentMessagesOf(step(campaigningServer, requestVoteInput(1, 5), options))).toEqual([
       requestVoteResponse(5, true),
     ]);
   });
@@ -160,12 +162,12 @@ describe('a server with leader stickiness', () => {
   test('CQ-3: is not deposed as leader by a returning server’s RequestVote, only by its reply to a heartbeat', () => {
     const cluster = new Cluster({ servers: 3, options: { stickiness: true, checkQuorum: true } });
     cluster.elect(1, 2);
-    cluster.settle();
-    for (let timeouts = 0; timeouts < 3; timeouts++) cluster.timeout(3);
-    cluster.settle();
+    cluster.deliverUntilIdle();
+    for (let timeouts = 0; timeouts < 3; timeouts++) cluster.fireElectionTimer(3);
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(true);
-    cluster.heartbeat(1);
-    cluster.settle();
+    cluster.sendHeartbeats(1);
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(false);
     expect(cluster.server(1).persistent.currentTerm).toBe(4);
   });
@@ -176,15 +178,15 @@ test('CQ-4: with PreVote or stickiness, a leader that receives no messages block
     const cluster = new Cluster({ servers: 3, options: { [option]: true, checkQuorum } });
     cluster.elect(1, 2);
     for (let timeouts = 0; timeouts < 2; timeouts++) {
-      cluster.heartbeat(1);
+      cluster.sendHeartbeats(1);
       for (const id of [2, 3]) cluster.deliver(1, id);
-      cluster.take((sent) => sent.to === 1);
-      cluster.timeout(1);
+      cluster.removeMessages((sent) => sent.to === 1);
+      cluster.fireElectionTimer(1);
       // A leader that has stepped down sends no more heartbeats.
-      if (!cluster.isLeader(1)) for (const id of [2, 3]) cluster.silence(id);
+      if (!cluster.isLeader(1)) for (const id of [2, 3]) cluster.passMinElectionTimeout(id);
     }
-    cluster.timeout(2);
-    cluster.talk(2, 3);
+    cluster.fireElectionTimer(2);
+    cluster.exchangeMessages(2, 3);
     return cluster.isLeader(2);
   };
   for (const option of ['preVote', 'stickiness'] as const) {

@@ -10,8 +10,7 @@
  *   e       1  1  1  4  4  4  4
  *   f       1  1  1  2  2  2  3  3  3  3  3
  *
- * Ids such as RV-3 name rules in `../catalog`. On a `Cluster`, `talk` delivers all messages between two servers, and
- * `client` sends a write.
+ * Ids such as RV-3 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
@@ -32,7 +31,7 @@ const FOLLOWERS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 function clusterWithLeader(fastBacktrack: boolean): Cluster {
   const cluster = new Cluster({ servers: 7, logs: Object.values(LOGS), term: 7, options: { fastBacktrack } });
-  cluster.timeout(1);
+  cluster.fireElectionTimer(1);
   for (const name of FOLLOWERS) cluster.deliver(1, idOf(name));
   for (const name of FOLLOWERS) cluster.deliver(idOf(name), 1);
   return cluster;
@@ -43,7 +42,7 @@ function repair(cluster: Cluster): Record<string, number> {
   const rejections: Record<string, number> = {};
   for (const name of FOLLOWERS) {
     const earlierEventCount = cluster.history.length;
-    cluster.talk(1, idOf(name));
+    cluster.exchangeMessages(1, idOf(name));
     const steps = cluster.history.slice(earlierEventCount);
     rejections[name] = steps.filter(({ fired }) =>
       fired.some((report) => report.rule === 'AE-2' && report.verdict === 'refused'),
@@ -52,7 +51,7 @@ function repair(cluster: Cluster): Record<string, number> {
   return rejections;
 }
 
-const logs = (cluster: Cluster) => FOLLOWERS.map((name) => `${name} ${cluster.log(idOf(name))}`);
+const logs = (cluster: Cluster) => FOLLOWERS.map((name) => `${name} ${cluster.logTerms(idOf(name))}`);
 
 test('RV-3: a, b, e and f vote for L, but c and d do not', () => {
   const cluster = clusterWithLeader(true);
@@ -77,13 +76,13 @@ test('LR-6: backtracking one term at a time takes 1, 1, 0, 0, 2 and 2 rejections
 test('AE-3: the extra entries of c and d survive heartbeats and are deleted by the first entry of term 8', () => {
   const cluster = clusterWithLeader(true);
   repair(cluster);
-  cluster.heartbeat(1);
-  cluster.settle();
+  cluster.sendHeartbeats(1);
+  cluster.deliverUntilIdle();
   expect(logs(cluster)).toEqual(
     FOLLOWERS.map((name) => `${name} ${name === 'c' || name === 'd' ? LOGS[name] : LOGS.L}`),
   );
-  cluster.client(1);
-  cluster.settle();
+  cluster.sendWrite(1);
+  cluster.deliverUntilIdle();
   expect(logs(cluster)).toEqual(FOLLOWERS.map((name) => `${name} ${LOGS.L} 8`));
 });
 
@@ -94,8 +93,8 @@ describe('golden transcript', () => {
   ])('matches when backtracking %s', async (_, fastBacktrack, file) => {
     const cluster = clusterWithLeader(fastBacktrack);
     repair(cluster);
-    cluster.client(1);
-    cluster.settle();
+    cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
     const figure = Object.entries(LOGS).map(([name, log]) => `${name}  ${log}`);
     const lines = ['Figure 7. L is elected in term 8, repairs the logs, and takes one command.', '', ...figure, ''];
     const text = [...lines, ...transcript(cluster.history, NAMES), '', ...logs(cluster), ''].join('\n');

@@ -8,8 +8,7 @@
  *   S4     1       1       1         1 3     1
  *   S5     1       1 3     1 3       1 3     1 3
  *
- * Ids such as CM-1 name rules in `../catalog`. On a `Cluster`, `take` removes messages from the network, and `client`
- * sends a write. `oracle.broken` holds the violated safety properties.
+ * Ids such as CM-1 name rules in `../catalog`.
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
@@ -20,12 +19,12 @@ import type { Rules } from '../core/rules.ts';
 function playThroughPanelC(options: { rules?: Rules } = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
   cluster.elect(1, 2, 3);
-  cluster.client(1);
+  cluster.sendWrite(1);
   cluster.replicate(1, 2);
   cluster.crash(1);
   cluster.elect(5, 3, 4);
-  cluster.client(5);
-  cluster.take(() => true);
+  cluster.sendWrite(5);
+  cluster.removeMessages(() => true);
   cluster.crash(5);
   cluster.restart(1);
   cluster.elect(1, 2, 3);
@@ -39,17 +38,17 @@ function playPanelD(cluster: Cluster): void {
   cluster.crash(1);
   cluster.restart(5);
   cluster.elect(5, 2, 3, 4);
-  cluster.client(5);
+  cluster.sendWrite(5);
   for (const id of [2, 3, 4]) cluster.replicate(5, id);
-  cluster.heartbeat(5);
-  cluster.settle();
+  cluster.sendHeartbeats(5);
+  cluster.deliverUntilIdle();
 }
 
-const commitIndexes = (cluster: Cluster) => cluster.all.map((server) => server.volatile.commitIndex);
+const commitIndexes = (cluster: Cluster) => cluster.allServers.map((server) => server.volatile.commitIndex);
 
 test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
   const cluster = playThroughPanelC();
-  expect([1, 2, 3].map((id) => cluster.log(id))).toEqual(['1 2', '1 2', '1 2']);
+  expect([1, 2, 3].map((id) => cluster.logTerms(id))).toEqual(['1 2', '1 2', '1 2']);
   expect(cluster.server(1).persistent.currentTerm).toBe(4);
   expect(cluster.server(1).volatile.commitIndex).toBe(0);
   expect(cluster.history.at(-1)!.fired).toContainEqual({
@@ -62,29 +61,29 @@ test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
 test('in (d), S5 overwrites entry 2 without violating safety', () => {
   const cluster = playThroughPanelC();
   playPanelD(cluster);
-  expect([2, 3, 4, 5].map((id) => cluster.log(id))).toEqual(Array(4).fill('1 3 5'));
-  expect([...cluster.oracle.broken]).toEqual([]);
+  expect([2, 3, 4, 5].map((id) => cluster.logTerms(id))).toEqual(Array(4).fill('1 3 5'));
+  expect([...cluster.safetyOracle.violations]).toEqual([]);
 });
 
 test('CM-1, CM-2: in (e), replicating an entry of term 4 commits both entries, and S5 can no longer win', () => {
   const cluster = playThroughPanelC();
-  cluster.client(1);
+  cluster.sendWrite(1);
   cluster.replicate(1, 2);
   cluster.replicate(1, 3);
   expect(commitIndexes(cluster).slice(0, 1)).toEqual([3]);
   cluster.crash(1);
   cluster.restart(5);
-  cluster.timeout(5);
-  cluster.settle();
-  cluster.timeout(5);
-  cluster.settle();
+  cluster.fireElectionTimer(5);
+  cluster.deliverUntilIdle();
+  cluster.fireElectionTimer(5);
+  cluster.deliverUntilIdle();
   expect(cluster.isLeader(5)).toBe(false);
-  expect([...cluster.oracle.broken]).toEqual([]);
+  expect([...cluster.safetyOracle.violations]).toEqual([]);
 });
 
 test('without the current-term commit rule, (c) commits entry 2 and (d) overwrites it', () => {
   const cluster = playThroughPanelC({ rules: rulesWith(['commitsByCount']) });
   expect(cluster.server(1).volatile.commitIndex).toBe(2);
   playPanelD(cluster);
-  expect([...cluster.oracle.broken].sort()).toEqual(['Leader Completeness', 'State Machine Safety']);
+  expect([...cluster.safetyOracle.violations].sort()).toEqual(['Leader Completeness', 'State Machine Safety']);
 });

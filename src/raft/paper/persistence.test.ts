@@ -3,9 +3,7 @@
  *
  * Ids such as PS-1 name rules in `../catalog`. A log is written as the term of each entry: '1 1 2'. Per-server arrays
  * are indexed by server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied.
- * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a
- * `Cluster`, `take` removes messages from the network, `talk` delivers all messages between two servers, and `client`
- * sends a write. `oracle.broken` holds the violated safety properties.
+ * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
@@ -15,11 +13,11 @@ import {
   requestVoteInput,
   effectsOf,
   ELECTION_TIMEOUT,
-  firedOf,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
 } from '../testing/servers.ts';
 
@@ -31,42 +29,42 @@ describe('persisting before sending', () => {
     const result = step(follower(), ELECTION_TIMEOUT, options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { currentTerm: 2, votedFor: 1 } });
     expect(awaitedWrites(result)).toEqual([1, 1]);
-    expect(firedOf(result)).toContain('PS-1');
+    expect(reportedRules(result)).toContain('PS-1');
   });
 
   test('RV-4: a granted vote waits until votedFor is on disk', () => {
     const result = step(follower(), requestVoteInput(2, 1), options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { votedFor: 2 } });
     expect(awaitedWrites(result)).toEqual([1]);
-    expect(firedOf(result)).toContain('RV-4');
+    expect(reportedRules(result)).toContain('RV-4');
   });
 
   test('PS-1: a denied vote waits too if it carries a term that is not on disk yet', () => {
     const result = step(follower({ log: '1' }), requestVoteInput(2, 4), options);
-    expect(messagesOf(result)).toEqual([requestVoteResponse(4, false)]);
+    expect(sentMessagesOf(result)).toEqual([requestVoteResponse(4, false)]);
     expect(awaitedWrites(result)).toEqual([1]);
   });
 
   test('PS-3: an acknowledgment waits until the entries are on disk', () => {
-    const result = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
+    const result = step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 1 }), options);
     expect(result.effects.map((effect) => effect.type)).toEqual(['persist', 'setTimer', 'send']);
     expect(result.effects[0]).toMatchObject({ write: 1, lastIndex: 2 });
     expect(awaitedWrites(result)).toEqual([1]);
-    expect(firedOf(result)).toContain('PS-3');
+    expect(reportedRules(result)).toContain('PS-3');
   });
 
   test('PS-3: the reply to a heartbeat also waits for earlier entries to reach the disk', () => {
-    const first = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
-    expect(awaitedWrites(step(first.server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([1]);
+    const first = step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 1 }), options);
+    expect(awaitedWrites(step(first.server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options))).toEqual([1]);
     const { server } = step(first.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    expect(awaitedWrites(step(server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([0]);
+    expect(awaitedWrites(step(server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options))).toEqual([0]);
   });
 
   test('PS-1: a rejection for a log mismatch does not wait for log writes', () => {
-    const afterAppend = step(follower(), appendEntriesInput(2, 1, '1', { first: 1 }), options);
-    expect(awaitedWrites(step(afterAppend.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([
-      0,
-    ]);
+    const afterAppend = step(follower(), appendEntriesInput(2, 1, '1', { firstIndex: 1 }), options);
+    expect(
+      awaitedWrites(step(afterAppend.server, appendEntriesInput(2, 1, '1 1 1', { firstIndex: 3 }), options)),
+    ).toEqual([0]);
   });
 
   test('PS-3: a leader sends entries before its own disk has them', () => {
@@ -77,7 +75,7 @@ describe('persisting before sending', () => {
   });
 
   test('PS-1: all changes in one step go into a single write', () => {
-    const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { first: 1 }), options);
+    const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { firstIndex: 1 }), options);
     expect(effectsOf(result, 'persist')).toHaveLength(1);
     expect(result.server.volatile.writes).toEqual({ issued: 1, written: 0, term: 1, log: 1 });
   });
@@ -86,12 +84,12 @@ describe('persisting before sending', () => {
 describe('persisting before counting', () => {
   test('PS-2: a candidate counts its own vote only once it is on disk', () => {
     const cluster = new Cluster({ servers: 3, slowDisks: true });
-    cluster.timeout(1);
+    cluster.fireElectionTimer(1);
     expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0] });
-    expect(cluster.inFlight).toEqual([]);
-    cluster.flush(1);
+    expect(cluster.messagesInFlight).toEqual([]);
+    cluster.flushDisk(1);
     expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: [0, 1, 0, 0] });
-    expect(cluster.inFlight).toHaveLength(2);
+    expect(cluster.messagesInFlight).toHaveLength(2);
   });
 
   test('PS-2: the write for an earlier election does not count as the vote in the current one', () => {
@@ -104,18 +102,18 @@ describe('persisting before counting', () => {
   test('PS-3: a leader counts its own replica only once it is on disk', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1 } });
     const leaderAfterRequest = step(s1, { type: 'clientRequest', request: 1, command: {} }, options).server;
-    const afterAck = step(leaderAfterRequest, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    const afterAck = step(leaderAfterRequest, messageFrom(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
     expect(afterAck.server.volatile.commitIndex).toBe(1);
     const result = step(afterAck.server, { type: 'written', write: 1, lastIndex: 2 }, options);
     expect(result.server.volatile.commitIndex).toBe(2);
-    expect(firedOf(result)).toEqual(['PS-3', 'CM-1', 'AP-1', 'LR-2']);
+    expect(reportedRules(result)).toEqual(['PS-3', 'CM-1', 'AP-1', 'LR-2']);
   });
 
   test('PS-3: a leader can commit before its own disk write if a majority of other servers stores the entry', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
     let { server } = step(s1, { type: 'clientRequest', request: 1, command: {} }, options);
     for (const id of [2, 3])
-      server = step(server, from(id, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
+      server = step(server, messageFrom(id, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
     expect(server.volatile).toMatchObject({ commitIndex: 2, writes: { written: 0 } });
   });
 
@@ -138,7 +136,7 @@ describe('a crash', () => {
       role: { name: 'follower' },
       writes: s1.volatile.writes,
     });
-    expect(firedOf(result)).toEqual(['PS-4', 'RO-1']);
+    expect(reportedRules(result)).toEqual(['PS-4', 'RO-1']);
   });
 
   test('PS-3: makes the server ignore completions of writes from before the crash', () => {
@@ -150,46 +148,46 @@ describe('a crash', () => {
 
   test('PS-2, PS-6: does not let a server vote for a second candidate in the same term', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.timeout(1);
+    cluster.fireElectionTimer(1);
     cluster.deliver(1, 2);
     cluster.crash(2);
     cluster.restart(2);
-    cluster.timeout(3);
-    cluster.take((sent) => sent.to === 1);
-    cluster.talk(3, 2);
+    cluster.fireElectionTimer(3);
+    cluster.removeMessages((sent) => sent.to === 1);
+    cluster.exchangeMessages(3, 2);
     expect(cluster.isLeader(3)).toBe(false);
     expect(cluster.server(2).persistent).toMatchObject({ currentTerm: 1, votedFor: 1 });
   });
 
   test('PS-3: loses unfinished writes and the messages that were waiting for them', () => {
     const cluster = new Cluster({ servers: 3, slowDisks: true });
-    cluster.timeout(1);
+    cluster.fireElectionTimer(1);
     cluster.crash(1);
     cluster.restart(1);
-    cluster.flush(1);
-    expect(cluster.inFlight).toEqual([]);
+    cluster.flushDisk(1);
+    expect(cluster.messagesInFlight).toEqual([]);
     expect(cluster.server(1).persistent.currentTerm).toBe(0);
   });
 
   test('PS-4, PS-5: is followed by rebuilding commitIndex and the state machine from the leader and the log', () => {
     const cluster = new Cluster({ servers: 3, options: { noop: true } });
     cluster.elect(1, 2);
-    cluster.client(1);
-    cluster.settle();
+    cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
     for (const id of [1, 2, 3]) cluster.crash(id);
     for (const id of [1, 2, 3]) cluster.restart(id);
-    expect(cluster.all.map((server) => server.volatile.commitIndex)).toEqual([0, 0, 0]);
+    expect(cluster.allServers.map((server) => server.volatile.commitIndex)).toEqual([0, 0, 0]);
     cluster.elect(2, 1);
-    cluster.settle();
-    cluster.heartbeat(2);
-    cluster.settle();
-    expect(cluster.all.map((server) => server.volatile.lastApplied)).toEqual([3, 3, 3]);
-    expect(cluster.applied.map((entries) => entries.map((entry) => entry.index))).toEqual([
+    cluster.deliverUntilIdle();
+    cluster.sendHeartbeats(2);
+    cluster.deliverUntilIdle();
+    expect(cluster.allServers.map((server) => server.volatile.lastApplied)).toEqual([3, 3, 3]);
+    expect(cluster.appliedEntries.map((entries) => entries.map((entry) => entry.index))).toEqual([
       ,
       [1, 2, 3],
       [1, 2, 3],
       [1, 2, 3],
     ]);
-    expect([...cluster.oracle.broken]).toEqual([]);
+    expect([...cluster.safetyOracle.violations]).toEqual([]);
   });
 });

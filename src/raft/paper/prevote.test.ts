@@ -1,10 +1,9 @@
 /**
  * Tests PreVote (diss. §9.6). Where the dissertation leaves a case open, the behavior follows etcd.
  *
- * Ids such as PV-1 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'TM-3!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
- * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. On a `Cluster`, `take`
- * removes messages from the network.
+ * Ids such as PV-1 name rules in `../catalog`. In `reportedRules`, 'TM-3!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
@@ -16,16 +15,16 @@ import {
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   installSnapshotInput,
   setsTimer,
-  SILENCE_TIMEOUT,
+  MIN_ELECTION_TIMEOUT_PASSED,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false, preVote: true };
@@ -36,7 +35,7 @@ describe('requesting pre-votes', () => {
 
   test('PV-1: a server sends PreVote for the next term to all other servers, without changing its term or vote', () => {
     expect(effectsOf(preVoteStart, 'send').map(({ to }) => to)).toEqual([2, 3, 4, 5]);
-    expect(messagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, 2, 3)));
+    expect(sentMessagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, 2, 3)));
     expect(preVoteStart.server.persistent).toBe(s1.persistent);
     expect(effectsOf(preVoteStart, 'persist')).toEqual([]);
     expect(preVoteStart.server.volatile).toMatchObject({ role: { name: 'preCandidate', votes: [0, 1, 0, 0, 0, 0] } });
@@ -44,7 +43,7 @@ describe('requesting pre-votes', () => {
 
   test('PV-1, EL-2: a pre-candidate retries after another timeout, still without a new term', () => {
     const retryResult = step(preVoteStart.server, ELECTION_TIMEOUT, options);
-    expect(messagesOf(retryResult)).toEqual(messagesOf(preVoteStart));
+    expect(sentMessagesOf(retryResult)).toEqual(sentMessagesOf(preVoteStart));
     for (const result of [preVoteStart, retryResult]) expect(setsTimer(result, 'election')).toBe(true);
   });
 
@@ -54,10 +53,10 @@ describe('requesting pre-votes', () => {
 
   test('PV-1: a candidate that times out also runs PreVote before it starts another term', () => {
     const result = step(candidate(options, { term: 3 }), ELECTION_TIMEOUT, options);
-    expect(messagesOf(result)).toEqual(Array(4).fill(preVoteRequest(4, 1, 0, 0)));
+    expect(sentMessagesOf(result)).toEqual(Array(4).fill(preVoteRequest(4, 1, 0, 0)));
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
     // A late vote from the failed election does not count as a pre-vote.
-    const lateVoteResult = step(result.server, from(2, requestVoteResponse(3, true)), options);
+    const lateVoteResult = step(result.server, messageFrom(2, requestVoteResponse(3, true)), options);
     expect(lateVoteResult).toMatchObject({ server: result.server, effects: [] });
   });
 
@@ -65,7 +64,7 @@ describe('requesting pre-votes', () => {
     const singleServer = { ...defaultOptions(1), preVote: true };
     const result = step(follower(), ELECTION_TIMEOUT, singleServer);
     expect(result.server.persistent).toMatchObject({ currentTerm: 2, votedFor: 1 });
-    expect(firedOf(result)).toEqual(['PV-1', 'EL-2', 'PV-4', 'EL-1']);
+    expect(reportedRules(result)).toEqual(['PV-1', 'EL-2', 'PV-4', 'EL-1']);
   });
 });
 
@@ -75,7 +74,7 @@ describe('replying to PreVote', () => {
     // PV-4: a PreVote request never changes the voter's state or resets its election timer.
     expect(result.server).toBe(voter);
     expect(result.effects).toHaveLength(1);
-    return messagesOf(result)[0];
+    return sentMessagesOf(result)[0];
   };
   const granted = (term: number) => preVoteResponse(term, true);
   const denied = (term: number) => preVoteResponse(term, false);
@@ -93,28 +92,32 @@ describe('replying to PreVote', () => {
   test('PV-2: a voter denies pre-votes until it has not heard from the leader for the minimum election timeout', () => {
     const voter = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
     expect(replyOf(voter, preVoteInput(1, 4))).toEqual(denied(3));
-    expect(factsOf(step(voter, preVoteInput(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
-    const afterSilence = step(voter, SILENCE_TIMEOUT, options);
-    expect(firedOf(afterSilence)).toEqual(['PV-2']);
+    expect(reportedFacts(step(voter, preVoteInput(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
+    const afterSilence = step(voter, MIN_ELECTION_TIMEOUT_PASSED, options);
+    expect(reportedRules(afterSilence)).toEqual(['PV-2']);
     expect(replyOf(afterSilence.server, preVoteInput(1, 4))).toEqual(granted(4));
   });
 
   test('PV-2: heartbeats, mismatched entries and snapshot chunks all count as hearing from the current leader', () => {
     for (const input of [
-      appendEntriesInput(3, 3, '', { first: 1 }),
-      appendEntriesInput(3, 3, '1 1', { first: 3 }),
+      appendEntriesInput(3, 3, '', { firstIndex: 1 }),
+      appendEntriesInput(3, 3, '1 1', { firstIndex: 3 }),
       installSnapshotInput(3, 3, [4, 1], [0, 2]),
     ]) {
       const result = step(follower({ id: 2, term: 3 }), input, options);
       expect(setsTimer(result, 'silence')).toBe(true);
       expect(replyOf(result.server, preVoteInput(1, 4, '1 1'))).toEqual(denied(3));
     }
-    const staleLeaderResult = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
+    const staleLeaderResult = step(
+      follower({ id: 2, term: 3 }),
+      appendEntriesInput(3, 2, '', { firstIndex: 1 }),
+      options,
+    );
     expect(replyOf(staleLeaderResult.server, preVoteInput(1, 4))).toEqual(granted(4));
   });
 
   test('PV-2: a leader denies a pre-vote, and a candidate grants one', () => {
-    expect(messagesOf(step(leader(options, { id: 2, term: 3 }), preVoteInput(1, 4), options))).toEqual([denied(3)]);
+    expect(sentMessagesOf(step(leader(options, { id: 2, term: 3 }), preVoteInput(1, 4), options))).toEqual([denied(3)]);
     expect(replyOf(candidate(options, { id: 2, term: 3 }), preVoteInput(1, 4))).toEqual(granted(4));
   });
 
@@ -131,7 +134,7 @@ describe('replying to PreVote', () => {
     const voter = follower({ id: 2, term: 3 });
     expect(replyOf(voter, preVoteInput(1, 4))).toEqual(granted(4));
     expect(replyOf(voter, preVoteInput(3, 4))).toEqual(granted(4));
-    expect(messagesOf(step(voter, requestVoteInput(3, 4), options))).toEqual([requestVoteResponse(4, true)]);
+    expect(sentMessagesOf(step(voter, requestVoteInput(3, 4), options))).toEqual([requestVoteResponse(4, true)]);
   });
 });
 
@@ -139,45 +142,45 @@ describe('counting pre-votes', () => {
   const s1 = step(follower({ term: 3 }), ELECTION_TIMEOUT, options).server;
 
   test('PV-4: a majority of pre-votes starts a real election in the next term', () => {
-    const afterTwoPreVotes = step(s1, from(2, preVoteResponse(4, true)), options);
-    expect(factsOf(afterTwoPreVotes, 'PV-4')).toEqual({ votes: 2, needed: 3 });
+    const afterTwoPreVotes = step(s1, messageFrom(2, preVoteResponse(4, true)), options);
+    expect(reportedFacts(afterTwoPreVotes, 'PV-4')).toEqual({ votes: 2, needed: 3 });
     expect(afterTwoPreVotes.server.persistent).toBe(s1.persistent);
-    const afterThreePreVotes = step(afterTwoPreVotes.server, from(3, preVoteResponse(4, true)), options);
+    const afterThreePreVotes = step(afterTwoPreVotes.server, messageFrom(3, preVoteResponse(4, true)), options);
     expect(afterThreePreVotes.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
     expect(afterThreePreVotes.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-    expect(messagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 0, 0)));
+    expect(sentMessagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 0, 0)));
     // A late pre-vote does not count as a vote.
-    expect(step(afterThreePreVotes.server, from(4, preVoteResponse(4, true)), options).server).toBe(
+    expect(step(afterThreePreVotes.server, messageFrom(4, preVoteResponse(4, true)), options).server).toBe(
       afterThreePreVotes.server,
     );
   });
 
   test('PV-4: a duplicate pre-vote counts once, and a denial from the current term is recorded', () => {
-    const afterFirstPreVote = step(s1, from(2, preVoteResponse(4, true)), options).server;
-    expect(step(afterFirstPreVote, from(2, preVoteResponse(4, true)), options).server).toBe(afterFirstPreVote);
-    const afterDenial = step(afterFirstPreVote, from(3, preVoteResponse(3, false)), options).server;
+    const afterFirstPreVote = step(s1, messageFrom(2, preVoteResponse(4, true)), options).server;
+    expect(step(afterFirstPreVote, messageFrom(2, preVoteResponse(4, true)), options).server).toBe(afterFirstPreVote);
+    const afterDenial = step(afterFirstPreVote, messageFrom(3, preVoteResponse(3, false)), options).server;
     expect(afterDenial.volatile.role).toEqual({ name: 'preCandidate', votes: [0, 1, 1, 2, 0, 0] });
   });
 
   test('PV-3, TM-3: a pre-vote that was granted for a different term does not count', () => {
     for (const term of [3, 5]) {
-      const result = step(s1, from(2, preVoteResponse(term, true)), options);
+      const result = step(s1, messageFrom(2, preVoteResponse(term, true)), options);
       expect(result).toMatchObject({ server: s1, effects: [] });
-      expect(firedOf(result)).toEqual(['TM-3!']);
+      expect(reportedRules(result)).toEqual(['TM-3!']);
     }
   });
 
   test('PV-3, TM-1: a denial from a higher term makes the pre-candidate a follower in that term', () => {
-    const { server } = step(s1, from(2, preVoteResponse(6, false)), options);
+    const { server } = step(s1, messageFrom(2, preVoteResponse(6, false)), options);
     expect(server.persistent).toMatchObject({ currentTerm: 6, votedFor: NOBODY });
     expect(server.volatile.role).toEqual({ name: 'follower' });
   });
 
   test('PV-5: AppendEntries from the current leader makes a pre-candidate a follower again', () => {
-    const result = step(s1, appendEntriesInput(2, 3, '', { first: 1 }), options);
+    const result = step(s1, appendEntriesInput(2, 3, '', { firstIndex: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower', hearsLeader: true }, leaderId: 2 });
     expect(result.server.persistent).toBe(s1.persistent);
-    expect(firedOf(result)).toContain('RO-2');
+    expect(reportedRules(result)).toContain('RO-2');
   });
 });
 
@@ -186,16 +189,16 @@ describe('PreVote in a cluster', () => {
     const run = (preVote: boolean) => {
       const cluster = new Cluster({ servers: 3, options: { preVote } });
       cluster.elect(1, 2);
-      cluster.settle();
+      cluster.deliverUntilIdle();
       for (let timeouts = 0; timeouts < 5; timeouts++) {
-        cluster.timeout(3);
-        cluster.take(() => true);
+        cluster.fireElectionTimer(3);
+        cluster.removeMessages(() => true);
       }
       const { currentTerm } = cluster.server(3).persistent;
-      cluster.timeout(3);
-      cluster.settle();
-      cluster.heartbeat(1);
-      cluster.settle();
+      cluster.fireElectionTimer(3);
+      cluster.deliverUntilIdle();
+      cluster.sendHeartbeats(1);
+      cluster.deliverUntilIdle();
       return [currentTerm, cluster.isLeader(1)];
     };
     expect([run(false), run(true)]).toEqual([
@@ -207,10 +210,14 @@ describe('PreVote in a cluster', () => {
   test('PV-7: a server stuck in a higher term rejoins by rejecting the leader’s RPCs with that term', () => {
     // S3 increased its term while PreVote was off, and cannot win because the other servers still hear from the leader.
     const strandedCandidate = candidate(options, { id: 3, term: 7 });
-    for (const input of [appendEntriesInput(1, 2, '1', { first: 2 }), installSnapshotInput(1, 2, [1, 1])]) {
-      const [reply] = messagesOf(step(strandedCandidate, input, options));
+    for (const input of [appendEntriesInput(1, 2, '1', { firstIndex: 2 }), installSnapshotInput(1, 2, [1, 1])]) {
+      const [reply] = sentMessagesOf(step(strandedCandidate, input, options));
       expect(reply).toMatchObject({ term: 7 });
-      const { persistent, volatile } = step(leader(options, { term: 2, log: '1' }), from(3, reply!), options).server;
+      const { persistent, volatile } = step(
+        leader(options, { term: 2, log: '1' }),
+        messageFrom(3, reply!),
+        options,
+      ).server;
       expect([persistent.currentTerm, volatile.role.name]).toEqual([7, 'follower']);
     }
   });
@@ -218,11 +225,11 @@ describe('PreVote in a cluster', () => {
   test('PV-4: two simultaneous pre-candidates can both pass PreVote, and the next timeout resolves the split vote', () => {
     const cluster = new Cluster({ servers: 3, options: { preVote: true } });
     cluster.crash(1);
-    for (const id of [2, 3]) cluster.timeout(id);
-    cluster.settle();
-    expect(cluster.all.slice(1).map(({ volatile }) => volatile.role.name)).toEqual(['candidate', 'candidate']);
-    cluster.timeout(2);
-    cluster.settle();
+    for (const id of [2, 3]) cluster.fireElectionTimer(id);
+    cluster.deliverUntilIdle();
+    expect(cluster.allServers.slice(1).map(({ volatile }) => volatile.role.name)).toEqual(['candidate', 'candidate']);
+    cluster.fireElectionTimer(2);
+    cluster.deliverUntilIdle();
     expect(cluster.isLeader(2)).toBe(true);
     expect(cluster.server(2).persistent.currentTerm).toBe(2);
   });

@@ -1,13 +1,11 @@
 /**
- * Tests for common mistakes in implementations of basic Raft. If a mistake corresponds to one broken rule, the test
+ * Tests for common mistakes in implementations of basic Raft. If a mistake corresponds to one disabled rule, the test
  * runs both with the correct rule and with the mistake.
  *
- * Ids such as LR-4 name rules in `../catalog`. `firedOf` lists the rules that a step used, and 'TM-3!' means that the
- * rule rejected something. A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by
- * server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied. `appendEntriesResponse`
- * takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex. On a `Cluster`, `take` removes
- * messages from the network, `arrive` delivers removed messages, `talk` delivers all messages between two servers, and
- * `client` sends a write. `oracle.broken` holds the violated safety properties.
+ * Ids such as LR-4 name rules in `../catalog`. In `reportedRules`, 'TM-3!' means that the rule rejected something. A
+ * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * In `votes`, 0 is no reply, 1 is granted and 2 is denied. `appendEntriesResponse` takes the term, success, matchIndex,
+ * prevLogIndex, conflictTerm and conflictIndex.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
@@ -20,18 +18,18 @@ import {
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
-  factsOf,
-  firedOf,
+  reportedFacts,
+  reportedRules,
   follower,
-  from,
+  messageFrom,
   leader,
-  messagesOf,
+  sentMessagesOf,
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false };
-const optionsWithBrokenRule = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
+const optionsWithRuleOverride = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
 const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
 
 describe('elections', () => {
@@ -40,19 +38,22 @@ describe('elections', () => {
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
     expect(
-      setsTimer(step(voter, outdatedLogRequest, optionsWithBrokenRule(MUTANTS.timerHearsRefusals.change)), 'election'),
+      setsTimer(
+        step(voter, outdatedLogRequest, optionsWithRuleOverride(MUTANTS.timerHearsRefusals.ruleOverride)),
+        'election',
+      ),
     ).toBe(true);
   });
 
   test('AppendEntries from an earlier term does not reset the election timer', () => {
     expect(
-      setsTimer(step(follower({ term: 2 }), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election'),
+      setsTimer(step(follower({ term: 2 }), appendEntriesInput(2, 1, '', { firstIndex: 1 }), options), 'election'),
     ).toBe(false);
   });
 
   test('AppendEntries from the current leader resets the election timer even after a log mismatch', () => {
-    const result = step(follower({ term: 2 }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
-    expect(messagesOf(result)).toMatchObject([{ success: false }]);
+    const result = step(follower({ term: 2 }), appendEntriesInput(2, 2, '1 2', { firstIndex: 3 }), options);
+    expect(sentMessagesOf(result)).toMatchObject([{ success: false }]);
     expect(setsTimer(result, 'election')).toBe(true);
   });
 
@@ -67,22 +68,22 @@ describe('elections', () => {
   test('becoming a follower in the same term does not clear votedFor', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, options: { rules: { ...rules, ...change } } });
-      cluster.timeout(1);
-      cluster.timeout(3);
-      cluster.talk(1, 2);
-      cluster.talk(3, 2);
+      cluster.fireElectionTimer(1);
+      cluster.fireElectionTimer(3);
+      cluster.exchangeMessages(1, 2);
+      cluster.exchangeMessages(3, 2);
       return cluster;
     };
     expect(run({}).isLeader(3)).toBe(false);
-    expect([...run({ clearsVote: () => true }).oracle.broken]).toContain('Election Safety');
+    expect([...run({ clearsVote: () => true }).safetyOracle.violations]).toContain('Election Safety');
   });
 
   test('a vote is not sent until it is on disk', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
       for (const id of [1, 3]) {
-        cluster.timeout(id);
-        cluster.flush(id);
+        cluster.fireElectionTimer(id);
+        cluster.flushDisk(id);
         cluster.deliver(id, 2);
         cluster.crash(2);
         cluster.restart(2);
@@ -90,16 +91,16 @@ describe('elections', () => {
       }
       return cluster;
     };
-    expect(run({}).all.filter((server) => server.volatile.role.name === 'leader')).toEqual([]);
-    expect([...run({ waitsForTerm: () => 0 }).oracle.broken]).toContain('Election Safety');
+    expect(run({}).allServers.filter((server) => server.volatile.role.name === 'leader')).toEqual([]);
+    expect([...run({ waitsForTerm: () => 0 }).safetyOracle.violations]).toContain('Election Safety');
   });
 
   test('no leader is elected while three of five servers are down', () => {
     const cluster = new Cluster({ servers: 5 });
     for (const id of [3, 4, 5]) cluster.crash(id);
     for (let tries = 0; tries < 3; tries++) {
-      cluster.timeout(1);
-      cluster.settle();
+      cluster.fireElectionTimer(1);
+      cluster.deliverUntilIdle();
     }
     expect(cluster.isLeader(1)).toBe(false);
   });
@@ -107,32 +108,32 @@ describe('elections', () => {
   test('half of an even-sized cluster is not a majority', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 4, options: { rules: { ...rules, ...change } } });
-      cluster.timeout(1);
-      cluster.timeout(3);
-      cluster.talk(1, 2);
-      cluster.talk(3, 4);
+      cluster.fireElectionTimer(1);
+      cluster.fireElectionTimer(3);
+      cluster.exchangeMessages(1, 2);
+      cluster.exchangeMessages(3, 4);
       return cluster;
     };
     expect([1, 3].map((id) => run({}).isLeader(id))).toEqual([false, false]);
-    expect([...run(MUTANTS.halfIsEnough.change).oracle.broken]).toContain('Election Safety');
+    expect([...run(MUTANTS.halfIsEnough.ruleOverride).safetyOracle.violations]).toContain('Election Safety');
   });
 
   test('a vote from an earlier term does not count', () => {
-    const firstResult = step(candidate(options, { term: 3 }), from(2, requestVoteResponse(2, true)), options);
+    const firstResult = step(candidate(options, { term: 3 }), messageFrom(2, requestVoteResponse(2, true)), options);
     expect(firstResult.server.volatile.role).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
-    expect(firedOf(firstResult)).toEqual(['TM-3!']);
+    expect(reportedRules(firstResult)).toEqual(['TM-3!']);
   });
 
   test('a duplicate vote counts once', () => {
-    const vote = from(2, requestVoteResponse(1, true));
+    const vote = messageFrom(2, requestVoteResponse(1, true));
     const firstResult = step(candidate(options), vote, options);
     const secondResult = step(firstResult.server, vote, options);
     expect(secondResult.server).toBe(firstResult.server);
-    expect(factsOf(secondResult, 'EL-3')).toEqual({ votes: 2, needed: 3 });
+    expect(reportedFacts(secondResult, 'EL-3')).toEqual({ votes: 2, needed: 3 });
   });
 
   test('a long log with an earlier last term is less up-to-date than a short log with a later one', () => {
-    expect(messagesOf(step(follower({ term: 3, log: '1 3' }), requestVoteInput(2, 4, '1 1 1'), options))).toEqual([
+    expect(sentMessagesOf(step(follower({ term: 3, log: '1 3' }), requestVoteInput(2, 4, '1 1 1'), options))).toEqual([
       requestVoteResponse(4, false),
     ]);
   });
@@ -141,52 +142,53 @@ describe('elections', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { rules: { ...rules, ...change } } });
       for (const id of [1, 2, 3, 1]) {
-        cluster.timeout(id);
-        cluster.settle();
+        cluster.fireElectionTimer(id);
+        cluster.deliverUntilIdle();
       }
-      return cluster.all.some((server) => cluster.isLeader(server.id));
+      return cluster.allServers.some((server) => cluster.isLeader(server.id));
     };
     expect(run({})).toBe(true);
-    expect(run(MUTANTS.wantsLongerLog.change)).toBe(false);
+    expect(run(MUTANTS.wantsLongerLog.ruleOverride)).toBe(false);
   });
 });
 
 describe('AppendEntries', () => {
   test('a heartbeat must pass the consistency check before it advances commitIndex', () => {
-    const heartbeat = appendEntriesInput(2, 2, '1 1 2', { first: 4, commit: 3 });
+    const heartbeat = appendEntriesInput(2, 2, '1 1 2', { firstIndex: 4, leaderCommit: 3 });
     const laggingFollower = follower({ term: 2, log: '1' });
     expect(step(laggingFollower, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(
-      step(laggingFollower, heartbeat, optionsWithBrokenRule(MUTANTS.skipsCheckOnHeartbeat.change)).server.volatile
-        .commitIndex,
+      step(laggingFollower, heartbeat, optionsWithRuleOverride(MUTANTS.skipsCheckOnHeartbeat.ruleOverride)).server
+        .volatile.commitIndex,
     ).toBe(3);
   });
 
   test('a late request with fewer entries does not truncate the log', () => {
-    const shortRequest = appendEntriesInput(2, 1, '1', { first: 1 });
-    const longRequest = appendEntriesInput(2, 1, '1 1', { first: 1 });
+    const shortRequest = appendEntriesInput(2, 1, '1', { firstIndex: 1 });
+    const longRequest = appendEntriesInput(2, 1, '1 1', { firstIndex: 1 });
     const run = (testOptions: typeof options) =>
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
-    expect(firedOf(run(options))).toContain('AE-8');
-    expect(termsOf(run(optionsWithBrokenRule(MUTANTS.truncatesAlways.change)).server.persistent.log)).toBe('1');
+    expect(reportedRules(run(options))).toContain('AE-8');
+    expect(termsOf(run(optionsWithRuleOverride(MUTANTS.truncatesAlways.ruleOverride)).server.persistent.log)).toBe('1');
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
     const staleFollower = follower({ term: 2, log: '1 1 1' });
-    const heartbeat = appendEntriesInput(2, 2, '1', { first: 2, commit: 3 });
+    const heartbeat = appendEntriesInput(2, 2, '1', { firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(
-      step(staleFollower, heartbeat, optionsWithBrokenRule(MUTANTS.commitsOwnEnd.change)).server.volatile.commitIndex,
+      step(staleFollower, heartbeat, optionsWithRuleOverride(MUTANTS.commitsOwnEnd.ruleOverride)).server.volatile
+        .commitIndex,
     ).toBe(3);
   });
 
   test('matchIndex comes from the reply, not from the current length of the leader’s log', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    cluster.client(1);
+    cluster.sendWrite(1);
     cluster.deliver(1, 2);
-    cluster.client(1);
+    cluster.sendWrite(1);
     cluster.deliver(2, 1);
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 1, 0] });
     expect(cluster.server(1).volatile.commitIndex).toBe(1);
@@ -194,18 +196,18 @@ describe('AppendEntries', () => {
 
   test('LR-4: a late reply decreases neither matchIndex nor nextIndex', () => {
     const s1 = leader(options, { log: '1 1 1', matchIndex: { 2: 3 } });
-    const result = step(s1, from(2, appendEntriesResponse(1, true, 1, 0, 0, 0)), options);
+    const result = step(s1, messageFrom(2, appendEntriesResponse(1, true, 1, 0, 0, 0)), options);
     expect(result.server).toBe(s1);
   });
 
   test('a reelected leader resets matchIndex', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 3);
-    for (let i = 0; i < 2; i++) cluster.client(1);
-    cluster.talk(1, 3);
+    for (let i = 0; i < 2; i++) cluster.sendWrite(1);
+    cluster.exchangeMessages(1, 3);
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 0, 2] });
-    for (let term = 1; term <= 2; term++) cluster.timeout(2);
-    cluster.talk(2, 1);
+    for (let term = 1; term <= 2; term++) cluster.fireElectionTimer(2);
+    cluster.exchangeMessages(2, 1);
     expect(cluster.isLeader(1)).toBe(false);
     cluster.elect(1, 3);
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 0, 0] });
@@ -213,75 +215,77 @@ describe('AppendEntries', () => {
 
   test('a rejection with a higher term deposes the leader instead of causing a retry', () => {
     const s1 = leader(options, { term: 2, log: '1 2' });
-    const result = step(s1, from(2, appendEntriesResponse(3, false, 0, 2, 0, 0)), options);
+    const result = step(s1, messageFrom(2, appendEntriesResponse(3, false, 0, 2, 0, 0)), options);
     expect(result.server.volatile.role.name).toBe('follower');
-    expect(messagesOf(result)).toEqual([]);
+    expect(sentMessagesOf(result)).toEqual([]);
   });
 
   test('a rejection for a stale term carries no conflict hint', () => {
-    const result = step(follower({ term: 3, log: '1' }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
-    expect(messagesOf(result)).toMatchObject([{ conflictTerm: 0, conflictIndex: 0 }]);
+    const result = step(follower({ term: 3, log: '1' }), appendEntriesInput(2, 2, '1 2', { firstIndex: 3 }), options);
+    expect(sentMessagesOf(result)).toMatchObject([{ conflictTerm: 0, conflictIndex: 0 }]);
   });
 
   test('a late request with a lower leaderCommit does not decrease commitIndex', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
-    const result = step(server, appendEntriesInput(2, 1, '1 1 1', { first: 4, commit: 1 }), options);
+    const result = step(server, appendEntriesInput(2, 1, '1 1 1', { firstIndex: 4, leaderCommit: 1 }), options);
     expect(result.server.volatile.commitIndex).toBe(3);
-    expect(factsOf(result, 'CM-3')).toEqual({ leaderCommit: 1, commitIndex: 3 });
+    expect(reportedFacts(result, 'CM-3')).toEqual({ leaderCommit: 1, commitIndex: 3 });
   });
 });
 
 describe('commitment', () => {
   test('an entry from an earlier term is not committed by counting replicas', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
-    const reply = from(3, appendEntriesResponse(4, true, 2, 1, 0, 0));
+    const reply = messageFrom(3, appendEntriesResponse(4, true, 2, 1, 0, 0));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(1);
-    expect(step(s1, reply, optionsWithBrokenRule(MUTANTS.commitsByCount.change)).server.volatile.commitIndex).toBe(2);
+    expect(
+      step(s1, reply, optionsWithRuleOverride(MUTANTS.commitsByCount.ruleOverride)).server.volatile.commitIndex,
+    ).toBe(2);
   });
 
   test('uncommitted entries from earlier terms do not block the commit of a current-term entry', () => {
     const s1 = leader(options, { term: 4, log: '1 2 4', commitIndex: 1, matchIndex: { 2: 3 } });
-    const reply = from(3, appendEntriesResponse(4, true, 3, 2, 0, 0));
+    const reply = messageFrom(3, appendEntriesResponse(4, true, 3, 2, 0, 0));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(3);
   });
 
   test('a leader does not count its own replica before it is on disk', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
-      cluster.timeout(1);
-      cluster.flush(1);
+      cluster.fireElectionTimer(1);
+      cluster.flushDisk(1);
       cluster.deliver(1, 2);
-      cluster.flush(2);
+      cluster.flushDisk(2);
       cluster.deliver(2, 1);
-      cluster.client(1);
+      cluster.sendWrite(1);
       cluster.deliver(1, 2);
-      cluster.flush(2);
+      cluster.flushDisk(2);
       cluster.deliver(2, 1);
       return cluster.server(1).volatile.commitIndex;
     };
     expect(run({})).toBe(0);
-    expect(run(MUTANTS.countsUnwrittenCopy.change)).toBe(1);
+    expect(run(MUTANTS.countsUnwrittenCopy.ruleOverride)).toBe(1);
   });
 
   test('entries are applied in order, without gaps', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    for (let i = 0; i < 4; i++) cluster.client(1);
-    cluster.settle();
-    cluster.heartbeat(1);
-    cluster.settle();
-    for (const id of [1, 2, 3]) expect(cluster.applied[id]!.map((entry) => entry.index)).toEqual([1, 2, 3, 4]);
+    for (let i = 0; i < 4; i++) cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
+    cluster.sendHeartbeats(1);
+    cluster.deliverUntilIdle();
+    for (const id of [1, 2, 3]) expect(cluster.appliedEntries[id]!.map((entry) => entry.index)).toEqual([1, 2, 3, 4]);
   });
 
   test('commitIndex is not persisted, so it cannot exceed the log after a crash', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    cluster.client(1);
-    cluster.settle();
+    cluster.sendWrite(1);
+    cluster.deliverUntilIdle();
     cluster.crash(1);
     cluster.restart(1);
     expect(cluster.server(1).volatile).toMatchObject({ commitIndex: 0, lastApplied: 0 });
-    expect(cluster.log(1)).toBe('1');
+    expect(cluster.logTerms(1)).toBe('1');
   });
 });
 
@@ -300,66 +304,66 @@ describe('clients', () => {
     const afterAppend = step(s1, request, options);
     expect(effectsOf(afterAppend, 'answer')).toEqual([]);
     let { server } = step(afterAppend.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    server = step(server, from(2, appendEntriesResponse(1, true, 2, 1, 0, 0)), options).server;
-    const afterCommit = step(server, from(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
+    server = step(server, messageFrom(2, appendEntriesResponse(1, true, 2, 1, 0, 0)), options).server;
+    const afterCommit = step(server, messageFrom(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
     const order = afterCommit.effects
       .map((effect) => effect.type)
       .filter((type) => type === 'apply' || type === 'answer');
     expect(order).toEqual(['apply', 'answer']);
-    const earlyResponseResult = step(s1, request, optionsWithBrokenRule({ mayAnswer: () => true }));
+    const earlyResponseResult = step(s1, request, optionsWithRuleOverride({ mayAnswer: () => true }));
     expect(effectsOf(earlyResponseResult, 'answer')).toMatchObject([{ answer: { status: 'applied' } }]);
   });
 
   test('a deposed leader tells its clients that the outcome is unknown, and the entry may still commit', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    const id = cluster.client(1);
+    const id = cluster.sendWrite(1);
     cluster.deliver(1, 2);
-    cluster.take(() => true);
-    cluster.timeout(2);
-    cluster.settle();
-    expect(cluster.answers.get(id)).toEqual({ status: 'unknown' });
-    cluster.client(2);
-    cluster.settle();
-    expect(cluster.applied[2]!.map((entry) => entry.index)).toEqual([1, 2]);
+    cluster.removeMessages(() => true);
+    cluster.fireElectionTimer(2);
+    cluster.deliverUntilIdle();
+    expect(cluster.clientResponses.get(id)).toEqual({ status: 'unknown' });
+    cluster.sendWrite(2);
+    cluster.deliverUntilIdle();
+    expect(cluster.appliedEntries[2]!.map((entry) => entry.index)).toEqual([1, 2]);
   });
 });
 
 describe('message traffic', () => {
   test('LR-5: a duplicate rejection decreases nextIndex only once', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
-    const rejection = from(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
+    const rejection = messageFrom(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
     const firstResult = step(s1, rejection, options);
     const secondResult = step(firstResult.server, rejection, options);
     expect(secondResult.server).toBe(firstResult.server);
-    expect(factsOf(secondResult, 'LR-5')).toEqual({ prevLogIndex: 3, nextIndex: 3 });
-    expect(messagesOf(secondResult)).toEqual([]);
+    expect(reportedFacts(secondResult, 'LR-5')).toEqual({ prevLogIndex: 3, nextIndex: 3 });
+    expect(sentMessagesOf(secondResult)).toEqual([]);
   });
 
   test('LR-3: entries in flight are not resent after each reply', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
-    for (let i = 0; i < 10; i++) cluster.client(1);
-    const messagesToS2 = cluster.take((sent) => isAppendEntries(sent) && sent.to === 2);
-    cluster.arrive(messagesToS2);
+    for (let i = 0; i < 10; i++) cluster.sendWrite(1);
+    const messagesToS2 = cluster.removeMessages((sent) => isAppendEntries(sent) && sent.to === 2);
+    cluster.deliverMessages(messagesToS2);
     cluster.deliver(2, 1);
-    expect(cluster.inFlight.filter((sent) => sent.to === 2)).toEqual([]);
+    expect(cluster.messagesInFlight.filter((sent) => sent.to === 2)).toEqual([]);
   });
 
   test('LR-3: a long backlog is sent in batches, each after the previous one is acknowledged', () => {
     const logs = [Array(10).fill(1).join(' '), ''];
     const cluster = new Cluster({ servers: 3, logs, options: { maxEntries: 4 } });
     cluster.elect(1, 3);
-    cluster.take(() => true);
-    cluster.heartbeat(1);
+    cluster.removeMessages(() => true);
+    cluster.sendHeartbeats(1);
     const earlierEventCount = cluster.history.length;
-    cluster.talk(1, 2);
+    cluster.exchangeMessages(1, 2);
     const sizes = cluster.history
       .slice(earlierEventCount)
       .flatMap(({ input }) =>
         input.type === 'message' && input.message.type === 'AppendEntriesRequest' ? [input.message.entries.length] : [],
       );
     expect(sizes).toEqual([0, 4, 4, 2]);
-    expect(cluster.log(2)).toBe(logs[0]);
+    expect(cluster.logTerms(2)).toBe(logs[0]);
   });
 });

@@ -3,11 +3,11 @@ import { commitTo } from './commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer } from '../roles/election-timer.ts';
 import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
-import { extend, lastIndex, termAt, truncate } from '../core/log.ts';
+import { appendReceived, lastIndex, termAt, truncate } from '../core/log.ts';
 import { recordLeaderContact } from '../roles/leader-stickiness.ts';
 import { appendEntriesResponse, type AppendEntriesRequest, inRound } from '../core/messages.ts';
-import { followTerm } from '../roles/terms.ts';
-import { changeLeaderId, report, type Turn } from '../core/turn.ts';
+import { becomeFollowerInTerm } from '../roles/terms.ts';
+import { changeLeaderId, addReport, type StepContext } from '../core/step-context.ts';
 import type { Options, ServerId } from '../core/types.ts';
 import type { AppendOutcome } from '../core/rules.ts';
 
@@ -18,48 +18,48 @@ const COMMIT_LEARNED_REPORT = actedReport('AE-5');
 const DUPLICATE_ENTRIES_REPORT = actedReport('AE-8');
 
 export function handleAppendEntriesRequest(
-  turn: Turn,
+  context: StepContext,
   from: ServerId,
   request: AppendEntriesRequest,
   options: Options,
 ): void {
   const { rules } = options;
-  const { currentTerm } = turn.server.persistent;
+  const { currentTerm } = context.server.persistent;
   if (rules.refusesOldLeader(request.term, currentTerm)) {
-    report(turn, rejectedReport('AE-1', { term: request.term, currentTerm }));
-    rejectRequest(turn, from, request, 'old', options);
+    addReport(context, rejectedReport('AE-1', { term: request.term, currentTerm }));
+    rejectRequest(context, from, request, 'old', options);
     return;
   }
-  if (!acceptLeader(turn, request, options)) return;
-  const { log } = turn.server.persistent;
+  if (!acceptLeader(context, request, options)) return;
+  const { log } = context.server.persistent;
   if (!rules.consistent(log, request)) {
     const { prevLogIndex, prevLogTerm } = request;
     const ownTerm = termAt(log, prevLogIndex);
-    report(turn, rejectedReport('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
-    rejectRequest(turn, from, request, 'mismatch', options);
+    addReport(context, rejectedReport('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
+    rejectRequest(context, from, request, 'mismatch', options);
     return;
   }
-  report(turn, CONSISTENT_REPORT);
-  acceptRequest(turn, from, request, options);
+  addReport(context, CONSISTENT_REPORT);
+  acceptRequest(context, from, request, options);
 }
 
 /**
  * RO-2, LR-7: makes the server a follower of the sender, because only followers accept entries. Returns false if the
- * server is itself the leader of that term, which only a broken rule can cause. It then remains leader, so that the
+ * server is itself the leader of that term, which only a disabled rule can cause. It then remains leader, so that the
  * user can see both leaders.
  */
-export function acceptLeader(turn: Turn, request: FromLeader, options: Options): boolean {
-  const { role } = turn.server.volatile;
+export function acceptLeader(context: StepContext, request: FromLeader, options: Options): boolean {
+  const { role } = context.server.volatile;
   if (role.name !== 'follower') {
     if (!options.rules.yieldsToLeader(role.name)) {
-      report(turn, rejectedReport('RO-2', { leaderId: request.leaderId, term: request.term }));
+      addReport(context, rejectedReport('RO-2', { leaderId: request.leaderId, term: request.term }));
       return false;
     }
-    report(turn, BECAME_FOLLOWER_REPORT);
+    addReport(context, BECAME_FOLLOWER_REPORT);
   }
-  followTerm(turn, request.term, options);
-  if (turn.server.volatile.leaderId !== request.leaderId) changeLeaderId(turn, request.leaderId);
-  recordLeaderContact(turn, options);
+  becomeFollowerInTerm(context, request.term, options);
+  if (context.server.volatile.leaderId !== request.leaderId) changeLeaderId(context, request.leaderId);
+  recordLeaderContact(context, options);
   return true;
 }
 type FromLeader = Pick<AppendEntriesRequest, 'term' | 'leaderId'>;
@@ -69,77 +69,77 @@ type FromLeader = Pick<AppendEntriesRequest, 'term' | 'leaderId'>;
  * always sent, because otherwise a server with a higher term that cannot win an election could never rejoin (PV-7).
  */
 function rejectRequest(
-  turn: Turn,
+  context: StepContext,
   to: ServerId,
   request: AppendEntriesRequest,
   outcome: AppendOutcome,
   options: Options,
 ): void {
   const { rules } = options;
-  const { currentTerm, log } = turn.server.persistent;
+  const { currentTerm, log } = context.server.persistent;
   const { prevLogIndex } = request;
-  if (rules.restartsTimerOnAppend(outcome)) restartElectionTimer(turn, options);
+  if (rules.restartsTimerOnAppend(outcome)) restartElectionTimer(context, options);
   const sendsHint = outcome === 'mismatch' && options.fastBacktrack;
   const conflictTerm = sendsHint ? rules.conflictTerm(log, prevLogIndex) : 0;
   const conflictIndex = sendsHint ? rules.conflictIndex(log, prevLogIndex) : 0;
   const isStale = outcome === 'old';
   const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, isStale);
   // Round numbers restart in each term, so a round from an earlier term could be mistaken for a current one (RI-3).
-  sendAfterTermWrite(turn, to, isStale ? response : inRound(response, request.round), options);
+  sendAfterTermWrite(context, to, isStale ? response : inRound(response, request.round), options);
 }
 
 /** Merges a request that passed the consistency check, and acknowledges up to its last entry (AE-7). */
-function acceptRequest(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: Options): void {
+function acceptRequest(context: StepContext, to: ServerId, request: AppendEntriesRequest, options: Options): void {
   const { rules } = options;
   const { prevLogIndex, entries } = request;
   const lastVerifiedIndex = prevLogIndex + entries.length;
-  if (rules.restartsTimerOnAppend('taken')) restartElectionTimer(turn, options);
-  mergeEntries(turn, request, options);
-  learnCommitIndex(turn, request, lastVerifiedIndex, options);
-  const { currentTerm } = turn.server.persistent;
+  if (rules.restartsTimerOnAppend('taken')) restartElectionTimer(context, options);
+  mergeEntries(context, request, options);
+  learnCommitIndex(context, request, lastVerifiedIndex, options);
+  const { currentTerm } = context.server.persistent;
   const response = appendEntriesResponse(currentTerm, true, lastVerifiedIndex, prevLogIndex, 0, 0);
-  sendAcknowledgment(turn, to, inRound(response, request.round), options);
+  sendAcknowledgment(context, to, inRound(response, request.round), options);
 }
 
 /**
  * AE-3, AE-4: truncates the log only at a real conflict, and keeps matching entries. A delayed request with fewer
  * entries therefore deletes nothing (AE-8).
  */
-function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Options): void {
+function mergeEntries(context: StepContext, request: AppendEntriesRequest, options: Options): void {
   const { rules } = options;
   const { entries } = request;
-  const { log } = turn.server.persistent;
+  const { log } = context.server.persistent;
   const firstConflictIndex = rules.conflict(log, request);
   if (firstConflictIndex > 0)
-    report(turn, actedReportWithFacts('AE-3', { from: firstConflictIndex, to: lastIndex(log) }));
+    addReport(context, actedReportWithFacts('AE-3', { from: firstConflictIndex, to: lastIndex(log) }));
   const keptLog = firstConflictIndex > 0 ? truncate(log, firstConflictIndex - 1) : log;
   const duplicateCount = Math.max(0, rules.heldAlready(keptLog, request));
   if (duplicateCount < entries.length) {
-    report(turn, APPENDED_REPORT);
-    changeLog(turn, extend(keptLog, entries, duplicateCount));
+    addReport(context, APPENDED_REPORT);
+    changeLog(context, appendReceived(keptLog, entries, duplicateCount));
   } else {
-    if (entries.length > 0) report(turn, DUPLICATE_ENTRIES_REPORT);
-    if (keptLog !== log) changeLog(turn, keptLog);
+    if (entries.length > 0) addReport(context, DUPLICATE_ENTRIES_REPORT);
+    if (keptLog !== log) changeLog(context, keptLog);
   }
-  if (turn.server.persistent.log.change !== log.change) syncElectionTimer(turn, options);
+  if (context.server.persistent.log.change !== log.change) syncElectionTimer(context, options);
 }
 
 /** AE-5, CM-3: advances commitIndex to leaderCommit, but never past the entries that this request confirmed. */
 function learnCommitIndex(
-  turn: Turn,
+  context: StepContext,
   request: AppendEntriesRequest,
   lastVerifiedIndex: number,
   options: Options,
 ): void {
-  const { commitIndex, lastApplied } = turn.server.volatile;
+  const { commitIndex, lastApplied } = context.server.volatile;
   const { leaderCommit } = request;
-  const lastLogIndex = lastIndex(turn.server.persistent.log);
+  const lastLogIndex = lastIndex(context.server.persistent.log);
   const newCommitIndex = options.rules.followerCommitIndex(commitIndex, leaderCommit, lastVerifiedIndex, lastLogIndex);
-  if (newCommitIndex !== commitIndex) report(turn, COMMIT_LEARNED_REPORT);
+  if (newCommitIndex !== commitIndex) addReport(context, COMMIT_LEARNED_REPORT);
   if (newCommitIndex !== commitIndex || newCommitIndex > lastApplied) {
-    commitTo(turn, newCommitIndex, options);
+    commitTo(context, newCommitIndex, options);
   } else if (leaderCommit < commitIndex) {
-    report(turn, rejectedReport('CM-3', { leaderCommit, commitIndex }));
+    addReport(context, rejectedReport('CM-3', { leaderCommit, commitIndex }));
   }
 }
 

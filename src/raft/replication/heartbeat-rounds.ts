@@ -6,15 +6,15 @@
 import { configurationOf } from '../core/configuration.ts';
 import { actedReport, actedReportWithFacts, type Fired } from '../core/reports.ts';
 import { type QuorumCount, countQuorum, hasQuorum } from '../core/quorum.ts';
-import { extrasIn, withExtras, withSlots } from '../core/state.ts';
-import { changeRole, report, type Turn, turnOf } from '../core/turn.ts';
+import { leaderExtrasOf, withExtras, withServerValues } from '../core/state.ts';
+import { changeRole, addReport, type StepContext, createStepContext } from '../core/step-context.ts';
 import type { Leader, Options, Rounds, Server, ServerId } from '../core/types.ts';
 
 const LEASE_GIVEN_UP = actedReport('LT-5');
 const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
 
-export function roundsOf({ volatile: { role } }: Server): Rounds {
-  return (role.name === 'leader' ? extrasIn(role).rounds : undefined) ?? NO_ROUNDS;
+export function heartbeatRoundsOf({ volatile: { role } }: Server): Rounds {
+  return (role.name === 'leader' ? leaderExtrasOf(role).rounds : undefined) ?? NO_ROUNDS;
 }
 
 /** LL-2: whether leaders hold leases. */
@@ -25,37 +25,37 @@ export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
  * Starts a new round, which every later AppendEntries carries. LL-1: the round's lease is measured from now, because a
  * follower's leader stickiness starts when the heartbeat arrives, and its reply can take arbitrarily long.
  */
-export function beginRound(turn: Turn, options: Options): void {
-  const { clock, server } = turn;
-  const oldRounds = roundsOf(server);
+export function beginHeartbeatRound(context: StepContext, options: Options): void {
+  const { clock, server } = context;
+  const oldRounds = heartbeatRoundsOf(server);
   const round = oldRounds.round + 1;
-  changeRounds(turn, { round });
+  changeRounds(context, { round });
   if (clock !== undefined && usesLeases(options) && !hasSentTimeoutNow(server)) {
     const unexpiredRenewals = oldRounds.renewals.filter(({ until }) => until > clock.now);
-    changeRounds(turn, { renewals: [...unexpiredRenewals, { round, until: clock.now + clock.leaseDuration }] });
+    changeRounds(context, { renewals: [...unexpiredRenewals, { round, until: clock.now + clock.leaseDuration }] });
   }
-  recordRoundResponse(turn, server.id, round, options);
+  recordRoundResponse(context, server.id, round, options);
 }
 
 /** A rejection for a log mismatch also counts, because the follower has accepted the leader's term. */
-export function recordRoundResponse(turn: Turn, from: ServerId, round: number, options: Options): void {
-  const { answered: lastRoundByServer, renewals } = roundsOf(turn.server);
+export function recordRoundResponse(context: StepContext, from: ServerId, round: number, options: Options): void {
+  const { answered: lastRoundByServer, renewals } = heartbeatRoundsOf(context.server);
   if (round <= (lastRoundByServer[from] ?? 0)) return;
-  changeRounds(turn, { answered: withSlots(lastRoundByServer, [from], round) });
-  const renewal = renewals.findLast((pending) => hasQuorum(countRound(turn.server, pending.round, options)));
+  changeRounds(context, { answered: withServerValues(lastRoundByServer, [from], round) });
+  const renewal = renewals.findLast((pending) => hasQuorum(countRoundAcks(context.server, pending.round, options)));
   if (renewal === undefined) return;
-  report(turn, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
-  changeRounds(turn, {
+  addReport(context, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
+  changeRounds(context, {
     leaseUntil: renewal.until,
     renewals: renewals.filter((pending) => pending.round > renewal.round),
   });
 }
 
 /** Counts the servers that have acknowledged this round or a later one. */
-export function countRound(server: Server, round: number, options: Options): QuorumCount {
+export function countRoundAcks(server: Server, round: number, options: Options): QuorumCount {
   const { rules } = options;
   return countQuorum(
-    roundsOf(server).answered,
+    heartbeatRoundsOf(server).answered,
     round,
     rules.groups(configurationOf(server, options)),
     server.id,
@@ -68,28 +68,29 @@ export function countRound(server: Server, round: number, options: Options): Quo
  * after the transfer was aborted, so the leader has no lease for the rest of its term. This is recorded even with
  * leases off, because they can be turned on later.
  */
-export function giveUpLease(turn: Turn, leader: Leader, options: Options): void {
-  if (hasSentTimeoutNow(turn.server)) return;
-  changeRole(turn, withExtras(leader, { hasHandedOver: true }));
-  if (options.leases === true) report(turn, LEASE_GIVEN_UP);
-  if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
+export function giveUpLease(context: StepContext, leader: Leader, options: Options): void {
+  if (hasSentTimeoutNow(context.server)) return;
+  changeRole(context, withExtras(leader, { hasHandedOver: true }));
+  if (options.leases === true) addReport(context, LEASE_GIVEN_UP);
+  if (leaderExtrasOf(leader).rounds !== undefined) changeRounds(context, { renewals: [], leaseUntil: 0 });
 }
 
 /** Returns the server without its lease and its pending renewals, or unchanged if they have all expired. */
 export function withoutLease(server: Server, now: number): Server {
-  const { leaseUntil, renewals } = roundsOf(server);
+  const { leaseUntil, renewals } = heartbeatRoundsOf(server);
   if (leaseUntil <= now && renewals.every(({ until }) => until <= now)) return server;
-  const turn = turnOf(server, undefined);
-  changeRounds(turn, { renewals: [], leaseUntil: 0 });
-  return turn.server;
+  const context = createStepContext(server, undefined);
+  changeRounds(context, { renewals: [], leaseUntil: 0 });
+  return context.server;
 }
 
 export const hasSentTimeoutNow = ({ volatile: { role } }: Server): boolean =>
-  role.name === 'leader' && extrasIn(role).hasHandedOver === true;
+  role.name === 'leader' && leaderExtrasOf(role).hasHandedOver === true;
 
-function changeRounds(turn: Turn, changes: Partial<Rounds>): void {
-  const { role } = turn.server.volatile;
-  if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changes } }));
+function changeRounds(context: StepContext, changes: Partial<Rounds>): void {
+  const { role } = context.server.volatile;
+  if (role.name === 'leader')
+    changeRole(context, withExtras(role, { rounds: { ...heartbeatRoundsOf(context.server), ...changes } }));
 }
 
 /** Whether a report says that a leader acquired or renewed its lease. */

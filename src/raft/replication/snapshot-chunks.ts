@@ -3,8 +3,8 @@ import { sendAfterTermWrite } from '../core/durability.ts';
 import { actedReport } from '../core/reports.ts';
 import { type Snapshot, snapshotOf } from '../core/log.ts';
 import { installSnapshotRequest } from '../core/messages.ts';
-import { extrasIn, extrasWith, leaderRoleOf, NO_EXTRAS, withSlot } from '../core/state.ts';
-import { changeRole, report, type Turn } from '../core/turn.ts';
+import { leaderExtrasOf, mergeExtras, createLeaderRole, NO_EXTRAS, withServerValue } from '../core/state.ts';
+import { changeRole, addReport, type StepContext } from '../core/step-context.ts';
 import type { Index, Leader, LeaderExtras, Options, Sending, ServerId } from '../core/types.ts';
 
 const SNAPSHOT_NEEDED = actedReport('SN-3');
@@ -14,27 +14,30 @@ const DEFAULT_CHUNK_COUNT = 4;
  * SN-3, SN-5: sends or resends the current chunk. The leader finishes sending a snapshot even if it has since taken a
  * newer one. Otherwise, a slow follower might never catch up.
  */
-export function sendSnapshotChunk(turn: Turn, leader: Leader, to: ServerId, options: Options): void {
-  const { id, persistent } = turn.server;
+export function sendSnapshotChunk(context: StepContext, leader: Leader, to: ServerId, options: Options): void {
+  const { id, persistent } = context.server;
   const { nextIndex, matchIndex, sentIndex, pending } = leader;
-  const extras = extrasIn(leader);
+  const extras = leaderExtrasOf(leader);
   const sending = snapshotInFlightTo(extras, to) ?? firstChunk(to, snapshotOf(persistent.log)!, options);
   const { snapshot, offset, size } = sending;
   const end = offset + size;
   const chunk = snapshot.data.slice(offset, end);
   const done = end >= snapshot.data.length;
-  report(turn, SNAPSHOT_NEEDED);
+  addReport(context, SNAPSHOT_NEEDED);
   sendAfterTermWrite(
-    turn,
+    context,
     to,
     installSnapshotRequest(persistent.currentTerm, id, snapshot, offset, chunk, done),
     options,
   );
   // Reset sentIndex, so that no new entries are sent until the snapshot is installed.
-  const resetSentIndex = withSlot(sentIndex, to, 0);
+  const resetSentIndex = withServerValue(sentIndex, to, 0);
   const newExtras = withSnapshotInFlight(extras, sending);
   const isRepeated = resetSentIndex === sentIndex && newExtras === extras;
-  changeRole(turn, isRepeated ? leader : leaderRoleOf(nextIndex, matchIndex, resetSentIndex, pending, newExtras));
+  changeRole(
+    context,
+    isRepeated ? leader : createLeaderRole(nextIndex, matchIndex, resetSentIndex, pending, newExtras),
+  );
 }
 
 export const snapshotInFlightTo = ({ sending }: LeaderExtras, to: ServerId): Sending | undefined =>
@@ -43,7 +46,7 @@ export const snapshotInFlightTo = ({ sending }: LeaderExtras, to: ServerId): Sen
 export function withSnapshotInFlight(extras: LeaderExtras, sending: Sending): LeaderExtras {
   if (extras.sending.includes(sending)) return extras;
   const otherTransfers = extras.sending.filter(({ to }) => to !== sending.to);
-  return extrasWith(extras, { sending: [...otherTransfers, sending] });
+  return mergeExtras(extras, { sending: [...otherTransfers, sending] });
 }
 
 /** Stops sending a snapshot that ends at or before `match`, the follower's new matchIndex. */
@@ -51,7 +54,7 @@ export function withoutObsoleteSnapshot(extras: LeaderExtras, follower: ServerId
   if (extras === NO_EXTRAS) return extras;
   const inFlight = snapshotInFlightTo(extras, follower);
   if (inFlight === undefined || inFlight.snapshot.index > match) return extras;
-  return extrasWith(extras, { sending: extras.sending.filter((transfer) => transfer !== inFlight) });
+  return mergeExtras(extras, { sending: extras.sending.filter((transfer) => transfer !== inFlight) });
 }
 
 function firstChunk(to: ServerId, snapshot: Snapshot, { snapshotParts = DEFAULT_CHUNK_COUNT }: Options): Sending {

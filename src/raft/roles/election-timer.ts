@@ -1,18 +1,18 @@
 /** The election timer. It runs only on servers that may start an election (LN-1, MC-13). */
-import { changeIndexOf, configurationAt, configurationOf, isInitialVoter } from '../core/configuration.ts';
+import { latestConfigurationIndex, configurationAt, configurationOf, isInitialVoter } from '../core/configuration.ts';
 import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
-import { emit, type Turn } from '../core/turn.ts';
+import { emitEffect, type StepContext } from '../core/step-context.ts';
 import type { Configuration, Options, Server } from '../core/types.ts';
 
 /** EL-2: restarts the timer with a new random timeout. */
-export function restartElectionTimer(turn: Turn, options: Options): void {
-  if (canCampaign(turn.server, options)) emit(turn, SET_ELECTION_TIMER);
+export function restartElectionTimer(context: StepContext, options: Options): void {
+  if (canCampaign(context.server, options)) emitEffect(context, SET_ELECTION_TIMER);
 }
 
 /** Starts or stops a follower's timer after its configuration has changed. */
-export function syncElectionTimer(turn: Turn, options: Options): void {
-  if (turn.server.volatile.role.name !== 'follower') return;
-  emit(turn, canCampaign(turn.server, options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
+export function syncElectionTimer(context: StepContext, options: Options): void {
+  if (context.server.volatile.role.name !== 'follower') return;
+  emitEffect(context, canCampaign(context.server, options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
 }
 
 export function canCampaign(server: Server, options: Options): boolean {
@@ -36,7 +36,7 @@ function configurationBefore(
   options: Options,
 ): Configuration {
   const { log } = persistent;
-  const index = changeIndexOf(log);
+  const index = latestConfigurationIndex(log);
   // With `membersAtApply`, the configuration in use is always committed.
   if (index <= volatile.commitIndex || options.membersAtApply === true) return currentConfiguration;
   return configurationAt(log, index - 1, options);

@@ -2,8 +2,8 @@
 import { snapshotInFlightTo, sendSnapshotChunk, withSnapshotInFlight } from '../replication/snapshot-chunks.ts';
 import { rejectedReport } from '../core/reports.ts';
 import { recordMatch, acceptResponse } from '../replication/leader.ts';
-import { extrasIn, withExtras } from '../core/state.ts';
-import { report, type Turn } from '../core/turn.ts';
+import { leaderExtrasOf, withExtras } from '../core/state.ts';
+import { addReport, type StepContext } from '../core/step-context.ts';
 import type { InstallSnapshotResponse } from '../core/messages.ts';
 import type { Options, ServerId } from '../core/types.ts';
 
@@ -12,21 +12,21 @@ import type { Options, ServerId } from '../core/types.ts';
  * a follower has lost chunks in a crash, its `received` count makes the leader resend from that offset.
  */
 export function handleInstallSnapshotResponse(
-  turn: Turn,
+  context: StepContext,
   from: ServerId,
   response: InstallSnapshotResponse,
   options: Options,
 ): void {
-  const leader = acceptResponse(turn, from, response.term, options);
+  const leader = acceptResponse(context, from, response.term, options);
   if (leader === null) return;
   const { lastIncludedIndex, offset, received, installed } = response;
-  const snapshotTransfer = snapshotInFlightTo(extrasIn(leader), from);
+  const snapshotTransfer = snapshotInFlightTo(leaderExtrasOf(leader), from);
   if (installed) {
-    recordMatch(turn, leader, from, lastIncludedIndex, options);
+    recordMatch(context, leader, from, lastIncludedIndex, options);
   } else if (snapshotTransfer?.snapshot.index === lastIncludedIndex && snapshotTransfer.offset === offset) {
-    const newExtras = withSnapshotInFlight(extrasIn(leader), { ...snapshotTransfer, offset: received });
-    sendSnapshotChunk(turn, withExtras(leader, { sending: newExtras.sending }), from, options);
+    const newExtras = withSnapshotInFlight(leaderExtrasOf(leader), { ...snapshotTransfer, offset: received });
+    sendSnapshotChunk(context, withExtras(leader, { sending: newExtras.sending }), from, options);
   } else {
-    report(turn, rejectedReport('SN-5', { offset, lastIncludedIndex }));
+    addReport(context, rejectedReport('SN-5', { offset, lastIncludedIndex }));
   }
 }

@@ -6,7 +6,7 @@ import { logFromSpec } from '../server-spec.ts';
 import { compacted, type Log, type Snapshot } from '../core/log.ts';
 import type { Configuration } from '../core/types.ts';
 
-export function logOf(notation: string): Log {
+export function logFromNotation(notation: string): Log {
   const [, index = 0, term = 0, suffix = notation] = /^\[(\d+):(\d+)\](.*)$/.exec(notation) ?? [];
   const terms = suffix.split(' ').filter(Boolean).map(Number);
   const fullLog = logFromSpec([...Array<number>(Number(index)).fill(Number(term)), ...terms]);

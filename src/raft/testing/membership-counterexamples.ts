@@ -1,11 +1,6 @@
-/**
- * For each membership rule, the shortest known run that violates a safety property when the rule is off.
- *
- * `off` is the mutant (the broken rule) to use. On a `Cluster`, `take` removes messages from the network, and `talk`
- * delivers all messages between two servers.
- */
+/** For each membership rule, the shortest known run that violates a safety property when the rule is off. */
 import type { Cluster } from './cluster.ts';
-import { crashAndRestart, type SafetyCounterexample, tryElect, write } from './safety-counterexamples.ts';
+import { crashAndRestart, type SafetyCounterexample, tryElect, writeAndReplicate } from './safety-counterexamples.ts';
 
 /**
  * Figure 10: the cluster grows from three servers to five, and S2 and S3 have not received the change. {S2, S3} is a
@@ -16,42 +11,42 @@ const addTwoVotersRun: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> 
   setup: { servers: 3, newServers: 2 },
   run: (cluster: Cluster) => {
     cluster.elect(1, 2);
-    write(cluster, 1, 2);
+    writeAndReplicate(cluster, 1, 2);
     cluster.changeMembers(1, [1, 2, 3, 4, 5]);
-    for (const newServer of [4, 5, 4]) cluster.talk(1, newServer);
-    cluster.take(() => true);
+    for (const newServer of [4, 5, 4]) cluster.exchangeMessages(1, newServer);
+    cluster.removeMessages(() => true);
     tryElect(cluster, 2, 3);
     tryElect(cluster, 4, 1, 5);
   },
 };
 
 export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
-  { off: 'switchesDirectly', ...addTwoVotersRun },
-  { off: 'countsUnion', ...addTwoVotersRun },
-  { off: 'newMembersDecide', ...addTwoVotersRun },
+  { disabledRule: 'switchesDirectly', ...addTwoVotersRun },
+  { disabledRule: 'countsUnion', ...addTwoVotersRun },
+  { disabledRule: 'newMembersDecide', ...addTwoVotersRun },
   {
     // S1 removes S3 and then immediately S2. S1 then commits by itself, while S2 and S3 are still a majority of C_old.
-    off: 'changesAgainAtOnce',
+    disabledRule: 'changesAgainAtOnce',
     violates: 'Leader Completeness',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, 2);
-      write(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, 2);
       cluster.changeMembers(1, [1, 2]);
       cluster.changeMembers(1, [1]);
-      cluster.take(() => true);
+      cluster.removeMessages(() => true);
       tryElect(cluster, 2, 3);
     },
   },
   {
     // The bug that Ongaro reported in 2015: two leaders each remove a different one of four servers.
-    off: 'changesBeforeCommit',
+    disabledRule: 'changesBeforeCommit',
     violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (cluster) => {
       cluster.elect(1, 2, 3);
       cluster.changeMembers(1, [1, 3, 4]);
-      cluster.take(() => true);
+      cluster.removeMessages(() => true);
       tryElect(cluster, 2, 3, 4);
       cluster.changeMembers(2, [2, 3, 4]);
       cluster.replicate(2, 4);
@@ -62,16 +57,16 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     // In C_new = {S2, S3, S4}, only S2 has the last entry. The removed leader S1 commits it by counting itself.
-    off: 'countsRemovedLeader',
+    disabledRule: 'countsRemovedLeader',
     violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (cluster) => {
       cluster.elect(1, 2, 3);
-      write(cluster, 1, 2, 3);
+      writeAndReplicate(cluster, 1, 2, 3);
       cluster.changeMembers(1, [2, 3, 4]);
       cluster.deliver(1, 3);
-      write(cluster, 1, 2);
-      cluster.take(() => true);
+      writeAndReplicate(cluster, 1, 2);
+      cluster.removeMessages(() => true);
       tryElect(cluster, 3, 4);
     },
   },

@@ -10,9 +10,9 @@ export type SafetyProperty =
   | 'State Machine Safety';
 
 /** Entries covered by a snapshot count as present, because they are committed and reflected in the state machine. */
-export class Oracle {
-  readonly broken = new Set<SafetyProperty>();
-  private readonly leaderOf = new Map<Term, ServerId>();
+export class SafetyOracle {
+  readonly violations = new Set<SafetyProperty>();
+  private readonly leaderByTerm = new Map<Term, ServerId>();
   private readonly committed = new Map<Index, { entry: Entry; term: Term }>();
   private readonly applied = new Map<Index, Entry>();
 
@@ -20,23 +20,23 @@ export class Oracle {
   observe(before: Server, after: Server, allServers: readonly Server[]): void {
     const { currentTerm, log } = after.persistent;
     const isLeader = after.volatile.role.name === 'leader';
-    if (isLeader && before.volatile.role.name !== 'leader') this.elected(after);
+    if (isLeader && before.volatile.role.name !== 'leader') this.checkNewLeader(after);
     if (isLeader && before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm) {
-      if (!isPrefix(before.persistent.log, log)) this.broken.add('Leader Append-Only');
+      if (!isPrefix(before.persistent.log, log)) this.violations.add('Leader Append-Only');
     }
     for (let index = log.base.index + 1; index <= Math.min(after.volatile.commitIndex, lastIndex(log)); index++) {
       if (!this.committed.has(index)) this.committed.set(index, { entry: entryAt(log, index)!, term: currentTerm });
     }
     for (const other of allServers)
-      if (!satisfiesLogMatching(log, other.persistent.log)) this.broken.add('Log Matching');
+      if (!satisfiesLogMatching(log, other.persistent.log)) this.violations.add('Log Matching');
   }
 
   /** Checks an applied entry, given the entries applied `before` it. No entry may be skipped or applied twice. */
   apply(index: Index, entry: Entry, before: readonly Entry[]): void {
     const firstAppliedEntry = this.applied.get(index);
     if (firstAppliedEntry === undefined) this.applied.set(index, entry);
-    else if (!isSameEntry(firstAppliedEntry, entry)) this.broken.add('State Machine Safety');
-    if (index !== before.length + 1) this.broken.add('State Machine Safety');
+    else if (!isSameEntry(firstAppliedEntry, entry)) this.violations.add('State Machine Safety');
+    if (index !== before.length + 1) this.violations.add('State Machine Safety');
   }
 
   /**
@@ -44,15 +44,15 @@ export class Oracle {
    */
   restore(state: readonly Entry[], before: readonly Entry[]): void {
     const isKnown = state.every((entry, i) => isSameEntry(this.applied.get(i + 1), entry));
-    if (!isKnown || state.length < before.length) this.broken.add('State Machine Safety');
+    if (!isKnown || state.length < before.length) this.violations.add('State Machine Safety');
   }
 
-  private elected({ id, persistent: { currentTerm, log } }: Server): void {
-    const firstLeader = this.leaderOf.get(currentTerm);
-    if (firstLeader !== undefined && firstLeader !== id) this.broken.add('Election Safety');
-    this.leaderOf.set(currentTerm, firstLeader ?? id);
+  private checkNewLeader({ id, persistent: { currentTerm, log } }: Server): void {
+    const firstLeader = this.leaderByTerm.get(currentTerm);
+    if (firstLeader !== undefined && firstLeader !== id) this.violations.add('Election Safety');
+    this.leaderByTerm.set(currentTerm, firstLeader ?? id);
     for (const [index, { entry, term }] of this.committed) {
-      if (term < currentTerm && !containsEntry(log, index, entry)) this.broken.add('Leader Completeness');
+      if (term < currentTerm && !containsEntry(log, index, entry)) this.violations.add('Leader Completeness');
     }
   }
 }

@@ -54,7 +54,7 @@ export function randomRunWithReads(steps: readonly RandomStep[], options: Partia
     performStep(cluster, choice);
     cluster.now += 2;
     if (i % 8 === 0)
-      cluster.read(1 + (choice.operand % 3), READ_MODES[choice.operand % READ_MODES.length]!, choice.action % 2);
+      cluster.sendRead(1 + (choice.operand % 3), READ_MODES[choice.operand % READ_MODES.length]!, choice.action % 2);
   });
   return cluster;
 }
@@ -66,18 +66,18 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
   // Prefer a leader, even a stale one, because other servers would ignore most of these inputs.
   const leaders = ids.filter((id) => cluster.isLeader(id));
   const leader = leaders[operand % leaders.length] ?? server;
-  const pickedMessage = cluster.inFlight[operand % Math.max(1, cluster.inFlight.length)];
+  const pickedMessage = cluster.messagesInFlight[operand % Math.max(1, cluster.messagesInFlight.length)];
   const isPicked = (sent: unknown) => sent === pickedMessage;
-  if (action < 54) cluster.arrive(cluster.take(isPicked));
-  else if (action < 56) cluster.take(isPicked);
-  else if (action < 59 && pickedMessage !== undefined) cluster.arrive([pickedMessage]);
-  else if (action < 82) cluster.flush(server, 1 + (operand % 4));
-  else if (action < 84) cluster.timeout(server);
-  else if (action < 86) cluster.silence(server);
-  else if (action < 89) cluster.heartbeat(leader);
-  else if (action < 94) cluster.client(leader);
+  if (action < 54) cluster.deliverMessages(cluster.removeMessages(isPicked));
+  else if (action < 56) cluster.removeMessages(isPicked);
+  else if (action < 59 && pickedMessage !== undefined) cluster.deliverMessages([pickedMessage]);
+  else if (action < 82) cluster.flushDisk(server, 1 + (operand % 4));
+  else if (action < 84) cluster.fireElectionTimer(server);
+  else if (action < 86) cluster.passMinElectionTimeout(server);
+  else if (action < 89) cluster.sendHeartbeats(leader);
+  else if (action < 94) cluster.sendWrite(leader);
   else if (action < 97) cluster.compact(server);
-  else if (action < 98) cluster.transfer(leader, ids[Math.trunc(operand / ids.length) % ids.length]!);
+  else if (action < 98) cluster.transferLeadership(leader, ids[Math.trunc(operand / ids.length) % ids.length]!);
   else if (action < 99) {
     cluster.crash(server);
     cluster.restart(server);

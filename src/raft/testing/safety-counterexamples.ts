@@ -1,9 +1,7 @@
 /**
  * For each safety rule, a short run that is harmless with the rule on and violates a safety property with it off.
  *
- * A log is written as the term of each entry: '1 1 2'. `off` is the mutant (the broken rule) to use. On a `Cluster`,
- * `take` removes messages from the network, `arrive` delivers removed messages, `talk` delivers all messages between
- * two servers, and `client` sends a write.
+ * A log is written as the term of each entry: '1 1 2'.
  */
 import { appendEntriesRequest } from '../core/messages.ts';
 import type { MutantId } from '../mutants/index.ts';
@@ -11,7 +9,7 @@ import type { Cluster, ClusterSetup } from './cluster.ts';
 import type { SafetyProperty } from './oracles.ts';
 
 export interface SafetyCounterexample {
-  readonly off: MutantId;
+  readonly disabledRule: MutantId;
   readonly violates: SafetyProperty;
   readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
@@ -19,13 +17,13 @@ export interface SafetyCounterexample {
 
 /** Runs one election with only the given voters. Unlike `Cluster.elect`, it does not retry or throw if it fails. */
 export function tryElect(cluster: Cluster, id: number, ...voters: number[]): void {
-  cluster.timeout(id);
-  cluster.take((sent) => sent.from === id && !voters.includes(sent.to));
-  for (const voter of voters) cluster.talk(id, voter);
+  cluster.fireElectionTimer(id);
+  cluster.removeMessages((sent) => sent.from === id && !voters.includes(sent.to));
+  for (const voter of voters) cluster.exchangeMessages(id, voter);
 }
 
-export function write(cluster: Cluster, leader: number, ...followers: number[]): void {
-  cluster.client(leader);
+export function writeAndReplicate(cluster: Cluster, leader: number, ...followers: number[]): void {
+  cluster.sendWrite(leader);
   for (const follower of followers) cluster.replicate(leader, follower);
 }
 
@@ -38,7 +36,7 @@ const THREE_SERVERS: ClusterSetup = { servers: 3 };
 
 export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   {
-    off: 'forgetsVote',
+    disabledRule: 'forgetsVote',
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
@@ -48,7 +46,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'votesTwice',
+    disabledRule: 'votesTwice',
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
@@ -57,7 +55,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'halfIsEnough',
+    disabledRule: 'halfIsEnough',
     violates: 'Election Safety',
     setup: { servers: 4 },
     run: (cluster) => {
@@ -66,45 +64,45 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'votesForAnyLog',
+    disabledRule: 'votesForAnyLog',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      write(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, 2);
       tryElect(cluster, 3, 2);
       tryElect(cluster, 3, 2);
     },
   },
   {
-    off: 'comparesLength',
+    disabledRule: 'comparesLength',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      for (let i = 0; i < 2; i++) cluster.client(1);
-      cluster.take(() => true);
+      for (let i = 0; i < 2; i++) cluster.sendWrite(1);
+      cluster.removeMessages(() => true);
       tryElect(cluster, 2, 3);
-      write(cluster, 2, 3);
+      writeAndReplicate(cluster, 2, 3);
       crashAndRestart(cluster, 1);
       tryElect(cluster, 1, 3);
       tryElect(cluster, 1, 3);
     },
   },
   {
-    off: 'comparesTerm',
+    disabledRule: 'comparesTerm',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      write(cluster, 1, 2, 3);
-      write(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, 2, 3);
+      writeAndReplicate(cluster, 1, 2);
       tryElect(cluster, 3, 2);
       tryElect(cluster, 3, 2);
     },
   },
   {
-    off: 'forgetsTerm',
+    disabledRule: 'forgetsTerm',
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
@@ -114,25 +112,25 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'losesTail',
+    disabledRule: 'losesTail',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      write(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, 2);
       crashAndRestart(cluster, 2);
       tryElect(cluster, 3, 2);
       tryElect(cluster, 3, 2);
     },
   },
   {
-    off: 'skipsCheckOnHeartbeat',
+    disabledRule: 'skipsCheckOnHeartbeat',
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1', '1', '1 2'] },
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      write(cluster, 1, 2);
-      cluster.take(() => true);
+      writeAndReplicate(cluster, 1, 2);
+      cluster.removeMessages(() => true);
       // S3 loses two elections. S1 is reelected, and its first heartbeat says that index 2 is committed.
       tryElect(cluster, 3, 1);
       tryElect(cluster, 3, 1);
@@ -141,87 +139,87 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'appendsUnchecked',
+    disabledRule: 'appendsUnchecked',
     violates: 'Log Matching',
     setup: { servers: 3, logs: ['1 2', '1 2', '1 1'] },
     run: (cluster) => {
       cluster.elect(1, 2);
-      write(cluster, 1, 3);
+      writeAndReplicate(cluster, 1, 3);
     },
   },
   {
-    off: 'commitsOwnEnd',
+    disabledRule: 'commitsOwnEnd',
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1 2', '1', '1'] },
     run: (cluster) => {
       cluster.elect(2, 3);
-      write(cluster, 2, 3);
+      writeAndReplicate(cluster, 2, 3);
       // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
-      cluster.arrive([{ from: 2, to: 1, message: appendEntriesRequest(3, 2, 1, 1, [], 2) }]);
+      cluster.deliverMessages([{ from: 2, to: 1, message: appendEntriesRequest(3, 2, 1, 1, [], 2) }]);
     },
   },
   {
-    off: 'keepsConflicts',
+    disabledRule: 'keepsConflicts',
     violates: 'State Machine Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      cluster.client(1);
-      cluster.take(() => true);
+      cluster.sendWrite(1);
+      cluster.removeMessages(() => true);
       cluster.elect(2, 3);
-      write(cluster, 2, 3);
-      write(cluster, 2, 3, 1);
-      write(cluster, 2, 3, 1);
+      writeAndReplicate(cluster, 2, 3);
+      writeAndReplicate(cluster, 2, 3, 1);
+      writeAndReplicate(cluster, 2, 3, 1);
     },
   },
   {
-    off: 'acceptsOldLeader',
+    disabledRule: 'acceptsOldLeader',
     violates: 'State Machine Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      cluster.client(1);
-      const delayedMessages = cluster.take((sent) => sent.from === 1 && sent.to === 3);
+      cluster.sendWrite(1);
+      const delayedMessages = cluster.removeMessages((sent) => sent.from === 1 && sent.to === 3);
       cluster.elect(2, 3);
-      write(cluster, 2, 3);
-      cluster.arrive(delayedMessages);
+      writeAndReplicate(cluster, 2, 3);
+      cluster.deliverMessages(delayedMessages);
       cluster.crash(2);
       crashAndRestart(cluster, 1);
       cluster.elect(3, 1);
-      write(cluster, 3, 1);
+      writeAndReplicate(cluster, 3, 1);
     },
   },
   {
-    off: 'truncatesAlways',
+    disabledRule: 'truncatesAlways',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
       tryElect(cluster, 1, 2);
-      cluster.client(1);
-      const delayedMessages = cluster.take((sent) => sent.to === 2);
-      cluster.client(1);
-      cluster.talk(1, 2);
-      cluster.arrive(delayedMessages);
+      cluster.sendWrite(1);
+      const delayedMessages = cluster.removeMessages((sent) => sent.to === 2);
+      cluster.sendWrite(1);
+      cluster.exchangeMessages(1, 2);
+      cluster.deliverMessages(delayedMessages);
       cluster.crash(1);
       cluster.elect(2, 3);
     },
   },
   {
-    off: 'countsLateReplies',
+    disabledRule: 'countsLateReplies',
     violates: 'Leader Completeness',
     setup: { servers: 5 },
     run: (cluster) => {
       cluster.elect(1, 2, 3);
-      for (let i = 0; i < 2; i++) cluster.client(1);
+      for (let i = 0; i < 2; i++) cluster.sendWrite(1);
       cluster.deliver(1, 3);
-      const delayedMessages = cluster.take((sent) => sent.from === 3);
+      const delayedMessages = cluster.removeMessages((sent) => sent.from === 3);
       // S2 overwrites S1's two entries. S3 still has them, and its acknowledgment from term 1 is still in flight.
       cluster.elect(2, 4, 5);
-      cluster.client(2);
+      cluster.sendWrite(2);
       cluster.replicate(2, 1);
       cluster.elect(1, 4, 5);
-      cluster.client(1);
-      cluster.arrive(delayedMessages);
+      cluster.sendWrite(1);
+      cluster.deliverMessages(delayedMessages);
       cluster.replicate(1, 4);
       cluster.crash(1);
       crashAndRestart(cluster, 2);
@@ -229,77 +227,77 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    off: 'countsLateVotes',
+    disabledRule: 'countsLateVotes',
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      cluster.timeout(1);
+      cluster.fireElectionTimer(1);
       cluster.deliver(1, 2);
-      const delayedMessages = cluster.take((sent) => sent.from === 2);
+      const delayedMessages = cluster.removeMessages((sent) => sent.from === 2);
       tryElect(cluster, 1);
-      cluster.arrive(delayedMessages);
+      cluster.deliverMessages(delayedMessages);
       tryElect(cluster, 3);
       tryElect(cluster, 3, 2);
     },
   },
   {
-    off: 'countsUnwrittenCopy',
+    disabledRule: 'countsUnwrittenCopy',
     violates: 'Leader Completeness',
     setup: { servers: 3, slowDisks: true },
     run: (cluster) => {
-      cluster.timeout(1);
-      cluster.flush(1);
+      cluster.fireElectionTimer(1);
+      cluster.flushDisk(1);
       cluster.deliver(1, 2);
-      cluster.flush(2);
+      cluster.flushDisk(2);
       cluster.deliver(2, 1);
-      cluster.client(1);
+      cluster.sendWrite(1);
       cluster.deliver(1, 2);
-      cluster.flush(2);
+      cluster.flushDisk(2);
       cluster.deliver(2, 1);
       crashAndRestart(cluster, 1);
-      for (let tries = 0; tries < 2; tries++) cluster.timeout(3);
-      cluster.flush(3);
+      for (let tries = 0; tries < 2; tries++) cluster.fireElectionTimer(3);
+      cluster.flushDisk(3);
       cluster.deliver(3, 1);
-      cluster.flush(1);
+      cluster.flushDisk(1);
       cluster.deliver(1, 3);
     },
   },
   {
-    off: 'installsOlder',
+    disabledRule: 'installsOlder',
     violates: 'State Machine Safety',
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (cluster) => {
       cluster.elect(1, 2);
-      write(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, 2);
       cluster.compact(1);
-      cluster.heartbeat(1);
-      const delayedMessages = cluster.take((sent) => sent.to === 3);
+      cluster.sendHeartbeats(1);
+      const delayedMessages = cluster.removeMessages((sent) => sent.to === 3);
       // S3 installs a second copy of the snapshot, receives another write, and takes its own snapshot.
       cluster.replicate(1, 3);
-      write(cluster, 1, 3, 3);
+      writeAndReplicate(cluster, 1, 3, 3);
       cluster.compact(3);
-      cluster.arrive(delayedMessages);
+      cluster.deliverMessages(delayedMessages);
     },
   },
   {
-    off: 'dropsLogForSnapshot',
+    disabledRule: 'dropsLogForSnapshot',
     violates: 'Leader Completeness',
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (cluster) => {
       cluster.elect(1, 3);
-      cluster.take(() => true);
-      for (let i = 0; i < 2; i++) cluster.client(1);
+      cluster.removeMessages(() => true);
+      for (let i = 0; i < 2; i++) cluster.sendWrite(1);
       // S3 receives only the first entry, and S2 receives neither yet.
-      cluster.arrive(cluster.take((sent) => sent.to === 3).slice(0, 1));
+      cluster.deliverMessages(cluster.removeMessages((sent) => sent.to === 3).slice(0, 1));
       cluster.deliver(3, 1);
-      const entries = cluster.take((sent) => sent.to === 2);
+      const entries = cluster.removeMessages((sent) => sent.to === 2);
       cluster.compact(1);
-      cluster.heartbeat(1);
-      const snapshot = cluster.take((sent) => sent.to === 2);
+      cluster.sendHeartbeats(1);
+      const snapshot = cluster.removeMessages((sent) => sent.to === 2);
       // S2's acknowledgment commits both entries. Then S2 receives the snapshot that covers only the first.
-      cluster.arrive(entries);
+      cluster.deliverMessages(entries);
       cluster.deliver(2, 1);
-      cluster.arrive(snapshot);
+      cluster.deliverMessages(snapshot);
       cluster.crash(1);
       tryElect(cluster, 3, 2);
       tryElect(cluster, 3, 2);

@@ -1,4 +1,4 @@
-/** Test helpers that build servers and inputs, and inspect the result of a step. Logs use the notation of `logOf`. */
+/** Test helpers that build servers and inputs, and inspect the result of a step. For logs, see `logFromNotation`. */
 import { type ServerSpec, serverFromSpec } from '../server-spec.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import {
@@ -10,7 +10,7 @@ import {
 } from '../core/messages.ts';
 import { defaultOptions } from '../options.ts';
 import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../core/types.ts';
-import { logOf, snapshotAt } from './logs.ts';
+import { logFromNotation, snapshotAt } from './logs.ts';
 
 export interface TestServerSpec {
   readonly id?: ServerId;
@@ -46,24 +46,27 @@ export function leader(
 }
 
 function toServerSpec({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): ServerSpec {
-  return { id, currentTerm, log: logOf(log), ...rest };
+  return { id, currentTerm, log: logFromNotation(log), ...rest };
 }
 
-export const from = (sender: ServerId, message: Message): Input => ({ type: 'message', from: sender, message });
+export const messageFrom = (sender: ServerId, message: Message): Input => ({ type: 'message', from: sender, message });
 export const ELECTION_TIMEOUT: Input = { type: 'timeout', timer: 'election' };
 export const HEARTBEAT_TIMEOUT: Input = { type: 'timeout', timer: 'heartbeat' };
-export const SILENCE_TIMEOUT: Input = { type: 'timeout', timer: 'silence' };
+export const MIN_ELECTION_TIMEOUT_PASSED: Input = { type: 'timeout', timer: 'silence' };
 
 /** Returns a RequestVote from a candidate that has the given log. */
 export function requestVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const candidateLog = logOf(log);
-  return from(candidateId, requestVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
+  const candidateLog = logFromNotation(log);
+  return messageFrom(
+    candidateId,
+    requestVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)),
+  );
 }
 
 /** Returns a PreVote request from a server that has the given log. `term` is the proposed term. */
 export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const candidateLog = logOf(log);
-  return from(candidateId, preVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
+  const candidateLog = logFromNotation(log);
+  return messageFrom(candidateId, preVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
 }
 
 /**
@@ -79,25 +82,36 @@ export function installSnapshotInput(
   const snapshot = snapshotAt(index, lastIncludedTerm);
   const chunk = snapshot.data.slice(offset, end);
   const done = end >= snapshot.data.length;
-  return from(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, chunk, done));
+  return messageFrom(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, chunk, done));
 }
 
-/** Returns an AppendEntries with entries `first` to `last` of the leader's `log`. */
+/** Returns an AppendEntries with entries `firstIndex` to `lastSentIndex` of the leader's `log`. */
 export function appendEntriesInput(
   leaderId: ServerId,
   term: Term,
   log: string,
-  { first, last = Infinity, commit = 0 }: { first: Index; last?: Index; commit?: Index },
+  {
+    firstIndex,
+    lastSentIndex = Infinity,
+    leaderCommit = 0,
+  }: { firstIndex: Index; lastSentIndex?: Index; leaderCommit?: Index },
 ): Input {
-  const { entries } = logOf(log);
-  const prevLogTerm = first > 1 ? entries[first - 2]!.term : 0;
-  return from(
+  const { entries } = logFromNotation(log);
+  const prevLogTerm = firstIndex > 1 ? entries[firstIndex - 2]!.term : 0;
+  return messageFrom(
     leaderId,
-    appendEntriesRequest(term, leaderId, first - 1, prevLogTerm, entries.slice(first - 1, last), commit),
+    appendEntriesRequest(
+      term,
+      leaderId,
+      firstIndex - 1,
+      prevLogTerm,
+      entries.slice(firstIndex - 1, lastSentIndex),
+      leaderCommit,
+    ),
   );
 }
 
-export const messagesOf = (step: Step): Message[] =>
+export const sentMessagesOf = (step: Step): Message[] =>
   step.effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 
 export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extract<Effect, { type: T }>[] =>
@@ -107,7 +121,7 @@ export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
 /** Returns the step's reports: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
-export const firedOf = (step: Step): string[] =>
+export const reportedRules = (step: Step): string[] =>
   step.fired.map(({ rule, verdict }) => (verdict === 'acted' ? rule : `${rule}!`));
 
-export const factsOf = (step: Step, rule: string) => step.fired.find((fired) => fired.rule === rule)?.facts;
+export const reportedFacts = (step: Step, rule: string) => step.fired.find((fired) => fired.rule === rule)?.facts;

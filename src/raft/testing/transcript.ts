@@ -8,7 +8,7 @@ import type { ClusterEvent } from './cluster.ts';
 /** `names` is indexed by server id. */
 export const transcript = (history: readonly ClusterEvent[], names: readonly string[]): string[] =>
   history.flatMap(({ server, input, fired }) => {
-    const rules = fired.map(describeFired).join(', ');
+    const rules = fired.map(describeReport).join(', ');
     const name = names[server]!;
     switch (input.type) {
       case 'message':
@@ -70,7 +70,7 @@ function describeMessage(message: Message): string {
 const describeEntries = (entries: readonly Entry[]): string =>
   entries.length === 0 ? 'no entries' : `entries ${entries.map((entry) => `${entry.index}:${entry.term}`).join(' ')}`;
 
-function describeFired({ rule, verdict, facts }: Fired): string {
+function describeReport({ rule, verdict, facts }: Fired): string {
   const values = Object.entries(facts).map(([name, value]) => `${name} ${value}`);
   return `${verdict === 'acted' ? rule : `${rule} refuses`}${values.length === 0 ? '' : ` (${values.join(', ')})`}`;
 }

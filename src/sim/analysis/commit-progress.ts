@@ -15,7 +15,7 @@ export interface LeaderLog {
   /** Returns the term of the entry at an index, or 0 if it is not known. */
   readonly termAt: (index: Index) => Term;
   /** Returns how many servers have stored the entry at an index, and how many are needed. */
-  readonly copiesAt: (index: Index) => QuorumStatus;
+  readonly replicationAt: (index: Index) => QuorumStatus;
   /** Whether the current-term commit rule (CM-1) is off, so that replicas of an entry from any term count. */
   readonly countsAnyTerm: boolean;
 }
@@ -31,36 +31,37 @@ export type CommitProgress =
   /** The leader's newest entries are outside the known part of the log. */
   | { readonly needs: 'unknown' }
   /**
-   * The leader has no entry from its own term. `inherited` is the last earlier-term entry that is on a majority, or the
+   * The leader has no entry from its own term. `earlierTermEntry` is the last earlier-term entry that is on a majority, or the
    * last entry if there is none.
    */
-  | { readonly needs: 'ownEntry'; readonly inherited: EntryReplication }
+  | { readonly needs: 'currentTermEntry'; readonly earlierTermEntry: EntryReplication }
   /**
-   * The leader needs more replicas of `next` ('copies'), or the replies for replicas that already exist ('answers').
-   * Committing `next` commits all earlier entries. `inherited` is chosen as above, and is null if no earlier-term entry
-   * is waiting.
+   * The leader needs more replicas of `nextToCommit`, or the replies for replicas that already exist.
+   * Committing it commits all earlier entries. `earlierTermEntry` is chosen as above, and is null if no such entry is
+   * waiting.
    */
   | {
-      readonly needs: 'copies' | 'answers';
-      readonly next: EntryReplication;
-      readonly inherited: EntryReplication | null;
+      readonly needs: 'replicas' | 'replies';
+      readonly nextToCommit: EntryReplication;
+      readonly earlierTermEntry: EntryReplication | null;
     };
 
 export function commitProgressOf(leader: LeaderLog): CommitProgress {
-  const { currentTerm, commitIndex, lastIndex, countsAnyTerm, termAt, copiesAt } = leader;
-  let next: EntryReplication | null = null;
-  let inherited: EntryReplication | null = null;
-  // Earlier entries have at least as many replicas, so the search can stop at the first inherited entry on a majority.
+  const { currentTerm, commitIndex, lastIndex, countsAnyTerm, termAt, replicationAt } = leader;
+  let nextToCommit: EntryReplication | null = null;
+  let earlierTermEntry: EntryReplication | null = null;
+  // Earlier entries have at least as many replicas, so the search can stop at the first earlier-term entry on a majority.
   for (let index = lastIndex; index > commitIndex && termAt(index) > 0; index--) {
-    const entry = { index, term: termAt(index), ...copiesAt(index) };
-    if (countsAnyTerm || entry.term === currentTerm) next = entry;
+    const entry = { index, term: termAt(index), ...replicationAt(index) };
+    if (countsAnyTerm || entry.term === currentTerm) nextToCommit = entry;
     else if (hasQuorum(entry)) {
-      inherited = entry;
+      earlierTermEntry = entry;
       break;
-    } else inherited ??= entry;
+    } else earlierTermEntry ??= entry;
   }
-  if (next !== null) return { needs: hasQuorum(next) ? 'answers' : 'copies', next, inherited };
-  return inherited === null
+  if (nextToCommit !== null)
+    return { needs: hasQuorum(nextToCommit) ? 'replies' : 'replicas', nextToCommit, earlierTermEntry };
+  return earlierTermEntry === null
     ? { needs: lastIndex > commitIndex ? 'unknown' : 'nothing' }
-    : { needs: 'ownEntry', inherited };
+    : { needs: 'currentTermEntry', earlierTermEntry };
 }

@@ -9,7 +9,7 @@ import {
   takeEvent,
   type World,
 } from '../index.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { entryAt } from '../../raft/core/log.ts';
 import { MS } from '../util/time.ts';
 import { willBeOverwritten } from './commitment.ts';
@@ -40,8 +40,10 @@ test('an entry is committed before the leader knows it, and is finally applied b
   expect(statusHistory[0]).toBe('- | -');
   expect(statusHistory).toContain(' | -');
   // The entry is committed when the third server sends its acknowledgment, before the leader receives it.
-  expect(statusHistory.findIndex((facts) => facts.startsWith('majority committed |'))).toBeGreaterThan(0);
-  expect(statusHistory.at(-1)).toBe('majority committed known applied | majority committed known applied');
+  expect(statusHistory.findIndex((facts) => facts.startsWith('isOnMajority committed |'))).toBeGreaterThan(0);
+  expect(statusHistory.at(-1)).toBe(
+    'isOnMajority committed isCoveredByCommitIndex applied | isOnMajority committed isCoveredByCommitIndex applied',
+  );
 });
 
 /** Figure 8 (c): a later leader replicates an entry from an earlier term on a majority. */
@@ -61,7 +63,12 @@ test('an entry that is stored on a majority is not necessarily committed', () =>
   expect(leaderOf(world)).toBe(1);
   // After rejecting two AppendEntries requests, S3 stores entry 2 and acknowledges it.
   for (let i = 0; i < 4; i++) exchange(world, deliver);
-  expect(commitmentAt(world, 3, 2)).toEqual({ majority: true, committed: false, known: false, applied: false });
+  expect(commitmentAt(world, 3, 2)).toEqual({
+    isOnMajority: true,
+    committed: false,
+    isCoveredByCommitIndex: false,
+    applied: false,
+  });
   expect(commitmentAt(world, 1, 3)).toBeNull();
 });
 
@@ -78,8 +85,7 @@ function exchange(world: World, deliver: (from: number, to: number) => void): vo
  * Counts the entries that `willBeOverwritten` reports, and asserts that no leader of a term after all commits has one.
  */
 function checkDoomedEntries(world: World): number {
-  // The safety checks list every committed entry, with the term in which it was committed.
-  const { items, length } = world.ghost!.ledger;
+  const { items, length } = world.ghostState!.committedRecords;
   const doomedEntries = world.nodes.flatMap(({ server: { persistent } }) => {
     const { entries, length: entryCount } = persistent.log;
     return entries.slice(0, entryCount).filter(({ index }) => willBeOverwritten(world, persistent.log, index));
@@ -87,20 +93,21 @@ function checkDoomedEntries(world: World): number {
   for (const { status, server } of world.nodes) {
     const { currentTerm, log } = server.persistent;
     if (status === 'down' || server.volatile.role.name !== 'leader') continue;
-    const isAfterAllCommits = items.slice(0, length).every(({ committedIn }) => committedIn < currentTerm);
+    const isAfterAllCommits = items.slice(0, length).every(({ commitTerm }) => commitTerm < currentTerm);
     if (isAfterAllCommits) for (const entry of doomedEntries) expect(entryAt(log, entry.index)).not.toEqual(entry);
   }
   return doomedEntries.length;
 }
 
-test('an entry reported as doomed is never in a later leader’s log, even with disk loss or a broken rule', () => {
+test('an entry reported as doomed is never in a later leader’s log, even with disk loss or a disabled rule', () => {
   let doomedCount = 0;
-  const watch = (world: World) => {
+  const onStep = (world: World) => {
     doomedCount += checkDoomedEntries(world);
   };
-  for (let seed = 1; seed <= cases(30); seed++) {
-    for (const unsafe of [[], ['votesTwice']] as const) simulateFaultRun(seed, { servers: 3, unsafe, watch });
-    simulateLeaderChurn(seed, ({ world }) => watch(world), 40, 'all');
+  for (let seed = 1; seed <= scaledCaseCount(30); seed++) {
+    for (const extraDisabledRules of [[], ['votesTwice']] as const)
+      simulateFaultRun(seed, { servers: 3, extraDisabledRules, onStep });
+    simulateLeaderChurn(seed, ({ world }) => onStep(world), 40, 'all');
   }
   expect(doomedCount).toBeGreaterThan(10);
 });

@@ -10,11 +10,11 @@ import { nodeOf, type World } from '../state/world.ts';
 
 export interface Commitment {
   /** The entry is stored on a majority, which by itself doesn't make it committed (Figure 8). */
-  readonly majority: boolean;
+  readonly isOnMajority: boolean;
   /** The entry is committed, whether or not any server knows it. Always false when the safety checks are off. */
   readonly committed: boolean;
   /** This server's commitIndex has reached the entry. */
-  readonly known: boolean;
+  readonly isCoveredByCommitIndex: boolean;
   /** This server has applied the entry. */
   readonly applied: boolean;
 }
@@ -25,9 +25,9 @@ export function commitmentAt(world: World, server: ServerId, index: Index): Comm
   const entry = entryHeldAt(world, persistent.log, index);
   if (entry === undefined) return null;
   return {
-    majority: isOnMajority(world, entry),
+    isOnMajority: isOnMajority(world, entry),
     committed: isCommitted(world, entry),
-    known: volatile.commitIndex >= index,
+    isCoveredByCommitIndex: volatile.commitIndex >= index,
     applied: volatile.lastApplied >= index,
   };
 }
@@ -47,9 +47,11 @@ export function isInLog(world: World, log: Log, entry: Entry): boolean {
  * Returns the log's entry at `index`, even if it was compacted (SN-10). A compacted entry is looked up in the list of
  * committed entries, so it is unknown when the checks are off or after a safety violation.
  */
-export function entryHeldAt({ ghost, violations }: World, log: Log, index: Index): Entry | undefined {
+export function entryHeldAt({ ghostState, violations }: World, log: Log, index: Index): Entry | undefined {
   if (index > log.base.index) return entryAt(log, index);
-  return ghost === null || violations.length > 0 ? undefined : itemAt(ghost.ledger, index - 1)?.entry;
+  return ghostState === null || violations.length > 0
+    ? undefined
+    : itemAt(ghostState.committedRecords, index - 1)?.entry;
 }
 
 /** The servers that have stored the entry, including servers that are not members. */
@@ -63,13 +65,12 @@ export const holdersOf = (world: World, entry: Entry): readonly ServerId[] =>
 export const isOnMajority = (world: World, entry: Entry): boolean =>
   isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
-export function isCommitted({ ghost }: World, entry: Entry): boolean {
-  // `ghost.ledger` is the safety checks' list of committed entries. `ghost` is null if the checks are off.
-  let record = ghost === null ? undefined : itemAt(ghost.ledger, entry.index - 1);
+export function isCommitted({ ghostState }: World, entry: Entry): boolean {
+  let record = ghostState === null ? undefined : itemAt(ghostState.committedRecords, entry.index - 1);
   if (record === undefined || !sameEntry(record.entry, entry)) return false;
   // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).
-  while (record.claimed) {
-    const nextRecord: CommittedRecord | undefined = itemAt(ghost!.ledger, record.entry.index);
+  while (record.isOnlyTreatedAsCommitted) {
+    const nextRecord: CommittedRecord | undefined = itemAt(ghostState!.committedRecords, record.entry.index);
     if (nextRecord?.entry.prevTerm !== record.entry.term) return false;
     record = nextRecord;
   }
@@ -84,10 +85,12 @@ export const isFromStartingLogs = ({ run }: World, { index, term }: Pick<Entry, 
  * Returns the index at which the log conflicts with an entry that is committed or was treated as committed, or 0 if
  * there is no conflict. It compares the entry at `index`, or at the last committed index if that is lower.
  */
-export function committedConflictIn({ ghost }: World, log: Log, index: Index): Index {
-  const comparedIndex = Math.min(index, ghost?.ledger.length ?? 0);
+export function committedConflictIn({ ghostState }: World, log: Log, index: Index): Index {
+  const comparedIndex = Math.min(index, ghostState?.committedRecords.length ?? 0);
   const entry = entryAt(log, comparedIndex);
-  return entry === undefined || sameEntry(itemAt(ghost!.ledger, comparedIndex - 1)!.entry, entry) ? 0 : comparedIndex;
+  return entry === undefined || sameEntry(itemAt(ghostState!.committedRecords, comparedIndex - 1)!.entry, entry)
+    ? 0
+    : comparedIndex;
 }
 
 /**
@@ -95,4 +98,4 @@ export function committedConflictIn({ ghost }: World, log: Log, index: Index): I
  * (AE-3).
  */
 export const willBeOverwritten = (world: World, log: Log, index: Index): boolean =>
-  !world.guaranteesVoid && committedConflictIn(world, log, index) > 0;
+  !world.hasLostSafetyGuarantees && committedConflictIn(world, log, index) > 0;

@@ -25,8 +25,12 @@ export interface ElectionDeadlock {
 /** Null unless no server can ever be elected, even with all servers running and all links working. */
 export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   const { options, nodes } = world;
-  // `guaranteesVoid` is set once a rule has been off or a disk has lost data.
-  if (options.membersAtApply !== true || world.guaranteesVoid || newestLeader(world) !== null || logsMayChange(world))
+  if (
+    options.membersAtApply !== true ||
+    world.hasLostSafetyGuarantees ||
+    newestLeader(world) !== null ||
+    logsMayChange(world)
+  )
     return null;
   const candidates = nodes.filter(({ server }) => canCampaign(server, options));
   const bestCandidate = candidates.find((node) => candidates.every((other) => isUpToDate(node, other)));

@@ -16,18 +16,18 @@ export interface LogCell {
   /** Whether the entry is committed, regardless of whether any server knows it. */
   readonly committed: boolean;
   /** It is from the starting logs and was not committed during the run: whether it was committed before is unknown. */
-  readonly historyUnknown?: true;
+  readonly isCommitStatusUnknown?: true;
   /** Whether the entry is stored on a majority of the voters. */
-  readonly majority: boolean;
+  readonly isOnMajority: boolean;
   /** Whether the entry will be deleted, because the log conflicts with a committed entry at or before this index. */
-  readonly doomed: boolean;
+  readonly willBeOverwritten: boolean;
   /** The index of an earlier entry with the same session and sequence number (CL-3); absent if none is found. */
-  readonly repeats?: Index;
+  readonly duplicateOfIndex?: Index;
 }
 
 export function logCell(entry: Entry, log: Log, world: World): LogCell {
   const { index, term, payload } = entry;
-  const repeats = firstCopyIndex(entry, log, world);
+  const duplicateOfIndex = firstCopyIndex(entry, log, world);
   const committed = isCommitted(world, entry);
   const jointPhase = jointPhaseOf(entry, log, world);
   return {
@@ -37,10 +37,10 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
     kind: payload.kind,
     ...(jointPhase && { jointPhase }),
     committed,
-    ...(!committed && isFromStartingLogs(world, entry) && { historyUnknown: true }),
-    majority: isOnMajority(world, entry),
-    doomed: willBeOverwritten(world, log, index),
-    ...(repeats > 0 && { repeats }),
+    ...(!committed && isFromStartingLogs(world, entry) && { isCommitStatusUnknown: true }),
+    isOnMajority: isOnMajority(world, entry),
+    willBeOverwritten: willBeOverwritten(world, log, index),
+    ...(duplicateOfIndex > 0 && { duplicateOfIndex }),
   };
 }
 

@@ -1,9 +1,9 @@
 /** An election or a commit, with the servers that formed its quorum. */
-import { changeIndexOf, configurationOf } from '../../raft/core/configuration.ts';
+import { latestConfigurationIndex, configurationOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
-import { withSlot } from '../../raft/core/state.ts';
+import { withServerValue } from '../../raft/core/state.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
-import { advancesCommit, isCopyCount } from '../../raft/replication/commitment.ts';
+import { advancesCommitIndex, isReplicaCountReport } from '../../raft/replication/commitment.ts';
 import type { EventId, SimEvent } from '../state/types.ts';
 
 export interface QuorumDecision {
@@ -17,7 +17,7 @@ export interface QuorumDecision {
   /** The configuration that the server used. Other servers may use a different one (MC-2). */
   readonly configuration: Configuration;
   /** The servers that voted or stored the entry, in ascending order. May include servers that are not voters. */
-  readonly agreed: readonly ServerId[];
+  readonly agreeingServers: readonly ServerId[];
 }
 
 /** Returns the election or commit that the event completed, or null if there is none. */
@@ -32,21 +32,22 @@ export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
       kind: 'election',
       index: 0,
       configuration: configurationUsedFor(event),
-      agreed: votersIn(event),
+      agreeingServers: votersIn(event),
     };
   }
   if (!leaderAdvancesCommit(event)) return null;
   const index = after.volatile.commitIndex;
-  const agreed = matchIndexesIn(event).flatMap((matchIndex, serverId) =>
+  const agreeingServers = matchIndexesIn(event).flatMap((matchIndex, serverId) =>
     serverId > 0 && matchIndex >= index ? [serverId] : [],
   );
-  return { ...commonFields, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreed };
+  return { ...commonFields, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreeingServers };
 }
 
 /**
  * Whether a leader advanced commitIndex by counting replicas (CM-1), as opposed to a follower copying leaderCommit.
  */
-export const leaderAdvancesCommit = ({ fired }: Pick<SimEvent, 'fired'>): boolean => fired.some(advancesCommit);
+export const leaderAdvancesCommit = ({ firedRules }: Pick<SimEvent, 'firedRules'>): boolean =>
+  firedRules.some(advancesCommitIndex);
 
 /**
  * Returns the leader's matchIndex after the event, indexed by server id. A removed leader steps down in the event that
@@ -61,10 +62,11 @@ export function matchIndexesIn({
   if (roleAfter.name === 'leader') return roleAfter.matchIndex;
   if (roleBefore.name !== 'leader') return [];
   const { body } = envelope ?? {};
-  if (body?.type === 'AppendEntriesResponse') return withSlot(roleBefore.matchIndex, envelope!.from, body.matchIndex);
+  if (body?.type === 'AppendEntriesResponse')
+    return withServerValue(roleBefore.matchIndex, envelope!.from, body.matchIndex);
   if (body?.type === 'InstallSnapshotResponse')
-    return withSlot(roleBefore.matchIndex, envelope!.from, body.lastIncludedIndex);
-  return withSlot(roleBefore.matchIndex, before!.id, lastIndex(after!.persistent.log));
+    return withServerValue(roleBefore.matchIndex, envelope!.from, body.lastIncludedIndex);
+  return withServerValue(roleBefore.matchIndex, before!.id, lastIndex(after!.persistent.log));
 }
 
 /**
@@ -73,18 +75,20 @@ export function matchIndexesIn({
  * effect at apply time.
  */
 export function configurationUsedFor(
-  { before, after, options, fired }: ServerTransition,
+  { before, after, options, firedRules }: ServerTransition,
   index: Index = 0,
 ): Configuration {
   // Removing a voter can immediately turn the existing replicas of earlier entries into a majority.
   const changeCameFirst =
-    fired.find((report) => report.rule === 'MC-1' || isCopyCount(report))?.rule === 'MC-1' &&
-    leaderAdvancesCommit({ fired });
+    firedRules.find((report) => report.rule === 'MC-1' || isReplicaCountReport(report))?.rule === 'MC-1' &&
+    leaderAdvancesCommit({ firedRules });
   const usesNewConfiguration =
-    index > 0 && options.membersAtApply !== true && (changeCameFirst || changeIndexOf(after!.persistent.log) <= index);
+    index > 0 &&
+    options.membersAtApply !== true &&
+    (changeCameFirst || latestConfigurationIndex(after!.persistent.log) <= index);
   return configurationOf(usesNewConfiguration ? after! : before!, options);
 }
-export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
+export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'firedRules'>;
 
 /**
  * Returns the servers that elected the leader. The deciding vote is not in the earlier state: it is the incoming vote

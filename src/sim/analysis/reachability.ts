@@ -37,19 +37,16 @@ export function reachabilityOf({ servers, isCut }: Connectivity, id: ServerId): 
   return { reached, responding: reached.filter((other) => other === id || !isCut(other, id)) };
 }
 
-/**
- * Why a leader can't commit new entries: its messages reach too few servers ('unreached'), too few replies reach it
- * ('unheard'), or too many servers are in a later term ('overtaken'). '' if it can commit.
- */
-export type IsolationReason = 'unreached' | 'unheard' | 'overtaken' | '';
+/** Why a leader can't commit new entries; '' if it can. */
+export type IsolationReason = 'cannotReachMajority' | 'cannotHearMajority' | 'majorityInLaterTerm' | '';
 
 export function isolationReason(
   network: Connectivity,
   leader: { readonly id: ServerId; readonly currentTerm: Term },
 ): IsolationReason {
   const { reached, responding } = reachabilityOf(network, leader.id);
-  if (!network.isQuorum(leader.id, reached)) return 'unreached';
-  if (!network.isQuorum(leader.id, responding)) return 'unheard';
+  if (!network.isQuorum(leader.id, reached)) return 'cannotReachMajority';
+  if (!network.isQuorum(leader.id, responding)) return 'cannotHearMajority';
   const hasLaterTerm = (id: ServerId) =>
     network.servers.some((server) => server.id === id && server.currentTerm > leader.currentTerm);
   return network.isQuorum(
@@ -57,5 +54,5 @@ export function isolationReason(
     responding.filter((id) => !hasLaterTerm(id)),
   )
     ? ''
-    : 'overtaken';
+    : 'majorityInLaterTerm';
 }

@@ -3,7 +3,7 @@
  * together with the running hash of all events (`eventHash`), so the cost doesn't grow with the run.
  */
 import { lastIndex, lastTerm, snapshotOf } from '../../raft/core/log.ts';
-import { isIdle } from '../../raft/core/state.ts';
+import { usesNoExtensions } from '../../raft/core/state.ts';
 import type { Persistent, Role, Server } from '../../raft/core/types.ts';
 import type { SimOperation } from '../state/operation.ts';
 import type { SimClient } from '../state/clients.ts';
@@ -22,32 +22,39 @@ export function stateHash(world: World): number {
   const add = (value: number | string): void => {
     hash = fold(hash, value);
   };
-  for (const value of [world.now, world.eventsAtNow, world.events, world.nextMessage, world.seq, world.nextCommand])
+  for (const value of [
+    world.now,
+    world.eventsAtNow,
+    world.events,
+    world.nextMessageId,
+    world.nextSeq,
+    world.nextCommandIndex,
+  ])
     add(value);
   // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
-  if (world.manual !== (world.run.clock === 'manual')) add('clock');
-  world.unsafe.forEach(add);
-  for (const { id, default: defaultValue, later: addedAfterRelease } of SETTING_LIST) {
-    if (addedAfterRelease !== true) add(world.dials[id]);
-    else if (world.dials[id] !== defaultValue) [id, world.dials[id]].forEach(add);
+  if (world.isClockManual !== (world.run.clock === 'manual')) add('clock');
+  world.disabledRules.forEach(add);
+  for (const { id, default: defaultValue, addedAfterFirstRelease: addedAfterRelease } of SETTING_LIST) {
+    if (addedAfterRelease !== true) add(world.settings[id]);
+    else if (world.settings[id] !== defaultValue) [id, world.settings[id]].forEach(add);
   }
   for (const { id } of OPTIONS) {
     if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
   }
-  world.cut.forEach(add);
+  world.cutLinks.forEach(add);
   world.sentCountByLink.forEach(add);
   world.nodes.forEach((node) => addNode(add, node));
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
   world.degradedLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
   const {
     all: allClients,
-    reads: readMode,
-    open: openOperations,
-    closed: closedOperations,
-    nextRequest,
+    readMode,
+    pendingOperations: openOperations,
+    finishedOperations: closedOperations,
+    nextRequestId,
   } = world.clients;
   if (readMode !== DEFAULT_READ_MODE) add(readMode);
-  for (const value of [closedOperations.length, nextRequest]) add(value);
+  for (const value of [closedOperations.length, nextRequestId]) add(value);
   allClients.forEach((client) => addClient(add, client));
   openOperations.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
@@ -61,24 +68,30 @@ function addNode(add: AddToHash, node: SimNode): void {
   add(node.status);
   addServer(add, node.server);
   addPersistent(add, node.durable);
-  addTimer(add, node.election);
-  addTimer(add, node.heartbeat);
-  if (node.silence.setAt > 0) {
-    addTimer(add, node.silence);
-    add(node.silenceDraws);
+  addTimer(add, node.electionTimer);
+  addTimer(add, node.heartbeatTimer);
+  if (node.minElectionTimer.setAt > 0) {
+    addTimer(add, node.minElectionTimer);
+    add(node.minElectionDrawCount);
   }
-  for (const value of [node.durableWrite, node.writes.length, node.held.length, node.inbox.length]) add(value);
-  node.writes.forEach(({ write, dueAt }) => [write, dueAt].forEach(add));
-  node.held.forEach(({ after: requiredWrite, to }) => [requiredWrite, to].forEach(add));
+  for (const value of [
+    node.lastDurableWriteId,
+    node.pendingWrites.length,
+    node.sendsAwaitingDisk.length,
+    node.inbox.length,
+  ])
+    add(value);
+  node.pendingWrites.forEach(({ write, dueAt }) => [write, dueAt].forEach(add));
+  node.sendsAwaitingDisk.forEach(({ requiredWriteId: requiredWrite, to }) => [requiredWrite, to].forEach(add));
   node.inbox.forEach(({ envelope, write }) => [envelope?.id ?? 0, write?.write ?? 0].forEach(add));
-  add(node.electionDraws);
-  add(node.heartbeatDraws);
-  add(node.machine.applied);
-  node.machine.keys.forEach(add);
-  node.machine.values.forEach(add);
-  node.machine.sessions.forEach(({ clientId, firstUnanswered }) => [clientId, firstUnanswered].forEach(add));
-  if (node.clock.rate !== ACCURATE_CLOCK.rate) add(node.clock.rate);
-  if (node.stalled) add('stalled');
+  add(node.electionDrawCount);
+  add(node.heartbeatDrawCount);
+  add(node.stateMachine.lastApplied);
+  node.stateMachine.keys.forEach(add);
+  node.stateMachine.values.forEach(add);
+  node.stateMachine.sessions.forEach(({ clientId, firstUnanswered }) => [clientId, firstUnanswered].forEach(add));
+  if (node.clock.ratePercent !== ACCURATE_CLOCK.ratePercent) add(node.clock.ratePercent);
+  if (node.isPausedWithClockRunning) add('stalled');
 }
 
 function addServer(add: AddToHash, { persistent, volatile }: Server): void {
@@ -105,7 +118,7 @@ function addRole(add: AddToHash, role: Role): void {
   if (role.name !== 'leader') return;
   for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));
-  if (isIdle(role.extras)) return;
+  if (usesNoExtensions(role.extras)) return;
   const { heard: respondingServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds } = role.extras;
   add(transferee);
   respondingServers.forEach(add);
@@ -125,13 +138,20 @@ function addEnvelope(add: AddToHash, envelope: Envelope): void {
 
 function addClient(
   add: AddToHash,
-  { leader, draws, cutFrom, dials: clientSettings, clientId, sequenceNum }: SimClient,
+  {
+    presumedLeader,
+    randomDrawCount,
+    disconnectedServers,
+    settingOverrides: clientSettings,
+    clientId,
+    sequenceNum,
+  }: SimClient,
 ): void {
-  [leader, draws, ...cutFrom, ...Object.entries(clientSettings).flat()].forEach(add);
+  [presumedLeader, randomDrawCount, ...disconnectedServers, ...Object.entries(clientSettings).flat()].forEach(add);
   if (clientId !== 0) [clientId, sequenceNum].forEach(add);
 }
 
-function addOperation(add: AddToHash, { id, asked: contactedServer, request, attempts }: SimOperation): void {
+function addOperation(add: AddToHash, { id, contactedServer, request, attempts }: SimOperation): void {
   for (const value of [id, contactedServer, request, attempts]) add(value);
 }
 

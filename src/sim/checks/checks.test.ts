@@ -19,7 +19,7 @@ describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   test('has a label, a statement and a sentence for violations', () => {
     expect(label).toMatch(/^[A-Z][A-Za-z -]+$/);
     expect(statement).toMatch(/^[A-Z].*\.$/);
-    const violation = { check: id, event: 5, against: 3, servers: [1, 2], index: 4, term: 2, facts: {} };
+    const violation = { check: id, event: 5, conflictingEvent: 3, servers: [1, 2], index: 4, term: 2, facts: {} };
     expect(sentence(violation)).toMatch(/^S1\b.*\.$/);
   });
 });
@@ -36,13 +36,13 @@ test('lists the properties in the order of Figure 3, followed by the early check
   ]);
 });
 
-/** Creates three servers with a manual clock and one broken rule. `logs` are the terms of their starting entries. */
-function manualCluster(brokenRule: MutantId, logs: readonly (readonly number[])[] = []) {
+/** Creates three servers with a manual clock and one disabled rule. `logs` are the terms of their starting entries. */
+function manualCluster(disabledRule: MutantId, logs: readonly (readonly number[])[] = []) {
   const { options, ...run } = defaultRun(1, 3);
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
   const world = createWorld({
     ...run,
-    options: { ...options, noop: false, unsafe: [brokenRule] },
+    options: { ...options, noop: false, unsafe: [disabledRule] },
     clock: 'manual',
     initial,
   });
@@ -85,7 +85,7 @@ test('reports two leaders in one term, with the events of both elections', () =>
   expect(violation).toEqual({
     check: 'electionSafety',
     event: violatingEvent,
-    against: earlierEvent,
+    conflictingEvent: earlierEvent,
     servers: [1, 3],
     index: 0,
     term: 1,
@@ -101,7 +101,12 @@ test('counts the acknowledgments sent to a term’s second leader toward its own
   write(2, 'b');
   replicate(2, 3);
   expect(toArray(world.violations).map(({ check }) => check)).toEqual(['electionSafety']);
-  expect(commitmentAt(world, 2, 1)).toEqual({ majority: true, committed: true, known: true, applied: true });
+  expect(commitmentAt(world, 2, 1)).toEqual({
+    isOnMajority: true,
+    committed: true,
+    isCoveredByCommitIndex: true,
+    applied: true,
+  });
 });
 
 test('reports two different entries with the same index and term as soon as the second is created', () => {
@@ -117,7 +122,7 @@ test('reports two different entries with the same index and term as soon as the 
   expect(violation).toMatchObject({
     check: 'logMatching',
     event: violatingEvent,
-    against: earlierEvent,
+    conflictingEvent: earlierEvent,
     servers: [1, 2],
     index: 4,
   });

@@ -1,6 +1,6 @@
 import { type Entry, entryAt, sameEntry } from '../../raft/core/log.ts';
 import type { Persistent } from '../../raft/core/types.ts';
-import { type Ghost, type LeaderGhost, leaderGhost } from '../state/ghost.ts';
+import { type GhostState, type LeaderRecord, findLeaderRecord } from '../state/ghost.ts';
 import { NO_EVENT } from '../state/types.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
@@ -10,25 +10,28 @@ import type { CheckHooks } from './hooks.ts';
  * (d).
  */
 export const commitRule: CheckHooks = {
-  commitAdvanced: ({ ghost, server, after, report }) => {
+  commitAdvanced: ({ ghostState, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
-    // `ledger` lists the committed entries, and the server's log is known to match it up to `verified`.
-    for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
-      const committedRecord = itemAt(ghost.ledger, index - 1);
+    for (
+      let index = Math.max(ghostState.committedMatchIndex[server]!, log.base.index) + 1;
+      index <= commitIndex;
+      index++
+    ) {
+      const committedRecord = itemAt(ghostState.committedRecords, index - 1);
       const entry = entryAt(log, index);
       if (committedRecord !== undefined && entry !== undefined && sameEntry(committedRecord.entry, entry)) continue;
       const conflictingEvent = committedRecord?.event ?? NO_EVENT;
-      // Facts are numbers, so 1 means true. A `claimed` entry was only treated as committed by some server.
+      // Facts are numbers, so 1 means true.
       const facts = {
         unacknowledged: committedRecord === undefined ? 1 : 0,
-        claimed: committedRecord?.claimed === true ? 1 : 0,
-        ...copiesOf(ghost, entry, leaderGhost(ghost, server, currentTerm)),
+        isOnlyTreatedAsCommitted: committedRecord?.isOnlyTreatedAsCommitted === true ? 1 : 0,
+        ...countReplicas(ghostState, entry, findLeaderRecord(ghostState, server, currentTerm)),
         currentTerm,
         commitIndex,
       };
       report('commitRule', {
-        against: conflictingEvent,
+        conflictingEvent,
         servers: [server],
         index,
         term: entry?.term ?? currentTerm,
@@ -43,19 +46,17 @@ export const commitRule: CheckHooks = {
  * How many voters have the entry on disk: voters of the leader's configuration, or all servers without a leader. In joint
  * consensus, the count is for the configuration that lacks a majority.
  */
-function copiesOf(
-  { durable }: Ghost,
+function countReplicas(
+  { durable }: GhostState,
   entry: Entry | undefined,
-  leader: LeaderGhost | undefined,
-): { readonly copies: number; readonly of: number } {
+  leader: LeaderRecord | undefined,
+): { readonly copies: number; readonly voterCount: number } {
   const { voters, outgoing } = leader?.configuration ?? { voters: [...durable.keys()].slice(1), outgoing: [] };
   const [newGroupCount, ...oldGroupCounts] = [voters, outgoing].map((group) => ({
     copies: group.filter((id) => entry !== undefined && isOnDisk(durable[id] ?? null, entry)).length,
-    of: group.length,
+    voterCount: group.length,
   }));
-  return (
-    oldGroupCounts.find(({ copies, of: voterCount }) => voterCount > 0 && 2 * copies <= voterCount) ?? newGroupCount!
-  );
+  return oldGroupCounts.find(({ copies, voterCount }) => voterCount > 0 && 2 * copies <= voterCount) ?? newGroupCount!;
 }
 
 /** Whether the entry is on the disk. `disk` is null for a server that was just added and has not been checked yet. */

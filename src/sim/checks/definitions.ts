@@ -13,8 +13,7 @@ export interface CheckDefinition {
   readonly sentence: (violation: Violation) => string;
 }
 
-// A violation's `facts` are numbers, so 1 means true. `back` is lastApplied before a rollback, and `claimed` means that
-// an entry was only treated as committed.
+// A violation's `facts` are numbers, so 1 means true.
 const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   electionSafety: {
     label: 'Election Safety',
@@ -50,7 +49,7 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     statement: 'Once an entry is committed in a term, the leader of every later term has that entry in its log.',
     headline: ({ index }) => `A leader is missing entry ${index}`,
     sentence: ({ servers, index, term, facts }) => {
-      const commitPhrase = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
+      const commitPhrase = `${facts['isOnlyTreatedAsCommitted'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['commitTerm']}`;
       return facts['afterElection'] === 1
         ? `Entry ${index} is now ${commitPhrase}, but S${servers[0]} was already elected leader of term ${term} without it.`
         : `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${commitPhrase}.`;
@@ -86,11 +85,13 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     section: '§5.3',
     statement: 'A running server applies entries in log order, without skipping any or moving lastApplied back.',
     headline: ({ index, facts }) =>
-      facts['back'] === undefined ? `Entry ${index} applied out of order` : 'A state machine is rolled back',
+      facts['lastAppliedBefore'] === undefined
+        ? `Entry ${index} applied out of order`
+        : 'A state machine is rolled back',
     sentence: ({ servers, index, facts }) =>
-      facts['back'] === undefined
+      facts['lastAppliedBefore'] === undefined
         ? `S${servers[0]} applies entry ${index} before entry ${facts['expected']}.`
-        : `S${servers[0]} had applied entries up to index ${facts['back']}, but its state machine is rolled back to index ${index}.`,
+        : `S${servers[0]} had applied entries up to index ${facts['lastAppliedBefore']}, but its state machine is rolled back to index ${index}.`,
   },
 };
 
@@ -101,9 +102,9 @@ export const CHECKS: readonly CheckDefinition[] = (Object.keys(DEFINITIONS) as C
 }));
 
 function commitRuleReason({ index, term, facts }: Violation): string {
-  const { unacknowledged, claimed: wasTreatedAsCommitted, copies = 0, of: voterCount = 0, currentTerm = term } = facts;
+  const { unacknowledged, isOnlyTreatedAsCommitted, copies = 0, voterCount = 0, currentTerm = term } = facts;
   if (unacknowledged !== 1) {
-    return `a different entry at index ${index} ${wasTreatedAsCommitted === 1 ? 'was already treated as' : 'is already'} committed`;
+    return `a different entry at index ${index} ${isOnlyTreatedAsCommitted === 1 ? 'was already treated as' : 'is already'} committed`;
   }
   // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
   return term < currentTerm && 2 * copies > voterCount

@@ -2,11 +2,11 @@
 import type { Entry, Snapshot } from '../../raft/core/log.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
 import type { CheckId, EventId, Violation } from '../state/types.ts';
-import type { Ghost, CommittedRecord } from '../state/ghost.ts';
+import type { GhostState, CommittedRecord } from '../state/ghost.ts';
 
 /** What an event changed at one server. */
 export interface ServerChange {
-  readonly ghost: Ghost;
+  readonly ghostState: GhostState;
   readonly server: ServerId;
   readonly before: Server;
   readonly after: Server;

@@ -1,19 +1,19 @@
 import { lastIndex, termAt } from '../../raft/core/log.ts';
 import type { Server } from '../../raft/core/types.ts';
-import { createdAt, termGhost } from '../state/ghost.ts';
+import { findCreatedEntry, findTermRecord } from '../state/ghost.ts';
 import { NO_EVENT } from '../state/types.ts';
 import type { CheckHooks } from './hooks.ts';
 
 /** Checks Leader Append-Only (§5.3). */
 export const leaderAppendOnly: CheckHooks = {
-  logChanged: ({ ghost, server, before, after, report }, firstChangedIndex) => {
+  logChanged: ({ ghostState, server, before, after, report }, firstChangedIndex) => {
     const term = after.persistent.currentTerm;
     const { log } = before.persistent;
     if (!remainsLeader(before, after) || firstChangedIndex > lastIndex(log)) return;
-    const termRecord = termGhost(ghost, termAt(log, firstChangedIndex));
+    const termRecord = findTermRecord(ghostState, termAt(log, firstChangedIndex));
     report('leaderAppendOnly', {
-      // The earlier event that this one conflicts with: the one that created the overwritten entry.
-      against: (termRecord && createdAt(termRecord, firstChangedIndex)?.event) ?? NO_EVENT,
+      // The event that created the overwritten entry.
+      conflictingEvent: (termRecord && findCreatedEntry(termRecord, firstChangedIndex)?.event) ?? NO_EVENT,
       servers: [server],
       index: firstChangedIndex,
       term,
@@ -25,7 +25,7 @@ export const leaderAppendOnly: CheckHooks = {
     const { lastApplied } = before.volatile;
     if (!remainsLeader(before, after) || index <= lastApplied) return;
     report('leaderAppendOnly', {
-      against: NO_EVENT,
+      conflictingEvent: NO_EVENT,
       servers: [server],
       index: lastApplied + 1,
       term: after.persistent.currentTerm,

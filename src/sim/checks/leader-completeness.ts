@@ -8,22 +8,21 @@ import type { CheckHooks } from './hooks.ts';
  * server only treated as committed counts too, because a client may have been told that it succeeded.
  */
 export const leaderCompleteness: CheckHooks = {
-  elected: ({ ghost, server, after, report }) => {
+  elected: ({ ghostState, server, after, report }) => {
     const { currentTerm, log } = after.persistent;
     // Entries that the snapshot covers count as present.
-    for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
-      // `ledger` lists the committed entries, and the server's log is known to match it up to `verified`.
-      const committedRecord = itemAt(ghost.ledger, index - 1)!;
+    for (
+      let index = Math.max(ghostState.committedMatchIndex[server]!, log.base.index) + 1;
+      index <= ghostState.committedRecords.length;
+      index++
+    ) {
+      const committedRecord = itemAt(ghostState.committedRecords, index - 1)!;
       const entry = entryAt(log, index);
-      if (
-        committedRecord.committedIn >= currentTerm ||
-        (entry !== undefined && sameEntry(entry, committedRecord.entry))
-      )
+      if (committedRecord.commitTerm >= currentTerm || (entry !== undefined && sameEntry(entry, committedRecord.entry)))
         continue;
-      // In a report, `against` is the earlier event that the violation conflicts with.
       const facts = factsOf(committedRecord);
       report('leaderCompleteness', {
-        against: committedRecord.event,
+        conflictingEvent: committedRecord.event,
         servers: [server],
         index,
         term: currentTerm,
@@ -32,20 +31,20 @@ export const leaderCompleteness: CheckHooks = {
       return;
     }
   },
-  entryCommitted: ({ ghost, report }, index, committedRecord) => {
-    if (committedRecord.committedIn >= ghost.highestTerm) return;
-    for (const { term, server, log, electedBy } of allLeaders(ghost)) {
-      if (term <= committedRecord.committedIn) continue;
+  entryCommitted: ({ ghostState, report }, index, committedRecord) => {
+    if (committedRecord.commitTerm >= ghostState.highestTerm) return;
+    for (const { term, server, log, electionEventId } of allLeaders(ghostState)) {
+      if (term <= committedRecord.commitTerm) continue;
       const entry = entryAt(log, index);
       if (entry !== undefined && sameEntry(entry, committedRecord.entry)) continue;
       const facts = { ...factsOf(committedRecord), afterElection: 1 };
-      report('leaderCompleteness', { against: electedBy, servers: [server], index, term, facts });
+      report('leaderCompleteness', { conflictingEvent: electionEventId, servers: [server], index, term, facts });
     }
   },
 };
 
-const factsOf = ({ committedIn, entry, claimed }: CommittedRecord) => ({
-  committedIn,
+const factsOf = ({ commitTerm, entry, isOnlyTreatedAsCommitted }: CommittedRecord) => ({
+  commitTerm,
   entryTerm: entry.term,
-  claimed: claimed ? 1 : 0,
+  isOnlyTreatedAsCommitted: isOnlyTreatedAsCommitted ? 1 : 0,
 });

@@ -1,5 +1,5 @@
 import { entryAt, lastIndex, sameEntry, termAt } from '../../raft/core/log.ts';
-import { createdAt, termGhost } from '../state/ghost.ts';
+import { findCreatedEntry, findTermRecord } from '../state/ghost.ts';
 import type { CheckHooks } from './hooks.ts';
 
 /**
@@ -7,25 +7,24 @@ import type { CheckHooks } from './hooks.ts';
  * each entry records the term of the entry before it. By induction, logs that agree at one index then agree up to it.
  */
 export const logMatching: CheckHooks = {
-  logChanged: ({ ghost, server, after, report }, firstChangedIndex) => {
+  logChanged: ({ ghostState, server, after, report }, firstChangedIndex) => {
     const { log } = after.persistent;
     for (let index = firstChangedIndex; index <= lastIndex(log); index++) {
       const entry = entryAt(log, index)!;
       // The ghost state records which server and event created each entry of a term.
-      const termRecord = termGhost(ghost, entry.term);
-      const creation = termRecord === null ? undefined : createdAt(termRecord, entry.index);
+      const termRecord = findTermRecord(ghostState, entry.term);
+      const creation = termRecord === null ? undefined : findCreatedEntry(termRecord, entry.index);
       // The entry was created in this event, so there is nothing to compare it with.
       if (creation === undefined) continue;
       const prevTerm = termAt(log, index - 1);
       const isInPlace = entry.index === index && entry.prevTerm === prevTerm;
       if (isInPlace && sameEntry(creation.entry, entry)) continue;
       report('logMatching', {
-        // The earlier event that this one conflicts with.
-        against: creation.event,
+        conflictingEvent: creation.event,
         servers: [server, creation.server],
         index,
         term: entry.term,
-        facts: { prevTerm, madeAfterTerm: creation.entry.prevTerm },
+        facts: { prevTerm, originalPrevTerm: creation.entry.prevTerm },
       });
     }
   },

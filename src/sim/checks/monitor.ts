@@ -4,7 +4,7 @@
  * committed as a result, then each server's commitIndex and applied entries.
  */
 import { entryAt, lastIndex, type Log, sameEntry, snapshotOf, termAt } from '../../raft/core/log.ts';
-import { agreedIndex } from '../../raft/core/quorum.ts';
+import { highestMajorityIndex } from '../../raft/core/quorum.ts';
 import { configurationOf, majorityOf } from '../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../raft/core/messages.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
@@ -15,9 +15,9 @@ import type { World } from '../state/world.ts';
 import {
   beginLeadership,
   endLeadership,
-  type Ghost,
-  type LeaderGhost,
-  leaderGhost,
+  type GhostState,
+  type LeaderRecord,
+  findLeaderRecord,
   recordEntry,
   type CommittedRecord,
 } from '../state/ghost.ts';
@@ -52,11 +52,11 @@ const APPLIED_HOOKS = HOOKS.flatMap(({ applied }) => applied ?? []);
 const MAX_VIOLATIONS = 200;
 
 /** Records the servers' starting logs in the ghost state. Call this before the first event. */
-export function checkStartingLogs(world: World, ghost: Ghost): void {
+export function checkStartingLogs(world: World, ghostState: GhostState): void {
   for (const { id, server, durable } of world.nodes) {
-    ghost.durable[id] = durable;
+    ghostState.durable[id] = durable;
     const { log } = server.persistent;
-    for (let index = 1; index <= lastIndex(log); index++) recordEntry(ghost, entryAt(log, index)!, id, NO_EVENT);
+    for (let index = 1; index <= lastIndex(log); index++) recordEntry(ghostState, entryAt(log, index)!, id, NO_EVENT);
   }
 }
 
@@ -65,32 +65,32 @@ export function checkStartingLogs(world: World, ghost: Ghost): void {
  * durable.
  */
 export function recordAcknowledgment(
-  ghost: Ghost,
+  ghostState: GhostState,
   { id }: SimNode,
   to: ServerId,
   { term, matchIndex }: AppendEntriesResponse,
 ): void {
-  const leader = leaderGhost(ghost, to, term);
-  // `seen` is the index up to which each server's acknowledgments have been examined.
-  if (leader !== undefined && matchIndex > leader.seen[id]!) ghost.acknowledgements.push(to, term, matchIndex);
+  const leader = findLeaderRecord(ghostState, to, term);
+  if (leader !== undefined && matchIndex > leader.examinedIndex[id]!)
+    ghostState.uncheckedAcks.push(to, term, matchIndex);
 }
 
 /**
  * Checks the changes at `node` since the last call in this event, or since the event began. It runs at the end of every
  * event, and also within an event before entries are compacted or when the configuration may change.
  */
-export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
-  const before = ghost.lastCheckedState ?? world.draft.before!;
-  ghost.lastCheckedState = node.server;
-  checkChangeSince(world, ghost, node, before);
+export function checkServer(world: World, ghostState: GhostState, node: SimNode): void {
+  const before = ghostState.lastCheckedState ?? world.currentEvent.before!;
+  ghostState.lastCheckedState = node.server;
+  checkChangeSince(world, ghostState, node, before);
 }
 
-function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Server): void {
+function checkChangeSince(world: World, ghostState: GhostState, node: SimNode, before: Server): void {
   const after = node.server;
-  const durableChanged = node.durable !== ghost.durable[node.id];
-  const hasAcknowledgments = ghost.acknowledgements.length > 0;
+  const durableChanged = node.durable !== ghostState.durable[node.id];
+  const hasAcknowledgments = ghostState.uncheckedAcks.length > 0;
   // During a membership change, the server is checked before its effects run, so it applies entries after that check.
-  const hasAppliedEntries = ghost.applications.length > 0;
+  const hasAppliedEntries = ghostState.uncheckedApplications.length > 0;
   if (
     !durableChanged &&
     !hasAcknowledgments &&
@@ -98,19 +98,23 @@ function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Ser
     (before === after || isIrrelevantChange(before, after))
   )
     return;
-  const change = changeOf(world, ghost, node.id, before, after);
+  const change = changeOf(world, ghostState, node.id, before, after);
   if (before !== after) {
     checkRole(change, world);
     checkLog(change);
     const snapshot = snapshotOf(after.persistent.log);
     // A restart may reload an older snapshot, which is not a step of the protocol.
-    if (snapshot !== null && snapshot !== before.persistent.log.base && world.draft.command?.name !== 'restart') {
+    if (
+      snapshot !== null &&
+      snapshot !== before.persistent.log.base &&
+      world.currentEvent.command?.name !== 'restart'
+    ) {
       for (const hook of SNAPSHOT_CHANGED_HOOKS) hook(change, snapshot);
     }
   }
   // A server that was already a leader or follower in this term may be elected with entries of the term in its log.
   const roleChanged = before.volatile.role.name !== after.volatile.role.name;
-  if (durableChanged || roleChanged) countOwnCopy(change, node);
+  if (durableChanged || roleChanged) countOwnReplica(change, node);
   if (hasAcknowledgments) countAcknowledgments(change, node);
   if (before !== after) checkConfiguration(change, world);
   if (after.volatile.commitIndex > before.volatile.commitIndex) checkCommitIndex(change);
@@ -127,10 +131,10 @@ function isIrrelevantChange({ persistent, volatile }: Server, after: Server): bo
   );
 }
 
-function changeOf(world: World, ghost: Ghost, server: number, before: Server, after: Server): ServerChange {
+function changeOf(world: World, ghostState: GhostState, server: number, before: Server, after: Server): ServerChange {
   const event = world.events;
   return {
-    ghost,
+    ghostState,
     server,
     before,
     after,
@@ -155,35 +159,35 @@ function addViolation(world: World, violation: Violation): void {
   );
   if (isDuplicate || length === MAX_VIOLATIONS) return;
   world.violations = appendItem(world.violations, violation);
-  world.draft.marks |= EventMark.violation;
+  world.currentEvent.marks |= EventMark.violation;
 }
 
 function checkRole(change: ServerChange, world: World): void {
-  const { ghost, before, after, server, event } = change;
+  const { ghostState, before, after, server, event } = change;
   const termLedBefore = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
   const termLedAfter = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
   if (termLedBefore === termLedAfter) return;
   if (termLedBefore !== 0) {
-    const leader = leaderGhost(ghost, server, termLedBefore);
-    if (leader !== undefined) endLeadership(ghost, leader);
+    const leader = findLeaderRecord(ghostState, server, termLedBefore);
+    if (leader !== undefined) endLeadership(ghostState, leader);
   }
   if (termLedAfter === 0) return;
   for (const hook of ELECTED_HOOKS) hook(change);
-  beginLeadership(ghost, after, configurationOf(after, world.options), event);
+  beginLeadership(ghostState, after, configurationOf(after, world.options), event);
 }
 
 function checkLog(change: ServerChange): void {
-  const { ghost, before, after, server, event } = change;
+  const { ghostState, before, after, server, event } = change;
   const { log } = after.persistent;
   if (log === before.persistent.log) return;
   const firstChangedIndex = firstDifference(before.persistent.log, log);
   for (const hook of LOG_CHANGED_HOOKS) hook(change, firstChangedIndex);
   for (let index = firstChangedIndex; index <= lastIndex(log); index++)
-    recordEntry(ghost, entryAt(log, index)!, server, event);
-  // `verified` is the index up to which the log is known to match `ledger`, the list of committed entries.
-  if (firstChangedIndex <= ghost.verified[server]!) ghost.verified[server] = firstChangedIndex - 1;
+    recordEntry(ghostState, entryAt(log, index)!, server, event);
+  if (firstChangedIndex <= ghostState.committedMatchIndex[server]!)
+    ghostState.committedMatchIndex[server] = firstChangedIndex - 1;
   if (after.volatile.role.name !== 'leader') return;
-  const leader = leaderGhost(ghost, server, after.persistent.currentTerm);
+  const leader = findLeaderRecord(ghostState, server, after.persistent.currentTerm);
   if (leader !== undefined) leader.log = log;
 }
 
@@ -201,42 +205,42 @@ function firstDifference(before: Log, after: Log): Index {
 }
 
 /** The leader's own replica counts as soon as it is on disk (PS-3). */
-function countOwnCopy(change: ServerChange, { id, durable }: SimNode): void {
-  change.ghost.durable[id] = durable;
-  const leader = leaderGhost(change.ghost, id, durable.currentTerm);
-  if (leader !== undefined) countCopy(change, leader, id, 0, lastIndex(durable.log), durable.log);
+function countOwnReplica(change: ServerChange, { id, durable }: SimNode): void {
+  change.ghostState.durable[id] = durable;
+  const leader = findLeaderRecord(change.ghostState, id, durable.currentTerm);
+  if (leader !== undefined) countReplica(change, leader, id, 0, lastIndex(durable.log), durable.log);
 }
 
 function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): void {
-  const { ghost } = change;
+  const { ghostState } = change;
   // Each acknowledgment is three numbers: the leader, its term and matchIndex.
-  for (let i = 0; i < ghost.acknowledgements.length; i += 3) {
-    const leader = leaderGhost(ghost, ghost.acknowledgements[i]!, ghost.acknowledgements[i + 1]!)!;
-    const acknowledgedIndex = Math.min(ghost.acknowledgements[i + 2]!, lastIndex(durable.log));
-    const seen = leader.seen[id]!;
-    leader.seen[id] = Math.max(seen, acknowledgedIndex);
-    countCopy(change, leader, id, seen, acknowledgedIndex, durable.log);
+  for (let i = 0; i < ghostState.uncheckedAcks.length; i += 3) {
+    const leader = findLeaderRecord(ghostState, ghostState.uncheckedAcks[i]!, ghostState.uncheckedAcks[i + 1]!)!;
+    const acknowledgedIndex = Math.min(ghostState.uncheckedAcks[i + 2]!, lastIndex(durable.log));
+    const examinedIndex = leader.examinedIndex[id]!;
+    leader.examinedIndex[id] = Math.max(examinedIndex, acknowledgedIndex);
+    countReplica(change, leader, id, examinedIndex, acknowledgedIndex, durable.log);
   }
-  ghost.acknowledgements = [];
+  ghostState.uncheckedAcks = [];
 }
 
 /**
- * Counts an acknowledgment from `server` for the leader's entries up to `index`. Entries up to `seen` were examined
- * earlier. `durable` is the log on the server's disk.
+ * Counts an acknowledgment from `server` for the leader's entries up to `index`.
+ * `durable` is the log on the server's disk.
  */
-function countCopy(
+function countReplica(
   change: ServerChange,
-  leader: LeaderGhost,
+  leader: LeaderRecord,
   server: ServerId,
-  seen: Index,
+  examinedIndex: Index,
   index: Index,
   durable: Log,
 ): void {
-  const { acked } = leader;
-  const known = Math.max(seen, acked[server]!);
-  const lastReplica = lastCopy(leader, durable, known, index);
-  if (lastReplica === known) return;
-  acked[server] = lastReplica;
+  const { ackedIndex } = leader;
+  const countedIndex = Math.max(examinedIndex, ackedIndex[server]!);
+  const lastReplica = lastReplicaIndex(leader, durable, countedIndex, index);
+  if (lastReplica === countedIndex) return;
+  ackedIndex[server] = lastReplica;
   commitMajorityEntries(change, leader);
 }
 
@@ -244,96 +248,100 @@ function countCopy(
  * Recounts replicas when the leader's configuration changes (MC-2), because a smaller quorum may now suffice. This
  * includes a leader that has just stepped down after committing its own removal (MC-9).
  */
-function checkConfiguration(change: ServerChange, { options, draft }: World): void {
-  const { ghost, server, before, after } = change;
+function checkConfiguration(change: ServerChange, { options, currentEvent }: World): void {
+  const { ghostState, server, before, after } = change;
   const { currentTerm } = after.persistent;
   const wasLeader = before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm;
-  const wasLeaderWithoutRestart = wasLeader && draft.command?.name !== 'restart';
+  const wasLeaderWithoutRestart = wasLeader && currentEvent.command?.name !== 'restart';
   if (after.volatile.role.name !== 'leader' && !wasLeaderWithoutRestart) return;
-  const leader = leaderGhost(ghost, server, currentTerm);
+  const leader = findLeaderRecord(ghostState, server, currentTerm);
   const configuration = configurationOf(after, options);
   if (leader === undefined || leader.configuration === configuration) return;
   leader.configuration = configuration;
   commitMajorityEntries(change, leader);
 }
 
-function commitMajorityEntries(change: ServerChange, leader: LeaderGhost): void {
-  const { term, log, committed } = leader;
+function commitMajorityEntries(change: ServerChange, leader: LeaderRecord): void {
+  const { term, log, lastCommittedIndex } = leader;
   const majorityAckedIndex = majorityIndex(leader);
-  if (majorityAckedIndex <= committed) return;
-  leader.committed = majorityAckedIndex;
-  for (let i = change.ghost.ledger.length + 1; i <= majorityAckedIndex; i++) {
+  if (majorityAckedIndex <= lastCommittedIndex) return;
+  leader.lastCommittedIndex = majorityAckedIndex;
+  for (let i = change.ghostState.committedRecords.length + 1; i <= majorityAckedIndex; i++) {
     const entry = entryAt(log, i);
     if (entry === undefined) return;
-    recordCommitted(change, { entry, committedIn: term, event: change.event, claimed: false });
+    recordCommitted(change, { entry, commitTerm: term, event: change.event, isOnlyTreatedAsCommitted: false });
   }
 }
 
 /**
  * Returns the highest index that a majority has acknowledged. Joint consensus needs both majorities (JC-1), even with a
- * broken rule.
+ * disabled rule.
  */
-function majorityIndex({ configuration, acked, committed }: LeaderGhost): Index {
+function majorityIndex({ configuration, ackedIndex, lastCommittedIndex }: LeaderRecord): Index {
   const { voters, outgoing } = configuration;
-  const newMajorityIndex = majorityIndexIn(acked, voters, committed);
+  const newMajorityIndex = majorityIndexIn(ackedIndex, voters, lastCommittedIndex);
   return outgoing.length === 0
     ? newMajorityIndex
-    : Math.min(newMajorityIndex, majorityIndexIn(acked, outgoing, committed));
+    : Math.min(newMajorityIndex, majorityIndexIn(ackedIndex, outgoing, lastCommittedIndex));
 }
 
 const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committed: Index): Index =>
-  agreedIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
+  highestMajorityIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
 
 /**
- * Returns the last index in (`known`, `index`] at which `durable` has the leader's own entry from its current term, or
- * `known` if there is none. Terms never decrease along a log, so an older term ends the search. An entry from another
+ * Returns the last index in (`countedIndex`, `index`] at which `durable` has the leader's own entry from its current term, or
+ * `countedIndex` if there is none. Terms never decrease along a log, so an older term ends the search. An entry from another
  * leader of the same term doesn't count. Compacted entries are already committed, so they are skipped.
  */
-function lastCopy({ term, log }: LeaderGhost, durable: Log, known: Index, index: Index): Index {
+function lastReplicaIndex({ term, log }: LeaderRecord, durable: Log, countedIndex: Index, index: Index): Index {
   const compactedIndex = Math.max(log.base.index, durable.base.index);
-  for (let i = index; i > Math.max(known, compactedIndex) && termAt(durable, i) >= term; i--) {
+  for (let i = index; i > Math.max(countedIndex, compactedIndex) && termAt(durable, i) >= term; i--) {
     const entry = entryAt(log, i);
     if (entry?.term === term && sameEntry(entry, entryAt(durable, i)!)) return i;
   }
-  return known;
+  return countedIndex;
 }
 
 function recordCommitted(change: ServerChange, record: CommittedRecord): void {
-  const { ghost } = change;
-  for (const hook of ENTRY_COMMITTED_HOOKS) hook(change, ghost.ledger.length + 1, record);
-  ghost.ledger = appendItem(ghost.ledger, record);
+  const { ghostState } = change;
+  for (const hook of ENTRY_COMMITTED_HOOKS) hook(change, ghostState.committedRecords.length + 1, record);
+  ghostState.committedRecords = appendItem(ghostState.committedRecords, record);
 }
 
 /**
- * Checks a commitIndex that has advanced. Entries that it covers without being committed are recorded as `claimed`.
+ * Checks a commitIndex that has advanced. Entries that it covers without being committed are recorded too, with a flag.
  */
 function checkCommitIndex(change: ServerChange): void {
-  const { ghost, server, after, event } = change;
+  const { ghostState, server, after, event } = change;
   const { log, currentTerm } = after.persistent;
   const { commitIndex } = after.volatile;
   for (const hook of COMMIT_ADVANCED_HOOKS) hook(change);
-  for (let index = ghost.ledger.length + 1; index <= commitIndex; index++) {
+  for (let index = ghostState.committedRecords.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index);
     if (entry === undefined) break;
-    recordCommitted(change, { entry, committedIn: currentTerm, event, claimed: true });
+    recordCommitted(change, { entry, commitTerm: currentTerm, event, isOnlyTreatedAsCommitted: true });
   }
-  let verifiedIndex = Math.max(ghost.verified[server]!, log.base.index);
-  while (verifiedIndex < commitIndex && isVerified(ghost, log, verifiedIndex + 1)) verifiedIndex++;
-  ghost.verified[server] = verifiedIndex;
+  let verifiedIndex = Math.max(ghostState.committedMatchIndex[server]!, log.base.index);
+  while (verifiedIndex < commitIndex && matchesCommittedEntry(ghostState, log, verifiedIndex + 1)) verifiedIndex++;
+  ghostState.committedMatchIndex[server] = verifiedIndex;
 }
 
-function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
+function matchesCommittedEntry({ committedRecords }: GhostState, log: Log, index: Index): boolean {
   const entry = entryAt(log, index);
-  return entry !== undefined && index <= ledger.length && sameEntry(entry, ledger.items[index - 1]!.entry);
+  return (
+    entry !== undefined &&
+    index <= committedRecords.length &&
+    sameEntry(entry, committedRecords.items[index - 1]!.entry)
+  );
 }
 
 function checkAppliedEntries(change: ServerChange): void {
-  const { ghost, server, event } = change;
-  for (const { entry, content, expected } of ghost.applications) {
-    for (const hook of APPLIED_HOOKS) hook(change, entry, expected);
-    if (entry.index === ghost.applied.length + 1) {
-      ghost.applied = appendItem(ghost.applied, { entry, content, server, event });
+  const { ghostState, server, event } = change;
+  for (const { entry, stateHash, expectedIndex } of ghostState.uncheckedApplications) {
+    for (const hook of APPLIED_HOOKS) hook(change, entry, expectedIndex);
+    if (entry.index === ghostState.firstApplications.length + 1) {
+      ghostState.firstApplications = appendItem(ghostState.firstApplications, { entry, stateHash, server, event });
     }
   }
-  ghost.applications = [];
+  ghostState.uncheckedApplications = [];
 }

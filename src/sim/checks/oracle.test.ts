@@ -12,7 +12,7 @@ import {
   toArray,
   type World,
 } from '../index.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { randomArgs, randomCommand } from '../random-runs/random-commands.ts';
 import { createRandomSource, type RandomSource } from '../random-runs/random-source.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
@@ -45,17 +45,20 @@ const MEMBERSHIP_COMMANDS = [
 ];
 
 /**
- * Simulates a random run and asserts after every event that the checks and the naive oracle agree. With `rivals`, two
+ * Simulates a random run and asserts after every event that the checks and the naive oracle agree. With two candidates, two
  * of three servers start an election in the same term, and all later commands are writes, possibly to two leaders.
  */
 function compareWithOracle(
   seed: number,
-  unsafe: readonly MutantId[],
+  disabledRules: readonly MutantId[],
   steps: number,
-  { rivals = false, common = COMMON_COMMANDS }: { readonly rivals?: boolean; readonly common?: readonly string[] } = {},
+  {
+    hasTwoCandidates = false,
+    common = COMMON_COMMANDS,
+  }: { readonly hasTwoCandidates?: boolean; readonly common?: readonly string[] } = {},
 ): World {
   const random = createRandomSource(seed);
-  const run: Run = defaultRun(seed, rivals ? 3 : 1 + random(4));
+  const run: Run = defaultRun(seed, hasTwoCandidates ? 3 : 1 + random(4));
   const settings = {
     ...run.options.dials,
     loss: random(1) * random(100),
@@ -66,8 +69,8 @@ function compareWithOracle(
   };
   const optionValues = toRunOptions(OPTION_IDS.filter(() => random(1) === 0));
   const options = { ...run.options, ...optionValues, maxEntries: 1 + random(3), dials: settings };
-  const initial = random(1) === 0 && !rivals ? [] : randomLogs(random, run.options.servers);
-  const world = createWorld({ ...run, options: { ...options, unsafe }, initial });
+  const initial = random(1) === 0 && !hasTwoCandidates ? [] : randomLogs(random, run.options.servers);
+  const world = createWorld({ ...run, options: { ...options, unsafe: disabledRules }, initial });
   const oracle = createSafetyOracle(world);
   // Once Log Matching is violated, index and term no longer identify an entry, so "committed" has no clear meaning.
   const logMatchingFailed = () => oracle.violations.some((violation) => violation.includes('logMatching'));
@@ -77,21 +80,22 @@ function compareWithOracle(
     );
     expect(reportedViolations.sort()).toEqual(oracle.violations.slice(0, 200).sort());
     if (logMatchingFailed()) return;
-    // The ledger lists the committed entries. A `claimed` entry was only treated as committed by some server.
-    const ledger = toArray(world.ghost!.ledger).map(({ entry, committedIn, claimed }) => ({
-      entry,
-      committedIn,
-      claimed,
-    }));
-    expect(ledger).toEqual(oracle.ledger);
+    const ledger = toArray(world.ghostState!.committedRecords).map(
+      ({ entry, commitTerm, isOnlyTreatedAsCommitted }) => ({
+        entry,
+        commitTerm,
+        isOnlyTreatedAsCommitted,
+      }),
+    );
+    expect(ledger).toEqual(oracle.committedRecords);
   };
-  if (rivals) {
+  if (hasTwoCandidates) {
     while (world.events < world.nodes.length) oracle.observe(takeEvent(world)!);
     for (const server of [1, 2]) oracle.observe(executeCommand(world, 'timeout', { server }));
   }
   for (let step = 0; step < steps && !logMatchingFailed(); step++) {
     if (random(7) === 0) {
-      const name = rivals ? 'write' : (common[random(2 * common.length - 1)] ?? randomCommand(random).id);
+      const name = hasTwoCandidates ? 'write' : (common[random(2 * common.length - 1)] ?? randomCommand(random).id);
       const definition = COMMANDS.find(({ id }) => id === name)!;
       const args = randomArgs(world, definition, random);
       oracle.observe(
@@ -111,8 +115,8 @@ function compareWithOracle(
 }
 
 describe('the safety checks agree with the naive oracle after every event', { tags: ['slow'] }, () => {
-  test.each(Array.from({ length: cases(12) }, (_, i) => i + 1))(
-    'with no broken rules, and report no violation (seed %i)',
+  test.each(Array.from({ length: scaledCaseCount(12) }, (_, i) => i + 1))(
+    'with no disabled rules, and report no violation (seed %i)',
     { timeout: 60_000 },
     (seed) => {
       const world = compareWithOracle(seed, [], 400);
@@ -122,8 +126,8 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     },
   );
 
-  test.each(MUTANT_IDS)('with the broken rule %s', { timeout: 60_000 }, (brokenRule) => {
-    for (let seed = 1; seed <= cases(3); seed++) compareWithOracle(seed, [brokenRule], 300);
+  test.each(MUTANT_IDS)('with the disabled rule %s', { timeout: 60_000 }, (disabledRule) => {
+    for (let seed = 1; seed <= scaledCaseCount(3); seed++) compareWithOracle(seed, [disabledRule], 300);
   });
 
   test.each([
@@ -135,16 +139,16 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     ['changesBeforeCommit'],
     ['countsRemovedLeader'],
   ] as const satisfies readonly MutantId[][])(
-    'during membership changes (broken rule, if any: %s)',
+    'during membership changes (disabled rule, if any: %s)',
     { timeout: 60_000 },
-    (...unsafe) => {
+    (...disabledRules) => {
       let committedChangeCount = 0;
-      for (let seed = 1; seed <= cases(20); seed++) {
-        const world = compareWithOracle(seed, unsafe, 600, { common: MEMBERSHIP_COMMANDS });
-        committedChangeCount += toArray(world.ghost!.ledger).filter(
+      for (let seed = 1; seed <= scaledCaseCount(20); seed++) {
+        const world = compareWithOracle(seed, disabledRules, 600, { common: MEMBERSHIP_COMMANDS });
+        committedChangeCount += toArray(world.ghostState!.committedRecords).filter(
           ({ entry }) => entry.payload.kind === 'configuration',
         ).length;
-        if (unsafe.length === 0) expect(toArray(world.violations)).toEqual([]);
+        if (disabledRules.length === 0) expect(toArray(world.violations)).toEqual([]);
       }
       expect(committedChangeCount).toBeGreaterThan(20);
     },
@@ -152,10 +156,11 @@ describe('the safety checks agree with the naive oracle after every event', { ta
 
   /** Purely random runs rarely have two leaders in one term that both append to logs of different lengths. */
   test.each(['forgetsTerm', 'votesTwice', 'halfIsEnough'] as const)(
-    'with two candidates in one term and the broken rule %s',
+    'with two candidates in one term and the disabled rule %s',
     { timeout: 60_000 },
-    (brokenRule) => {
-      for (let seed = 1; seed <= cases(30); seed++) compareWithOracle(seed, [brokenRule], 150, { rivals: true });
+    (disabledRule) => {
+      for (let seed = 1; seed <= scaledCaseCount(30); seed++)
+        compareWithOracle(seed, [disabledRule], 150, { hasTwoCandidates: true });
     },
   );
 });

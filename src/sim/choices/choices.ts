@@ -17,19 +17,22 @@ export const MAX_CHOICES = 100;
 
 /** Something that can happen next, with the commands that make it happen. */
 export interface EnabledChoice {
-  readonly what: ChoiceSubject;
+  readonly subject: ChoiceSubject;
   /** The default command comes first: deliver, then drop; complete the write, then crash. */
-  readonly acts: readonly TypedCommand[];
+  readonly commands: readonly TypedCommand[];
   /** When it would happen by itself; Infinity if it never will (the message is held, or the clock is manual). */
   readonly dueAt: Micros;
 }
 export type ChoiceSubject =
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'write'; readonly server: ServerId; readonly lastIndex: number }
-  /**
-   * `share` is the fraction of the timer that remains, from 0 to 1. Timers keep their deadlines under the manual clock.
-   */
-  | { readonly kind: 'timer'; readonly server: ServerId; readonly timer: TimerKind; readonly share: number };
+  /** Timers keep their deadlines under the manual clock, so `fractionRemaining` is valid there too. */
+  | {
+      readonly kind: 'timer';
+      readonly server: ServerId;
+      readonly timer: TimerKind;
+      readonly fractionRemaining: number;
+    };
 
 /**
  * Messages by arrival time (by id while they are held), then disk writes and timers by due time. If there are more than
@@ -45,8 +48,8 @@ function messageChoices(world: World): EnabledChoice[] {
   return messagesInFlight(world)
     .sort((a, b) => compareTimes(a.deliverAt, b.deliverAt) || a.id - b.id)
     .map(({ id: message, deliverAt }: Envelope) => ({
-      what: { kind: 'message', message },
-      acts: [
+      subject: { kind: 'message', message },
+      commands: [
         { name: 'deliver', args: { message } },
         { name: 'drop', args: { message } },
       ],
@@ -55,17 +58,17 @@ function messageChoices(world: World): EnabledChoice[] {
 }
 
 /** Each disk finishes its oldest write first. A write fails only together with its server. */
-function writeChoices({ nodes, manual }: World): EnabledChoice[] {
+function writeChoices({ nodes, isClockManual }: World): EnabledChoice[] {
   return nodes
-    .filter((node) => node.writes.length > 0)
-    .sort((a, b) => a.writes[0]!.dueAt - b.writes[0]!.dueAt || a.writeSeq - b.writeSeq)
-    .map(({ id: server, writes: [write] }) => ({
-      what: { kind: 'write', server, lastIndex: write!.lastIndex },
-      acts: [
+    .filter((node) => node.pendingWrites.length > 0)
+    .sort((a, b) => a.pendingWrites[0]!.dueAt - b.pendingWrites[0]!.dueAt || a.oldestWriteSeq - b.oldestWriteSeq)
+    .map(({ id: server, pendingWrites: [write] }) => ({
+      subject: { kind: 'write', server, lastIndex: write!.lastIndex },
+      commands: [
         { name: 'completeWrite', args: { server } },
         { name: 'crash', args: { server } },
       ],
-      dueAt: manual ? Infinity : write!.dueAt,
+      dueAt: isClockManual ? Infinity : write!.dueAt,
     }));
 }
 
@@ -80,9 +83,9 @@ function timerChoices(world: World): EnabledChoice[] {
     .filter(({ node, command, timer }) => timer.deadline !== Infinity && canFire(world, node, command))
     .sort((a, b) => a.timer.deadline - b.timer.deadline || a.timer.seq - b.timer.seq)
     .map(({ node: { id: server }, kind, command, timer: { deadline, setAt } }) => ({
-      what: { kind: 'timer', server, timer: kind, share: fractionRemaining(world.now, setAt, deadline) },
-      acts: [{ name: command, args: { server } }],
-      dueAt: world.manual ? Infinity : deadline,
+      subject: { kind: 'timer', server, timer: kind, fractionRemaining: fractionRemaining(world.now, setAt, deadline) },
+      commands: [{ name: command, args: { server } }],
+      dueAt: world.isClockManual ? Infinity : deadline,
     }));
 }
 

@@ -16,14 +16,14 @@ const TIMER_ODDS = 32;
  */
 export function randomChoice(world: World): TypedCommand | null {
   const choices = enabledChoices(world);
-  const timerChoices = choices.filter(({ what: subject }) => subject.kind === 'timer');
-  const otherChoices = choices.filter(({ what: subject }) => subject.kind !== 'timer');
+  const timerChoices = choices.filter(({ subject }) => subject.kind === 'timer');
+  const otherChoices = choices.filter(({ subject }) => subject.kind !== 'timer');
   const picksTimer = timerChoices.length > 0 && (otherChoices.length === 0 || drawBelow(world, 0, TIMER_ODDS) === 0);
   const candidates: readonly EnabledChoice[] = picksTimer ? timerChoices : otherChoices;
-  return candidates[drawBelow(world, 1, candidates.length)]?.acts[0] ?? null;
+  return candidates[drawBelow(world, 1, candidates.length)]?.commands[0] ?? null;
 }
 
 /** Returns a random integer from 0 to `limit` - 1. */
 function drawBelow({ run, events }: World, stream: number, limit: number): number {
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.choice, stream, 0), events), limit - 1);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.manualClockChoice, stream, 0), events), limit - 1);
 }

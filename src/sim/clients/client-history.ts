@@ -12,29 +12,29 @@ export interface ClientHistory {
    * The same operations in the checker's format, with times in nanoseconds, followed by the writes in the starting
    * logs.
    */
-  readonly recorded: readonly HistoryOperation[];
+  readonly checkerOperations: readonly HistoryOperation[];
 }
 
 export const NANOS_PER_MICRO = 1000;
 
-export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): ClientHistory {
+export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghostState'>): ClientHistory {
   const { clients } = world;
-  const allOperations = [...toArray(clients.closed), ...clients.open];
+  const allOperations = [...toArray(clients.finishedOperations), ...clients.pendingOperations];
   const operations = allOperations.filter(({ outcome }) => outcome !== 'gaveUp').sort((a, b) => a.id - b.id);
   const startingWrites = initialWrites(world);
   const times = timesOf(operations, startingWrites);
-  const recorded = operations.map((operation): HistoryOperation => {
-    const { client, command, outcome, invokedBy, returnedBy } = operation;
+  const checkerOperations = operations.map((operation): HistoryOperation => {
+    const { client, command, outcome, invokeEventId, returnEventId } = operation;
     const invocation = {
       client,
       ...toHistoryAction(operation),
       key: String(command['key']),
-      call: times.get(invokedBy)!,
+      call: times.get(invokeEventId)!,
     };
-    return outcome === 'done' ? { ...invocation, return: times.get(returnedBy)! } : invocation;
+    return outcome === 'done' ? { ...invocation, return: times.get(returnEventId)! } : invocation;
   });
-  for (const write of startingWrites) recorded.push({ ...write, return: times.get(write.return!)! });
-  return { operations, recorded };
+  for (const write of startingWrites) checkerOperations.push({ ...write, return: times.get(write.return!)! });
+  return { operations, checkerOperations };
 }
 
 /**
@@ -45,9 +45,9 @@ function timesOf(
   operations: readonly SimOperation[],
   startingWrites: readonly HistoryOperation[],
 ): ReadonlyMap<EventId, number> {
-  const endpoints: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
-  for (const { outcome, returnedBy, returnedAt } of operations)
-    if (outcome === 'done') endpoints.push([returnedBy, returnedAt]);
+  const endpoints: [EventId, Micros][] = operations.map(({ invokeEventId, invokedAt }) => [invokeEventId, invokedAt]);
+  for (const { outcome, returnEventId, returnedAt } of operations)
+    if (outcome === 'done') endpoints.push([returnEventId, returnedAt]);
   // Only the order of these events is known, which is all that the checker needs.
   for (const write of startingWrites) endpoints.push([write.return!, 0]);
   const times = new Map<EventId, number>();
@@ -72,13 +72,12 @@ export function toHistoryAction({ command, outcome, result, remark }: SimOperati
  * response. The times are event ids.
  */
 export function initialWrites(
-  { run, ghost }: Pick<World, 'run' | 'ghost'>,
+  { run, ghostState }: Pick<World, 'run' | 'ghostState'>,
   before: EventId = Infinity,
 ): HistoryOperation[] {
   const writes: HistoryOperation[] = [];
   for (let index = 1; ; index++) {
-    // `ghost.applied` has the first entry that any server applied at each index.
-    const firstApplication = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
+    const firstApplication = ghostState === null ? undefined : itemAt(ghostState.firstApplications, index - 1);
     if (firstApplication === undefined || firstApplication.event >= before) return writes;
     if (!run.initial?.some(({ log }) => log[index - 1] === firstApplication.entry.term)) return writes;
     writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: firstApplication.event });

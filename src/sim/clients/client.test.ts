@@ -17,22 +17,31 @@ import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 
-// An operation's `asked` is the server that it was last sent to. Its status is `asks` (request sent), `sentOn` (followed
-// a redirect), `looks` (waiting because no leader was named) or `tries` (sent to another server).
-const onlyOperation = (world: World): SimOperation => itemAt(world.clients.closed, 0) ?? world.clients.open[0]!;
+const onlyOperation = (world: World): SimOperation =>
+  itemAt(world.clients.finishedOperations, 0) ?? world.clients.pendingOperations[0]!;
 
 describe('a client', () => {
   test('finds the leader by following a redirect', () => {
     const world = settledWorld();
     const follower = followerOf(world);
     write(world, 'x', '1', follower);
-    expect(onlyOperation(world)).toMatchObject({ asked: follower, attempts: 1, outcome: 'pending', returnedAt: -1 });
+    expect(onlyOperation(world)).toMatchObject({
+      contactedServer: follower,
+      attempts: 1,
+      outcome: 'pending',
+      returnedAt: -1,
+    });
     advanceTo(world, world.now + 200 * MS);
-    expect(onlyOperation(world)).toMatchObject({ asked: leaderOf(world), attempts: 2, outcome: 'done', result: '1' });
+    expect(onlyOperation(world)).toMatchObject({
+      contactedServer: leaderOf(world),
+      attempts: 2,
+      outcome: 'done',
+      result: '1',
+    });
     expect(onlyOperation(world).returnedAt).toBeGreaterThan(onlyOperation(world).invokedAt);
     // The client remembers the leader.
     write(world, 'x', '2');
-    expect(world.clients.open[0]!.asked).toBe(leaderOf(world));
+    expect(world.clients.pendingOperations[0]!.contactedServer).toBe(leaderOf(world));
   });
 
   test('reports its status as it sends a request, is redirected and gets the result', () => {
@@ -46,8 +55,8 @@ describe('a client', () => {
     write(world, 'x', '1', follower);
     for (recordStatus(); onlyOperation(world).outcome === 'pending'; recordStatus()) advanceTo(world, world.now + MS);
     expect(statuses).toEqual([
-      { state: 'asks', target: follower, command: 'x=1' },
-      { state: 'sentOn', target: leader, command: 'x=1' },
+      { state: 'requestSent', target: follower, command: 'x=1' },
+      { state: 'redirected', target: leader, command: 'x=1' },
       { state: 'done', target: leader, command: 'x=1' },
     ]);
   });
@@ -58,8 +67,8 @@ describe('a client', () => {
     const runUntilState = (state: string) => {
       while (clientStatusOf(onlyOperation(world)).state !== state) advanceTo(world, world.now + MS);
     };
-    runUntilState('looks');
-    runUntilState('tries');
+    runUntilState('waitingToRetry');
+    runUntilState('tryingAnotherServer');
     expect(onlyOperation(world)).toMatchObject({ outcome: 'pending', attempts: 2 });
   });
 
@@ -72,7 +81,7 @@ describe('a client', () => {
     advanceTo(world, world.now + 1000 * MS);
     expect(leaderOf(world)).not.toBe(formerLeader);
     const { command } = executeCommand(world, 'write', { op: 'set', key: 'x', value: '2' });
-    expect(world.clients.open[0]!.asked).toBe(formerLeader);
+    expect(world.clients.pendingOperations[0]!.contactedServer).toBe(formerLeader);
     expect(commandSentence('write', command!.args)).toBe(
       'A client sends x=2 to the server that it believes is the leader.',
     );
@@ -112,8 +121,8 @@ describe('a client', () => {
     executeCommand(world, 'drop', { message: response.id });
     advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout);
     expect(onlyOperation(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });
-    expect(onlyOperation(world).returnedAt - onlyOperation(world).askedAt).toBe(DEFAULT_SETTINGS.clientTimeout);
-    expect(world.nodes[0]!.machine.values).toEqual(['1']);
+    expect(onlyOperation(world).returnedAt - onlyOperation(world).lastRequestAt).toBe(DEFAULT_SETTINGS.clientTimeout);
+    expect(world.nodes[0]!.stateMachine.values).toEqual(['1']);
   });
 
   test('reports an unknown outcome if the leader is deposed before the write commits', () => {
@@ -125,7 +134,7 @@ describe('a client', () => {
     executeCommand(world, 'healAll', {});
     advanceTo(world, world.now + 300 * MS);
     expect(onlyOperation(world)).toMatchObject({ outcome: 'unknown', attempts: 1 });
-    expect(world.nodes.every(({ machine }) => machine.keys.length === 0)).toBe(true);
+    expect(world.nodes.every(({ stateMachine }) => stateMachine.keys.length === 0)).toBe(true);
   });
 
   test('stops sending to a leader that does not respond', () => {
@@ -138,7 +147,11 @@ describe('a client', () => {
     advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout + 500 * MS);
     write(world, 'x', '3');
     advanceTo(world, world.now + 500 * MS);
-    expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
+    expect(toArray(world.clients.finishedOperations).map(({ outcome }) => outcome)).toEqual([
+      'done',
+      'unknown',
+      'done',
+    ]);
   });
 
   test('reports an unknown outcome instead of a failure if its request was duplicated', () => {
@@ -154,6 +167,6 @@ describe('a client', () => {
     const fork = forkWorld(world);
     write(fork, 'x', '1');
     advanceTo(fork, fork.now + 500 * MS);
-    expect([world.clients.open.length, world.clients.closed.length]).toEqual([0, 0]);
+    expect([world.clients.pendingOperations.length, world.clients.finishedOperations.length]).toEqual([0, 0]);
   });
 });

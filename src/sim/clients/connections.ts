@@ -23,13 +23,11 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
   let reply = NO_REPLY;
-  // `results` has the results of the entries applied in this event, starting at the log index `firstResultIndex`.
-  if (answer.status === 'applied') reply = world.results[answer.index - world.firstResultIndex] ?? NO_REPLY;
-  if (answer.status === 'read') reply = readKey(node.machine, String(command['key']));
+  if (answer.status === 'applied') reply = world.applyResults[answer.index - world.firstResultIndex] ?? NO_REPLY;
+  if (answer.status === 'read') reply = readKey(node.stateMachine, String(command['key']));
   const body: ClientResponse = { type: 'ClientAnswer', client, request, answer, result: reply.result };
   const response = reply.remark === '' ? body : { ...body, remark: reply.remark };
-  // Record the request (`asked`) and its response (`told`) in the current event.
-  world.draft.served = [...world.draft.served, { asked: clientRequest, told: response }];
-  if (answer.status === 'read') world.draft.marks |= EventMark.client;
+  world.currentEvent.servedRequests = [...world.currentEvent.servedRequests, { request: clientRequest, response }];
+  if (answer.status === 'read') world.currentEvent.marks |= EventMark.client;
   return response;
 }

@@ -13,12 +13,7 @@ export interface ClientStatus {
   readonly command: string;
 }
 
-export const clientStatusOf = ({
-  outcome,
-  search: pendingStep,
-  asked: contactedServer,
-  command,
-}: SimOperation): ClientStatus => ({
+export const clientStatusOf = ({ outcome, pendingStep, contactedServer, command }: SimOperation): ClientStatus => ({
   state: outcome === 'pending' ? pendingStep : outcome,
   target: contactedServer,
   command: clientCommandText(command),
@@ -29,5 +24,5 @@ export const clientStatusOf = ({
  */
 export function clientStatusChange({ operation, command, id }: SimEvent): ClientStatus | undefined {
   if (operation === null || command?.name === 'duplicate') return undefined;
-  return operation.outcome !== 'pending' && operation.returnedBy !== id ? undefined : clientStatusOf(operation);
+  return operation.outcome !== 'pending' && operation.returnEventId !== id ? undefined : clientStatusOf(operation);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
-import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import {
   advanceTo,
   type CommandArgs,
@@ -19,7 +19,7 @@ import { READ_MODE_IDS, READ_MODES, type ReadModeId } from '../settings/read-mod
 
 const wait = (world: World, millis: number) => advanceTo(world, world.now + millis * MS);
 const lastOperation = (world: World) => clientHistory(world).operations.at(-1)!;
-const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
+const verdict = (world: World) => checkHistory(clientHistory(world).checkerOperations);
 
 /**
  * Isolates the leader while x is 1, waits until C2 has set x to 2 at a new leader, then reads x from the old leader.
@@ -35,7 +35,7 @@ function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandA
   if (fault !== undefined) executeCommand(world, fault, { server: oldLeader, ...args });
   while ((newestLeader(world)?.id ?? oldLeader) === oldLeader) takeEvent(world);
   executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
-  while (world.clients.open.length > 0) takeEvent(world);
+  while (world.clients.pendingOperations.length > 0) takeEvent(world);
   executeCommand(world, 'resume', { server: oldLeader });
   executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader });
   wait(world, 3000);
@@ -48,7 +48,7 @@ test.each(READ_MODE_IDS)('distinguishes a missing key from an empty value in rea
   wait(world, 200);
   for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way: mode });
   wait(world, 200);
-  expect(clientHistory(world).recorded.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
+  expect(clientHistory(world).checkerOperations.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
 });
 
 describe('a read at a deposed leader', () => {
@@ -124,7 +124,7 @@ test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
   executeCommand(world, 'setReads', { way: 'lease' });
   // The command is rejected, because the read mode is already set.
-  expect(executeCommand(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
+  expect(executeCommand(world, 'setReads', { way: 'lease' }).rejection?.reason).toBe('readsAreSo');
   executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
   executeCommand(world, 'setReads', { way: 'lease' });
   expect(world.options.stickiness).toBe(true);
@@ -148,5 +148,5 @@ test.each([
   executeCommand(world, 'setReads', { way: 'lease' });
   wait(world, 500);
   expect(leaderOf(world)).toBe(leader);
-  expect(roundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);
+  expect(heartbeatRoundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);
 });

@@ -7,38 +7,38 @@ import { type SimClient, clientOf, type ClientPool } from '../state/clients.ts';
 
 /** Assigns a write its sequence number once the client has a session. Retries keep the same number (CL-3). */
 export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {
-  if (!operation.registers || client.clientId === 0) return operation;
-  return { ...operation, registers: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
+  if (!operation.needsSession || client.clientId === 0) return operation;
+  return { ...operation, needsSession: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
 
 /** A client registers only one session at a time, because concurrent registrations could expire each other (CL-5). */
 export const mustQueue = (
-  { open: openOperations }: ClientPool,
-  { id, client, registers: needsSession }: SimOperation,
+  { pendingOperations: openOperations }: ClientPool,
+  { id, client, needsSession }: SimOperation,
 ): boolean =>
   needsSession &&
   openOperations.some(
-    (other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued',
+    (other) =>
+      other.id !== id && other.client === client && other.needsSession && other.pendingStep !== 'waitingForSession',
   );
 
 export function requestFor(world: World, operation: SimOperation): ClientRequest {
-  const { client, request, way: readMode } = operation;
+  const { client, request, readMode } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
   if (readMode === null || readMode === 'log') return body;
-  // `seen` is the highest log index that the client has seen in a response (RI-6).
   return world.options.monotonicReads === true
-    ? { ...body, way: readMode, seen: clientOf(world.clients, client).seen }
+    ? { ...body, way: readMode, seen: clientOf(world.clients, client).highestSeenIndex }
     : { ...body, way: readMode };
 }
 
 function commandFor(
-  { clients, dials: settings }: World,
-  { command, registers: needsSession, clientId, sequenceNum }: SimOperation,
+  { clients, settings }: World,
+  { command, needsSession, clientId, sequenceNum }: SimOperation,
 ): Command {
   // The session limit is stored in the entry, so every server uses the same limit whenever it applies it (CL-5, AP-2).
   if (needsSession) return { op: 'register', most: settings.mostSessions };
   if (clientId === 0) return command;
-  const unansweredSequenceNums = clients.open
+  const unansweredSequenceNums = clients.pendingOperations
     .filter((other) => other.clientId === clientId)
     .map((other) => other.sequenceNum);
   return { ...command, clientId, sequenceNum, firstUnanswered: Math.min(...unansweredSequenceNums) };

@@ -12,7 +12,7 @@ function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) 
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
-  while (world.nodes.every(({ machine }) => machine.keys.length === 0)) takeEvent(world);
+  while (world.nodes.every(({ stateMachine }) => stateMachine.keys.length === 0)) takeEvent(world);
   executeCommand(world, 'drop', {
     message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
   });
@@ -20,7 +20,7 @@ function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) 
   beforeRetry(world);
   advanceTo(world, world.now + 3000 * MS);
   const { outcome, result, remark } = clientHistory(world).operations[0]!;
-  return [outcome, result, remark, world.nodes.map(({ machine }) => machine.values[0]).join()];
+  return [outcome, result, remark, world.nodes.map(({ stateMachine }) => stateMachine.values[0]).join()];
 }
 
 test('without a session, a retried increment is executed twice', () => {

@@ -7,14 +7,17 @@ import type { ReadModeId } from '../settings/read-modes.ts';
 
 /** Returns a random integer from 0 to `max`. Each client has its own random stream. */
 export const drawClientRandomInt = ({ run }: World, client: SimClient, max: number): number =>
-  scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1, 0), client.draws++), max);
+  scaleRandom(
+    drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1, 0), client.randomDrawCount++),
+    max,
+  );
 
 /** Whether only a leader can serve the operation. `mode` is its read mode, or null for a write. */
 export const needsLeader = (mode: ReadModeId | null): boolean => mode !== 'any' && mode !== 'follower';
 
 export function firstServer(world: World, client: SimClient, mode: ReadModeId | null): ServerId {
-  if (needsLeader(mode)) return client.leader || anotherServer(world, client, 0);
-  return anotherServer(world, client, mode === 'follower' ? client.leader : 0);
+  if (needsLeader(mode)) return client.presumedLeader || anotherServer(world, client, 0);
+  return anotherServer(world, client, mode === 'follower' ? client.presumedLeader : 0);
 }
 
 /** Returns a random server other than `excluded`, unless that is the only server. 0 excludes no server. */

@@ -12,11 +12,10 @@ function finishedOperation(
   overrides: Partial<SimOperation> = {},
 ): SimOperation {
   const mode = op === 'get' ? 'any' : null;
-  // The ids of the events in which the operation began and ended.
-  const times = { invokedBy: 1, returnedBy: 2 };
+  const times = { invokeEventId: 1, returnEventId: 2 };
   return {
     command: { op, key: 'x' },
-    way: mode,
+    readMode: mode,
     outcome: 'done',
     result,
     remark: '',
@@ -28,17 +27,17 @@ function finishedOperation(
 
 function worldWith(items: SimOperation[]): World {
   const world = createWorld(defaultRun(1));
-  return { ...world, clients: { ...world.clients, closed: { items, length: items.length } } };
+  return { ...world, clients: { ...world.clients, finishedOperations: { items, length: items.length } } };
 }
 
-const READ = finishedOperation('get', 'old', 5, { invokedBy: 10, returnedBy: 11 });
+const READ = finishedOperation('get', 'old', 5, { invokeEventId: 10, returnEventId: 11 });
 
 test.each<[string, SimOperation[], boolean]>([
   ['a later write', [finishedOperation('set', 'new', 6)], true],
   ['a later read', [finishedOperation('get', 'new', 6)], true],
   ['a later delete, which returns the old value', [finishedOperation('delete', 'old', 6)], true],
   ['an earlier write', [finishedOperation('set', 'new', 4)], false],
-  ['a concurrent write', [finishedOperation('set', 'new', 6, { returnedBy: 12 })], false],
+  ['a concurrent write', [finishedOperation('set', 'new', 6, { returnEventId: 12 })], false],
   ['a write to another key', [finishedOperation('set', 'new', 6, { command: { op: 'set', key: 'y' } })], false],
   ['a write with an unknown outcome', [finishedOperation('set', 'new', 6, { outcome: 'unknown' })], false],
   ['a failed increment', [finishedOperation('increment', 'not a number', 6)], false],

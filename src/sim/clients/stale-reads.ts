@@ -35,11 +35,15 @@ const FRAME_LOOKBACK = 200;
 
 /** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
 export function operationsAheadOf(
-  { clients: { closed: closedOperations } }: World,
+  { clients: { finishedOperations: closedOperations } }: World,
   read: ServedRead,
   lookback = Infinity,
 ): SimOperation[] {
-  const end = partitionPoint(0, closedOperations.length, (i) => closedOperations.items[i]!.returnedBy < read.invokedBy);
+  const end = partitionPoint(
+    0,
+    closedOperations.length,
+    (i) => closedOperations.items[i]!.returnEventId < read.invokedBy,
+  );
   const operationsAhead: SimOperation[] = [];
   for (let i = Math.max(0, end - lookback); i < end; i++) {
     const operation = closedOperations.items[i]!;
@@ -75,14 +79,18 @@ export function findStaleReadEvidence(
  * because only the server's log at that time shows which state such a response reflects.
  */
 export function isStale(world: World, operation: SimOperation): boolean {
-  // `way` is the read mode, which is null for a write.
-  if (operation.way === null || operation.outcome !== 'done') return false;
+  if (operation.readMode === null || operation.outcome !== 'done') return false;
   const evidence = findStaleReadEvidence(world, toServedRead(operation), { lookback: FRAME_LOOKBACK });
   return evidence !== null && evidence.latest.operation.remark !== 'repeated';
 }
 
 export function toServedRead(read: SimOperation): ServedRead {
-  return { key: String(read.command['key']), invokedBy: read.invokedBy, index: read.index, value: valueShown(read) };
+  return {
+    key: String(read.command['key']),
+    invokedBy: read.invokeEventId,
+    index: read.index,
+    value: valueShown(read),
+  };
 }
 
 const showsValue = ({ outcome, command, result }: SimOperation): boolean =>

@@ -1,7 +1,7 @@
 /** Generates the operations that clients send automatically. The run stores only the rates, not each operation. */
 import type { Command } from '../../raft/core/types.ts';
 import type { ClientSettingId, SettingId } from '../settings/settings.ts';
-import { DueKind, enqueue } from '../state/event-queue.ts';
+import { ScheduledKind, enqueue } from '../state/event-queue.ts';
 import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
@@ -18,10 +18,10 @@ const COUNTER_KEY = 'n';
  * Only a single client that doesn't read does so. Other clients run one operation at a time at random intervals, which
  * keeps the history readable.
  */
-export const isOpenLoop = ({ dials: settings }: World, client: SimClient): boolean =>
+export const isOpenLoop = ({ settings }: World, client: SimClient): boolean =>
   settings.clients === 1 && clientSetting(settings, client, 'readRate') === 0;
 
-const rateOf = ({ dials: settings }: World, client: SimClient): number =>
+const rateOf = ({ settings }: World, client: SimClient): number =>
   client.id > settings.clients
     ? 0
     : clientSetting(settings, client, 'writeRate') + clientSetting(settings, client, 'readRate');
@@ -32,44 +32,50 @@ const rateOf = ({ dials: settings }: World, client: SimClient): number =>
  */
 export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
   const rate = rateOf(world, client);
-  // `nextWork` is the sequence number of the queue entry for the next operation; -1 invalidates any earlier entry.
-  // `busyWith` is the operation that must finish first, or 0.
-  client.nextWork = -1;
-  if (rate === 0 || world.manual || client.busyWith !== 0) return;
+  // This invalidates the queue entry of any operation that was already scheduled.
+  client.nextWorkloadSeq = -1;
+  if (rate === 0 || world.isClockManual || client.awaitedOperationId !== 0) return;
   const meanInterval = Math.round(SECOND / rate);
   const interval = isOpenLoop(world, client)
     ? meanInterval
     : Math.round(meanInterval / 2) + drawClientRandomInt(world, client, meanInterval);
-  client.nextWork = world.seq++;
-  enqueue(world.queue, Math.max(world.now, since + interval), client.nextWork, DueKind.work, client.id, null);
+  client.nextWorkloadSeq = world.nextSeq++;
+  enqueue(
+    world.queue,
+    Math.max(world.now, since + interval),
+    client.nextWorkloadSeq,
+    ScheduledKind.workloadOperation,
+    client.id,
+    null,
+  );
 }
 
 export function ensureWorkload(world: World, client: SimClient, cause: EventId): void {
   // This event becomes the cause of each automatic operation.
-  client.worksSince = cause;
+  client.workloadStartEventId = cause;
   scheduleNextOperation(world, client, world.now);
 }
 
 /** Creates clients up to the configured number, and reschedules each one at its current rates. */
 export function ensureAllWorkloads(world: World, cause: EventId): void {
   const { all: allClients } = world.clients;
-  while (allClients.length < world.dials.clients) allClients.push(createClient(allClients.length + 1));
+  while (allClients.length < world.settings.clients) allClients.push(createClient(allClients.length + 1));
   for (const client of allClients) ensureWorkload(world, client, cause);
 }
 
 /** Applies a setting that was changed for all clients, replacing any per-client values. */
 export function applySettingToClients(world: World, id: SettingId): void {
   for (const client of world.clients.all) {
-    const { [id as ClientSettingId]: _removed, ...otherOverrides } = client.dials;
-    client.dials = otherOverrides;
+    const { [id as ClientSettingId]: _removed, ...otherOverrides } = client.settingOverrides;
+    client.settingOverrides = otherOverrides;
   }
   if (id === 'clients' || id === 'writeRate' || id === 'readRate') ensureAllWorkloads(world, world.events);
 }
 
 /** Returns the client with this id. If it doesn't exist yet, it is created along with all lower-numbered clients. */
 export function ensureClient(world: World, id: number): SimClient {
-  if (id > world.dials.clients) {
-    world.dials = { ...world.dials, clients: id };
+  if (id > world.settings.clients) {
+    world.settings = { ...world.settings, clients: id };
     ensureAllWorkloads(world, world.events);
   }
   return clientOf(world.clients, id);
@@ -77,9 +83,9 @@ export function ensureClient(world: World, id: number): SimClient {
 
 /** Returns the client's next command. Every write has a unique value, so a read shows which write it observed. */
 export function nextWorkloadCommand(world: World, client: SimClient): Command {
-  const { clients, dials: settings } = world;
-  const value = String(clients.nextOperation);
-  if (isOpenLoop(world, client)) return { op: 'set', key: KEYS[clients.nextOperation % KEYS.length]!, value };
+  const { clients, settings } = world;
+  const value = String(clients.nextOperationId);
+  if (isOpenLoop(world, client)) return { op: 'set', key: KEYS[clients.nextOperationId % KEYS.length]!, value };
   const keys = clientSetting(settings, client, 'retries') > 0 ? [...KEYS, COUNTER_KEY] : KEYS;
   const key = keys[drawClientRandomInt(world, client, keys.length - 1)]!;
   if (drawClientRandomInt(world, client, rateOf(world, client) - 1) < clientSetting(settings, client, 'readRate'))

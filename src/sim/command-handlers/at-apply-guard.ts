@@ -3,7 +3,7 @@
  * has an unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and
  * their majorities need not overlap.
  */
-import { changeIndexOf } from '../../raft/core/configuration.ts';
+import { latestConfigurationIndex } from '../../raft/core/configuration.ts';
 import type { Log } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { CommandRejection } from '../commands/rejections.ts';
@@ -25,7 +25,7 @@ export function atApplySwitchRejection(world: World): CommandRejection | null {
 /** A pending disk write or message could still give a server a configuration entry that it would then not use. */
 function switchOnRejection(world: World): CommandRejection | null {
   const writingNode = world.nodes.find((node) =>
-    node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
+    node.pendingWrites.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
   );
   if (writingNode !== undefined) return rejectCommand('membersUnsettled', { server: writingNode.id });
   for (const { to, body } of pendingMessages(world)) {
@@ -44,7 +44,7 @@ function switchOffRejection({ nodes }: World): CommandRejection | null {
   const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const deposedLeader = nodes.find(({ status, server: { persistent, volatile } }) => {
     const isLeader = status !== 'down' && volatile.role.name === 'leader';
-    return isLeader && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
+    return isLeader && persistent.currentTerm < newestTerm && latestConfigurationIndex(persistent.log) > 0;
   });
   return deposedLeader === undefined ? null : rejectCommand('staleLeader', { server: deposedLeader.id });
 }

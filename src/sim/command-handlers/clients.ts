@@ -26,13 +26,13 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
         ensureClient(world, client),
         { op: 'get', key },
         target,
-        isReadModeId(readMode) ? readMode : world.clients.reads,
+        isReadModeId(readMode) ? readMode : world.clients.readMode,
       );
     },
   },
   cutClient: {
     check: (world, { client = FIRST_CLIENT, servers }) => {
-      const disconnectedServers = world.clients.all[client - 1]?.cutFrom ?? [];
+      const disconnectedServers = world.clients.all[client - 1]?.disconnectedServers ?? [];
       // Reject the command if the client is already disconnected from exactly these servers.
       if (countDifferences(disconnectedServers, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
       return unknownServer(world, Math.max(1, ...servers));

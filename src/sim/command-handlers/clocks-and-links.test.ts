@@ -15,8 +15,10 @@ test('a flaky or slow link drops or delays messages in one direction until it is
   const measureLink = (sender: number) => {
     eventsDuring(world, 100);
     const arrivals = eventsDuring(world, 5000).filter(({ envelope }) => envelope?.from === sender);
-    const tenthsLost = Math.round((10 * arrivals.filter(({ lost }) => lost !== null).length) / arrivals.length);
-    return [tenthsLost, ...new Set(arrivals.map(({ at, since: sentAt }) => (at - sentAt) / MS))];
+    const tenthsLost = Math.round(
+      (10 * arrivals.filter(({ lossReason }) => lossReason !== null).length) / arrivals.length,
+    );
+    return [tenthsLost, ...new Set(arrivals.map(({ at, waitStartedAt: sentAt }) => (at - sentAt) / MS))];
   };
   executeCommand(world, 'flakyLink', { from, to, loss: 30 });
   executeCommand(world, 'slowLink', { from, to, by: 40 * MS });
@@ -30,12 +32,12 @@ test('a flaky or slow link drops or delays messages in one direction until it is
 
 test('a clock at half speed doubles the duration of timers, including running ones', () => {
   const world = settledWorld(runWith({}, 1));
-  const { heartbeat } = nodeOf(world, 1);
-  const remainingTime = heartbeat.deadline - world.now;
+  const { heartbeatTimer } = nodeOf(world, 1);
+  const remainingTime = heartbeatTimer.deadline - world.now;
   executeCommand(world, 'drift', { server: 1, rate: 50 });
-  expect(heartbeat.deadline - world.now).toBe(2 * remainingTime);
+  expect(heartbeatTimer.deadline - world.now).toBe(2 * remainingTime);
   takeEvent(world);
-  expect(heartbeat.deadline - world.now).toBe(2 * world.dials.heartbeatInterval);
+  expect(heartbeatTimer.deadline - world.now).toBe(2 * world.settings.heartbeatInterval);
 });
 
 test('timers are overdue after a stall, but not after a pause', () => {
@@ -45,7 +47,7 @@ test('timers are overdue after a stall, but not after a pause', () => {
     executeCommand(world, fault, { server });
     advanceTo(world, world.now + 1000 * MS);
     executeCommand(world, 'resume', { server });
-    return nodeOf(world, server).election.deadline === world.now;
+    return nodeOf(world, server).electionTimer.deadline === world.now;
   };
   expect([isOverdue('stall'), isOverdue('pause')]).toEqual([true, false]);
 });
@@ -59,7 +61,7 @@ test('disconnecting a client drops its messages in flight, but not those of othe
   executeCommand(world, 'healAll', {});
   executeCommand(world, 'write', { target, client: 2 });
   eventsDuring(world, 100);
-  expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
+  expect(toArray(world.clients.finishedOperations).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
 });
 
 test('disconnecting a client from an empty list of servers is not a fault', () => {

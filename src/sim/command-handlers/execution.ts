@@ -30,23 +30,23 @@ const HANDLERS: Readonly<Record<CommandName, CommandHandler>> = {
 export function executeCommand<Name extends CommandName>(world: World, name: Name, args: CommandInput<Name>): SimEvent {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) throw new Error(parsed.problem);
-  const { run, nextCommand } = world;
+  const { run, nextCommandIndex } = world;
   // `after` is the number of events that precede the command at the same instant.
   const command: RunCommand = { at: world.now, after: world.eventsAtNow, ...parsed.command };
-  world.run = { ...run, commands: run.commands.toSpliced(nextCommand, 0, command) };
+  world.run = { ...run, commands: run.commands.toSpliced(nextCommandIndex, 0, command) };
   executeNextCommand(world);
-  return world.draft;
+  return world.currentEvent;
 }
 
 /** Executes the run's next command, which `parseRun` or `executeCommand` has validated. */
 export function executeNextCommand(world: World): void {
-  const command = world.run.commands[world.nextCommand++]!;
+  const command = world.run.commands[world.nextCommandIndex++]!;
   const { name, args } = command;
   const draft = beginEvent(world);
   draft.command = command;
-  draft.refusal = commandRejection(world, name, args);
-  if (draft.refusal === null) HANDLERS[name].apply(world, args);
-  draft.marks |= marksOf(command, draft.refusal);
+  draft.rejection = commandRejection(world, name, args);
+  if (draft.rejection === null) HANDLERS[name].apply(world, args);
+  draft.marks |= marksOf(command, draft.rejection);
   finishEvent(world, 'command');
 }
 

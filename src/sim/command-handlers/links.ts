@@ -68,20 +68,22 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
       return linksToChange(world, sides).length === 0 ? rejectCommand('sidesAsTheyAre') : null;
     },
     apply: (world, { sides }) => {
-      for (const { from, to, crosses: crossesPartition } of linksToChange(world, sides)) {
+      for (const { from, to, crossesPartition } of linksToChange(world, sides)) {
         if (crossesPartition) cutLink(world, from, to);
         else openLink(world, from, to);
       }
     },
   },
   healAll: {
-    check: ({ cut, degradedLinks, clients }) =>
-      cut.includes(1) || degradedLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
+    check: ({ cutLinks, degradedLinks, clients }) =>
+      cutLinks.includes(1) ||
+      degradedLinks.length > 0 ||
+      clients.all.some(({ disconnectedServers }) => disconnectedServers.length > 0)
         ? null
         : rejectCommand('nothingIsCut'),
     apply: (world) => {
       for (const { id: from } of world.nodes) for (const { id: to } of world.nodes) restoreLink(world, from, to);
-      for (const client of world.clients.all) client.cutFrom = [];
+      for (const client of world.clients.all) client.disconnectedServers = [];
     },
   },
 };
@@ -89,11 +91,9 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
 function linksToChange(
   world: World,
   sides: readonly (readonly ServerId[])[],
-): { from: ServerId; to: ServerId; crosses: boolean }[] {
+): { from: ServerId; to: ServerId; crossesPartition: boolean }[] {
   const sideOf = (server: ServerId) => sides.findIndex((members) => members.includes(server));
   const ids = world.nodes.map((node) => node.id);
-  const links = ids.flatMap((from) => ids.map((to) => ({ from, to, crosses: sideOf(from) !== sideOf(to) })));
-  return links.filter(
-    ({ from, to, crosses: crossesPartition }) => from !== to && isCut(world, from, to) !== crossesPartition,
-  );
+  const links = ids.flatMap((from) => ids.map((to) => ({ from, to, crossesPartition: sideOf(from) !== sideOf(to) })));
+  return links.filter(({ from, to, crossesPartition }) => from !== to && isCut(world, from, to) !== crossesPartition);
 }

@@ -32,8 +32,8 @@ const wait = (world: World, ms: number): void => void advanceTo(world, world.now
 function tryCommand(world: World, name: CommandName, args: CommandArgs = {}): string {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) return parsed.problem;
-  const { refusal } = executeCommand(world, parsed.command.name, parsed.command.args);
-  return refusal === null ? '' : commandRejectionText(refusal);
+  const { rejection } = executeCommand(world, parsed.command.name, parsed.command.args);
+  return rejection === null ? '' : commandRejectionText(rejection);
 }
 
 /** Returns a server that is not the leader. */
@@ -162,7 +162,7 @@ describe('a membership command is rejected with an explanation', () => {
     ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
   ])('if no leader can be elected because two of three servers are %s', (_, name, argumentSets) => {
     const stuckWorld = settledWorld(defaultRun(1, 3, 'etcd'));
-    for (const args of argumentSets) expect(executeCommand(stuckWorld, name, args).refusal).toBeNull();
+    for (const args of argumentSets) expect(executeCommand(stuckWorld, name, args).rejection).toBeNull();
     advanceTo(stuckWorld, stuckWorld.now + 2_000_000);
     for (const problem of [
       tryCommand(stuckWorld, 'addServer'),
@@ -273,7 +273,7 @@ test('original and added servers that lose their disks restart with their initia
   // The leader never lowers matchIndex, so it can't resend the lost entries. Such a server must be replaced.
   write(world, 'x', '1');
   wait(world, 1000);
-  expect(world.nodes[originalServer - 1]!.machine.applied).toBe(0);
+  expect(world.nodes[originalServer - 1]!.stateMachine.lastApplied).toBe(0);
   tryCommand(world, 'replaceServer', { server: originalServer });
   wait(world, 2000);
   expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== originalServer));

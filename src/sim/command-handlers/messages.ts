@@ -29,7 +29,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
       (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
     apply: (world, { message, by: delay }) => {
       const envelope = messageInFlight(world, message)!;
-      world.draft.envelope = envelope;
+      world.currentEvent.envelope = envelope;
       rescheduleMessage(world, envelope, envelope.deliverAt + delay);
     },
   },
@@ -37,7 +37,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     check: (world, { message }) => notInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
-      world.draft.envelope = envelope;
+      world.currentEvent.envelope = envelope;
       sendDuplicate(world, envelope);
       if (envelope.body.type === 'ClientRequest') markDuplicated(world, envelope.body.request);
     },
@@ -48,21 +48,21 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
       (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
-      world.draft.envelope = envelope;
+      world.currentEvent.envelope = envelope;
       rescheduleMessage(world, envelope, Infinity);
     },
   },
   release: {
     check: (world, { message }) => {
-      if (world.manual) return rejectCommand('manualClock');
+      if (world.isClockManual) return rejectCommand('manualClock');
       const rejection = notInFlight(world, message);
       if (rejection !== null) return rejection;
       return messageInFlight(world, message)!.fate === 'held' ? null : rejectCommand('messageIsNotHeld', { message });
     },
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
-      world.draft.envelope = envelope;
-      rescheduleMessage(world, envelope, world.now + world.dials.latency);
+      world.currentEvent.envelope = envelope;
+      rescheduleMessage(world, envelope, world.now + world.settings.latency);
     },
   },
 };

@@ -28,13 +28,13 @@ export function unknownLink(world: World, from: ServerId, to: ServerId): Command
 export function notRunning(world: World, server: ServerId): CommandRejection | null {
   const unknown = unknownServer(world, server);
   if (unknown !== null) return unknown;
-  const { status, booted } = nodeOf(world, server);
-  if (!booted) return rejectCommand('notStarted', { server });
+  const { status, hasBooted } = nodeOf(world, server);
+  if (!hasBooted) return rejectCommand('notStarted', { server });
   if (status === 'down') return rejectCommand('serverIsDown', { server });
   return status === 'paused' ? rejectCommand('serverIsPaused', { server }) : null;
 }
 
 export function notInFlight(world: World, message: MessageId): CommandRejection | null {
-  if (message >= world.nextMessage) return rejectCommand('messageUnknown', { message });
+  if (message >= world.nextMessageId) return rejectCommand('messageUnknown', { message });
   return messageInFlight(world, message) === null ? rejectCommand('messageGone', { message }) : null;
 }

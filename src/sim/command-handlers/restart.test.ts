@@ -71,7 +71,7 @@ describe('a voter that loses persistent state', () => {
     const world = createWorld({ ...run, options: { ...run.options, noop: false } });
     advanceTo(world, 0);
     const deliver = (from: number, to: number) => {
-      const message = world.held.find((heldMessage) => heldMessage.from === from && heldMessage.to === to);
+      const message = world.heldMessages.find((heldMessage) => heldMessage.from === from && heldMessage.to === to);
       if (message !== undefined) executeCommand(world, 'deliver', { message: message.id });
     };
     const exchange = (a: number, b: number) => {
@@ -110,7 +110,7 @@ describe('a voter that loses persistent state', () => {
       elect(1);
       exchange(1, 2);
       write(world, 'x', '1', 1);
-      const request = world.held.find(({ body }) => body.type === 'ClientRequest')!;
+      const request = world.heldMessages.find(({ body }) => body.type === 'ClientRequest')!;
       executeCommand(world, 'deliver', { message: request.id });
       exchange(1, 2);
       restart(lose);

@@ -1,7 +1,7 @@
 /** Executes the commands that apply to one server: its process, timers, disk and clock. */
 import { configurationOf, isVoterIn } from '../../raft/core/configuration.ts';
 import { lastIndex, truncate } from '../../raft/core/log.ts';
-import { freshPersistent, persistentOf } from '../../raft/core/state.ts';
+import { initialPersistentState, createPersistentState } from '../../raft/core/state.ts';
 import { NOBODY, type Persistent, type ServerId } from '../../raft/core/types.ts';
 import { bootNewServer } from '../../raft/persistence/recovery.ts';
 import type { SERVER_COMMANDS } from '../commands/servers.ts';
@@ -10,7 +10,7 @@ import { compactServerLog, stepServer } from '../engine/raft-driver.ts';
 import { setClockRate } from '../engine/server-clock.ts';
 import { dropTimers, freezeTimers, thawTimers } from '../engine/timers.ts';
 import { setEventServer } from '../state/event-draft.ts';
-import { DueKind, enqueue, FROM_INBOX } from '../state/event-queue.ts';
+import { ScheduledKind, enqueue, FROM_INBOX } from '../state/event-queue.ts';
 import { EMPTY_STATE_MACHINE, stateMachineAt } from '../state/state-machine.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
@@ -28,15 +28,15 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.status = 'down';
       node.statusChangedAt = world.now;
       // This cancels the boot event of a server that crashes before its first start.
-      node.booted = true;
-      node.writes = [];
+      node.hasBooted = true;
+      node.pendingWrites = [];
       // This invalidates the queue entry that would have completed the oldest write.
-      node.writeSeq = -1;
-      node.held = [];
+      node.oldestWriteSeq = -1;
+      node.sendsAwaitingDisk = [];
       node.inbox = [];
       node.writeNotifications = [];
       node.requests = [];
-      node.stalled = false;
+      node.isPausedWithClockRunning = false;
       dropTimers(node);
     },
   },
@@ -50,12 +50,12 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.status = 'up';
       node.statusChangedAt = world.now;
       node.durable = lose === 'all' ? emptyDisk(world, server) : damagedDisk(node.durable, lose);
-      world.guaranteesVoid ||= lose !== 'none';
+      world.hasLostSafetyGuarantees ||= lose !== 'none';
       // Write numbers continue. All earlier writes count as done, so that nothing waits for one that was lost.
       const { id, volatile } = node.server;
-      node.durableWrite = volatile.writes.issued;
+      node.lastDurableWriteId = volatile.writes.issued;
       node.server = { id, persistent: node.durable, volatile };
-      node.machine = EMPTY_STATE_MACHINE;
+      node.stateMachine = EMPTY_STATE_MACHINE;
       stepServer(world, node, { type: 'restart' });
     },
   },
@@ -70,23 +70,25 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
-      const { stalled, statusChangedAt: pausedAt } = node;
-      setClockRate(world, node, node.clock.rate);
-      node.stalled = false;
+      const { isPausedWithClockRunning, statusChangedAt: pausedAt } = node;
+      setClockRate(world, node, node.clock.ratePercent);
+      node.isPausedWithClockRunning = false;
       node.status = 'up';
       node.statusChangedAt = world.now;
       // Queue the inbox first, so that it is handled before a timer that is already due.
       for (const { envelope, write } of node.inbox) {
-        const seq = world.seq++;
-        if (envelope !== null) enqueue(world.queue, world.now, seq, DueKind.message, FROM_INBOX, envelope);
+        const seq = world.nextSeq++;
+        if (envelope !== null) enqueue(world.queue, world.now, seq, ScheduledKind.message, FROM_INBOX, envelope);
         if (write !== null) {
           node.writeNotifications.push({ seq, write });
-          enqueue(world.queue, world.now, seq, DueKind.report, server, null);
+          enqueue(world.queue, world.now, seq, ScheduledKind.writeNotification, server, null);
         }
       }
       node.inbox = [];
       // After a stall, the pause counts against the timers, because the clock kept running.
-      thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - pausedAt)) : remaining));
+      thawTimers(world, node, (remaining) =>
+        isPausedWithClockRunning ? Math.max(0, remaining - (world.now - pausedAt)) : remaining,
+      );
     },
   },
   timeout: {
@@ -116,7 +118,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   completeWrite: {
     check: (world, { server }) =>
       unknownServer(world, server) ??
-      (nodeOf(world, server).writes.length === 0 ? rejectCommand('nothingToWrite', { server }) : null),
+      (nodeOf(world, server).pendingWrites.length === 0 ? rejectCommand('nothingToWrite', { server }) : null),
     apply: (world, { server }) => {
       finishWrite(world, nodeOf(world, server));
     },
@@ -125,12 +127,12 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server, upTo }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      const { machine, server: raftServer } = nodeOf(world, server);
+      const { stateMachine, server: raftServer } = nodeOf(world, server);
       const { base: snapshotBase } = raftServer.persistent.log;
-      const { applied } = machine;
-      if (upTo > applied) return rejectCommand('notApplied', { server, index: upTo, applied });
+      const { lastApplied } = stateMachine;
+      if (upTo > lastApplied) return rejectCommand('notApplied', { server, index: upTo, applied: lastApplied });
       // An `upTo` of 0 means all applied entries.
-      const lastIncludedIndex = upTo || applied;
+      const lastIncludedIndex = upTo || lastApplied;
       return lastIncludedIndex > snapshotBase.index
         ? null
         : rejectCommand('nothingToCompact', { server, index: lastIncludedIndex, last: snapshotBase.index });
@@ -138,7 +140,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     apply: (world, { server, upTo }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
-      compactServerLog(world, node, upTo === 0 ? node.machine : stateMachineAt(node.server.persistent.log, upTo));
+      compactServerLog(world, node, upTo === 0 ? node.stateMachine : stateMachineAt(node.server.persistent.log, upTo));
     },
   },
   transfer: {
@@ -173,12 +175,15 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       fireTimer(world, nodeOf(world, server), 'election');
     },
   },
+  // Expires the timer for the minimum election timeout.
   silence: {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      // The `silence` timer measures the minimum election timeout. Its deadline is Infinity unless it is running.
-      return nodeOf(world, server).silence.deadline === Infinity ? rejectCommand('waitsForNobody', { server }) : null;
+      // A timer's deadline is Infinity unless it is running.
+      return nodeOf(world, server).minElectionTimer.deadline === Infinity
+        ? rejectCommand('waitsForNobody', { server })
+        : null;
     },
     apply: (world, { server }) => {
       fireTimer(world, nodeOf(world, server), 'silence');
@@ -188,16 +193,16 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => notRunning(world, server),
     apply: (world, { server }) => {
       pauseServer(world, server);
-      nodeOf(world, server).stalled = true;
+      nodeOf(world, server).isPausedWithClockRunning = true;
     },
   },
   drift: {
     check: (world, { server, rate }) =>
       notRunning(world, server) ??
-      (nodeOf(world, server).clock.rate === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
+      (nodeOf(world, server).clock.ratePercent === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
     apply: (world, { server, rate }) => {
       const node = nodeOf(world, server);
-      const previousRate = node.clock.rate;
+      const previousRate = node.clock.ratePercent;
       setEventServer(world, node);
       freezeTimers(world, node);
       setClockRate(world, node, rate);
@@ -219,18 +224,18 @@ function pauseServer(world: World, server: ServerId): void {
  * was added later has no configuration.
  */
 const emptyDisk = ({ run }: World, server: ServerId): Persistent =>
-  server > run.options.servers ? bootNewServer(server).persistent : freshPersistent();
+  server > run.options.servers ? bootNewServer(server).persistent : initialPersistentState();
 
 /** The disk after it has lost part of its contents, which Raft does not tolerate (PS-6). */
 function damagedDisk(durable: Persistent, lose: string): Persistent {
   const { currentTerm, votedFor, log } = durable;
   switch (lose) {
     case 'vote':
-      return persistentOf(currentTerm, NOBODY, log);
+      return createPersistentState(currentTerm, NOBODY, log);
     case 'term':
-      return persistentOf(0, NOBODY, log);
+      return createPersistentState(0, NOBODY, log);
     case 'logtail':
-      return persistentOf(currentTerm, votedFor, truncate(log, Math.max(log.base.index, lastIndex(log) - 1)));
+      return createPersistentState(currentTerm, votedFor, truncate(log, Math.max(log.base.index, lastIndex(log) - 1)));
     default:
       return durable;
   }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/client-history.ts';
 import { advance, type History, issueCommand } from '../../history/index.ts';
-import { get, scriptedHistory, playScript, set, type ScriptStep } from '../../history/testing/scripted-runs.ts';
+import { readX, scriptedHistory, playScript, writeX, type ScriptStep } from '../../history/testing/scripted-runs.ts';
 import type { OptionId } from '../settings/options.ts';
 
 const setOption = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption', { option: id, state }];
@@ -10,8 +10,8 @@ const setOption = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption
 describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
   function historyAtElection(): History {
-    // `way` is the read mode. A number waits that many milliseconds, and `set` takes a value, a server and a client.
-    const history = scriptedHistory([['setReads', { way: 'lease' }], set('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
+    // `way` is the read mode. A number waits that many milliseconds, and `writeX` takes a value, a server and a client.
+    const history = scriptedHistory([['setReads', { way: 'lease' }], writeX('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
     while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
     return history;
   }
@@ -21,14 +21,14 @@ describe('switching leases back on', () => {
       setOption('stickiness', 'off'),
       ['partition', { sides: [[1]] }],
       20,
-      set('2', 2, 2),
+      writeX('2', 2, 2),
       40,
       setOption('stickiness', 'on'),
-      get('lease', 1),
+      readX('lease', 1),
       20,
     ]);
-    const { operations, recorded } = clientHistory(history.world);
-    expect(checkHistory(recorded).kind).toBe('linearizable');
+    const { operations, checkerOperations } = clientHistory(history.world);
+    expect(checkHistory(checkerOperations).kind).toBe('linearizable');
     expect(operations.map(({ outcome }) => outcome)).toEqual(['done', 'done', 'pending']);
   });
 
@@ -41,7 +41,7 @@ describe('switching leases back on', () => {
       100,
     ]);
     issueCommand(history, 'partition', { sides: [[1]] });
-    playScript(history, [get('lease', 1), 20]);
+    playScript(history, [readX('lease', 1), 20]);
     expect(clientHistory(history.world).operations).toMatchObject([{ outcome: 'done' }]);
   });
 });

@@ -1,10 +1,10 @@
 /** Executes the commands that change settings, options and rules during a run. */
 import { NOBODY } from '../../raft/core/types.ts';
-import { conflictingMutant, rulesWith, sortMutants } from '../../raft/mutants/index.ts';
+import { conflictingDisabledRule, rulesWith, sortDisabledRules } from '../../raft/mutants/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
 import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
-import { mutantName, type SETTING_COMMANDS } from '../commands/settings.ts';
+import { disabledRuleName, type SETTING_COMMANDS } from '../commands/settings.ts';
 import { switchToAutoClock, switchToManualClock } from '../engine/manual-clock.ts';
 import { serverTime } from '../engine/server-clock.ts';
 import { clearTimer, isTimerRunning, setTimer } from '../engine/timers.ts';
@@ -31,18 +31,18 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setDial: {
     check: (world, { dial: settingId, value }) => {
       const { label } = findSetting(settingId)!;
-      const hasNoOverrides = !world.clients.all.some(({ dials }) => settingId in dials);
-      if (hasNoOverrides && world.dials[settingId] === value) {
+      const hasNoOverrides = !world.clients.all.some(({ settingOverrides }) => settingId in settingOverrides);
+      if (hasNoOverrides && world.settings[settingId] === value) {
         return rejectCommand('dialStandsThere', {
           dial: label.toLowerCase(),
           value: formatSetting(findSetting(settingId)!, value),
         });
       }
-      const problem = settingsProblem({ ...world.dials, [settingId]: value });
+      const problem = settingsProblem({ ...world.settings, [settingId]: value });
       return problem === null ? null : rejectCommand('outOfRange', { problem });
     },
     apply: (world, { dial: settingId, value }) => {
-      world.dials = { ...world.dials, [settingId]: value };
+      world.settings = { ...world.settings, [settingId]: value };
       applySettingToClients(world, settingId);
     },
   },
@@ -50,12 +50,13 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     check: () => null,
     apply: (world, { client: id = FIRST_CLIENT, dial: settingId, value }) => {
       const client = ensureClient(world, id);
-      client.dials = { ...client.dials, [settingId]: value };
+      client.settingOverrides = { ...client.settingOverrides, [settingId]: value };
       ensureWorkload(world, client, world.events);
     },
   },
   setClock: {
-    check: (world, { clock }) => (world.manual === (clock === 'manual') ? rejectCommand('clockIsSo', { clock }) : null),
+    check: (world, { clock }) =>
+      world.isClockManual === (clock === 'manual') ? rejectCommand('clockIsSo', { clock }) : null,
     apply: (world, { clock }) => {
       if (clock === 'manual') switchToManualClock(world);
       else switchToAutoClock(world);
@@ -79,40 +80,40 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const currentValues = optionValuesOf(world);
       if (matchesPreset(currentValues, targetPreset))
         return rejectCommand('presetIsSo', { preset: targetPreset.label });
-      return targetPreset.switches.membersAtApply === currentValues.membersAtApply
+      return targetPreset.optionValues.membersAtApply === currentValues.membersAtApply
         ? null
         : atApplySwitchRejection(world);
     },
     apply: (world, { preset }) => {
-      switchOptions(world, presetNamed(preset).switches);
+      switchOptions(world, presetNamed(preset).optionValues);
     },
   },
   setReads: {
     check: ({ clients, options }, { way: mode }) => {
       const requiredOptions = Object.keys(optionsRequiredBy(mode)) as OptionId[];
-      const isUnchanged = clients.reads === mode && requiredOptions.every((id) => options[id] === true);
+      const isUnchanged = clients.readMode === mode && requiredOptions.every((id) => options[id] === true);
       return isUnchanged ? rejectCommand('readsAreSo', { mode: readModeOf(mode).label }) : null;
     },
     apply: (world, { way: mode }) => {
-      world.clients.reads = mode;
+      world.clients.readMode = mode;
       switchOptions(world, optionsRequiredBy(mode));
     },
   },
   setRule: {
-    check: ({ unsafe: brokenRules }, { rule, state }) => {
-      if (brokenRules.includes(rule) === (state === 'off'))
-        return rejectCommand('ruleIsSo', { rule: mutantName(rule), state });
-      const conflictingRule = state === 'off' ? conflictingMutant(rule, brokenRules) : undefined;
+    check: ({ disabledRules }, { rule, state }) => {
+      if (disabledRules.includes(rule) === (state === 'off'))
+        return rejectCommand('ruleIsSo', { rule: disabledRuleName(rule), state });
+      const conflictingRule = state === 'off' ? conflictingDisabledRule(rule, disabledRules) : undefined;
       return conflictingRule === undefined
         ? null
-        : rejectCommand('ruleHasRival', { rule: mutantName(conflictingRule) });
+        : rejectCommand('ruleHasRival', { rule: disabledRuleName(conflictingRule) });
     },
-    /** Switching the last rule back on restores the paper's rules. Only `world.guaranteesVoid` records that one was off. */
+    /** Turning the last rule back on restores the paper's rules, but not the safety guarantees. */
     apply: (world, { rule, state }) => {
-      const otherBrokenRules = world.unsafe.filter((other) => other !== rule);
-      world.guaranteesVoid ||= state === 'off';
-      world.unsafe = state === 'off' ? sortMutants([...otherBrokenRules, rule]) : otherBrokenRules;
-      world.options = { ...world.options, rules: rulesWith(world.unsafe) };
+      const otherDisabledRules = world.disabledRules.filter((other) => other !== rule);
+      world.hasLostSafetyGuarantees ||= state === 'off';
+      world.disabledRules = state === 'off' ? sortDisabledRules([...otherDisabledRules, rule]) : otherDisabledRules;
+      world.options = { ...world.options, rules: rulesWith(world.disabledRules) };
     },
   },
 };

@@ -7,8 +7,8 @@ test('rejects an impossible leadership transfer with the reason', () => {
   const leader = leaderOf(world);
   const to = followerOf(world);
   const tryTransfer = (args: { server: number; to: number }) => {
-    const { refusal } = executeCommand(world, 'transfer', args);
-    return refusal === null ? '' : commandRejectionText(refusal);
+    const { rejection } = executeCommand(world, 'transfer', args);
+    return rejection === null ? '' : commandRejectionText(rejection);
   };
   expect(tryTransfer({ server: leader, to: 9 })).toBe('There is no S9: this cluster has servers S1 to S5.');
   expect(tryTransfer({ server: to, to: leader })).toBe(`S${to} is not a leader, so it can’t transfer leadership.`);
@@ -18,5 +18,5 @@ test('rejects an impossible leadership transfer with the reason', () => {
   expect(tryTransfer({ server: leader, to })).toBe('');
   expect(tryTransfer({ server: leader, to })).toBe(`S${leader} is already transferring leadership to S${to}.`);
   // The leader's timer runs during a transfer, but a quorum check still requires CheckQuorum.
-  expect(executeCommand(world, 'checkQuorum', { server: leader }).refusal?.reason).toBe('checksNothing');
+  expect(executeCommand(world, 'checkQuorum', { server: leader }).rejection?.reason).toBe('checksNothing');
 });

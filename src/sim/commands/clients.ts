@@ -25,7 +25,7 @@ export const CLIENT_COMMANDS = [
     id: 'write',
     label: 'Write',
     subject: 'client',
-    key: 'W',
+    shortcut: 'W',
     params: [
       { name: 'op', type: 'choice', label: 'Operation', choices: ['set', 'delete', 'increment'], default: 'set' },
       KEY_PARAM,
@@ -42,8 +42,7 @@ export const CLIENT_COMMANDS = [
         name: 'target',
         type: 'target',
         label: 'Target server',
-        // What the value 0 means.
-        zero: 'the server that the client believes is the leader',
+        meaningOfZero: 'the server that the client believes is the leader',
       },
       CLIENT_PARAM,
     ],
@@ -60,12 +59,12 @@ export const CLIENT_COMMANDS = [
     id: 'read',
     label: 'Read',
     subject: 'client',
-    key: 'R',
+    shortcut: 'R',
     params: [
       KEY_PARAM,
       // The released name `way` means the read mode. `usual` selects the current mode of all clients (`setReads`).
       { name: 'way', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
-      { name: 'target', type: 'target', label: 'Target server', zero: 'a server that the client chooses' },
+      { name: 'target', type: 'target', label: 'Target server', meaningOfZero: 'a server that the client chooses' },
       CLIENT_PARAM,
     ],
     help: 'A client requests the value of a key. The read mode determines whether the result can be stale.',
@@ -79,8 +78,8 @@ export const CLIENT_COMMANDS = [
     id: 'cutClient',
     label: 'Disconnect a client',
     subject: 'client',
-    key: '',
-    fault: true,
+    shortcut: '',
+    isFault: true,
     params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Servers', mayBeEmpty: true }],
     // With an empty list, the command reconnects the client, so it is not a fault.
     heals: ({ servers }) => servers.length === 0,

@@ -21,7 +21,7 @@ import {
 import { randomArgs } from '../random-runs/random-commands.ts';
 import { createRandomSource } from '../random-runs/random-source.ts';
 import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
-import { busyHistory } from '../../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../../history/testing/random-histories.ts';
 import { MS } from '../util/time.ts';
 
 describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (definition) => {
@@ -37,14 +37,14 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
 
   test('accepts any valid arguments and can be executed in random worlds', () => {
     for (let seed = 1; seed <= 8; seed++) {
-      const { world } = busyHistory(seed, 20);
+      const { world } = randomCommandHistory(seed, 20);
       const args = randomArgs(world, definition, random);
       expect(parseCommand({ name: definition.id, args })).toEqual({ ok: true, command: { name: definition.id, args } });
       const expectedRejection = commandRejection(world, definition.id, args);
       const event = executeCommand(world, definition.id, args);
       expect(event.kind).toBe('command');
-      if (event.refusal !== null) expect(commandRejectionText(event.refusal)).toMatch(/^[A-Z].*\.$/);
-      expect(event.refusal).toEqual(expectedRejection);
+      if (event.rejection !== null) expect(commandRejectionText(event.rejection)).toMatch(/^[A-Z].*\.$/);
+      expect(event.rejection).toEqual(expectedRejection);
     }
   });
 
@@ -59,13 +59,15 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
 
 test('command ids are unique, and only opposite commands share a keyboard shortcut', () => {
   expect(new Set(COMMANDS.map(({ id }) => id)).size).toBe(COMMANDS.length);
-  const keys = COMMANDS.filter(({ key }) => key !== '').map(({ key, subject }) => `${subject} ${key}`);
+  const keys = COMMANDS.filter(({ shortcut }) => shortcut !== '').map(
+    ({ shortcut, subject }) => `${subject} ${shortcut}`,
+  );
   // C crashes or restarts, P pauses or resumes, whichever is possible.
   expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual(['server C', 'server P']);
 });
 
 test('marks destructive commands as faults, other and rejected commands as actions, and writes as neither', () => {
-  const faults = COMMANDS.filter((command: CommandDefinition) => command.fault === true).map(({ id }) => id);
+  const faults = COMMANDS.filter((command: CommandDefinition) => command.isFault === true).map(({ id }) => id);
   expect(faults).toEqual(expect.arrayContaining(['crash', 'pause', 'cut', 'partition', 'drop', 'delay', 'hold']));
   for (const harmlessCommand of ['restart', 'resume', 'healAll', 'deliver', 'write'])
     expect(faults).not.toContain(harmlessCommand);
@@ -83,11 +85,11 @@ test('marks destructive commands as faults, other and rejected commands as actio
 test('reports the loss of volatile state (PS-4) on a restart, but not on the first start', () => {
   const world = createWorld(defaultRun(1, 3));
   const bootEvents = [1, 2, 3].map(() => takeEvent(world)!);
-  expect(bootEvents.map(({ kind, fired }) => [kind, fired.map(({ rule }) => rule)])).toEqual(
+  expect(bootEvents.map(({ kind, firedRules }) => [kind, firedRules.map(({ rule }) => rule)])).toEqual(
     Array(3).fill(['boot', ['RO-1']]),
   );
   executeCommand(world, 'crash', { server: 2 });
-  expect(executeCommand(world, 'restart', { server: 2 }).fired.map(({ rule }) => rule)).toEqual(['PS-4', 'RO-1']);
+  expect(executeCommand(world, 'restart', { server: 2 }).firedRules.map(({ rule }) => rule)).toEqual(['PS-4', 'RO-1']);
 });
 
 test('a command names its message by type, sender and recipient', () => {
@@ -155,8 +157,8 @@ describe('invalid arguments', () => {
 
 describe('a rejected command', () => {
   const rejectionText = (name: CommandName, args: Record<string, number | string>): string => {
-    const { refusal } = executeCommand(settledWorld(), name, args);
-    return refusal === null ? '' : commandRejectionText(refusal);
+    const { rejection } = executeCommand(settledWorld(), name, args);
+    return rejection === null ? '' : commandRejectionText(rejection);
   };
 
   test.each<[CommandName, Record<string, number | string>, string]>([
@@ -182,7 +184,7 @@ describe('a rejected command', () => {
     executeCommand(world, 'crash', { server: 9 });
     write(world, 'x', '1');
     advanceTo(world, world.now + 1000 * MS);
-    expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
+    expect(world.nodes.map(({ stateMachine }) => stateMachine.values)).toEqual(Array(5).fill(['1']));
   });
 });
 
@@ -198,14 +200,14 @@ describe('server commands', () => {
     expect(node.status).toBe('down');
     const { after } = executeCommand(world, 'restart', { server });
     expect(after!.persistent).toEqual(persistent);
-    expect([after!.volatile.commitIndex, after!.volatile.lastApplied, node.machine.keys]).toEqual([0, 0, []]);
+    expect([after!.volatile.commitIndex, after!.volatile.lastApplied, node.stateMachine.keys]).toEqual([0, 0, []]);
     advanceTo(world, world.now + 500 * MS);
-    expect([node.server.volatile.commitIndex, node.machine.values]).toEqual([volatile.commitIndex, ['1']]);
+    expect([node.server.volatile.commitIndex, node.stateMachine.values]).toEqual([volatile.commitIndex, ['1']]);
     // The restarted server rebuilt its state machine separately, but now shares one object with the other servers
     // again.
     write(world, 'x', '2');
     advanceTo(world, world.now + 500 * MS);
-    expect(new Set(world.nodes.map(({ machine }) => machine)).size).toBe(1);
+    expect(new Set(world.nodes.map(({ stateMachine }) => stateMachine)).size).toBe(1);
   });
 
   test('a crash loses unfinished disk writes and the messages that were waiting for them', () => {
@@ -219,39 +221,39 @@ describe('server commands', () => {
     advanceTo(world, world.now + 20 * MS);
     const node = world.nodes[leader - 1]!;
     expect([node.server.persistent.log.length, node.durable.log.length]).toEqual([log.length + 1, log.length]);
-    expect(node.writes.length).toBe(1);
+    expect(node.pendingWrites.length).toBe(1);
     executeCommand(world, 'crash', { server: leader });
     executeCommand(world, 'restart', { server: leader });
     expect(node.server.persistent.log.length).toBe(log.length);
-    expect([node.writes.length, node.held.length]).toEqual([0, 0]);
+    expect([node.pendingWrites.length, node.sendsAwaitingDisk.length]).toEqual([0, 0]);
   });
 
   test('a pause freezes the timer and queues messages, which are handled in order on resume', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const node = world.nodes[server - 1]!;
-    const remainingTime = node.election.deadline - world.now;
+    const remainingTime = node.electionTimer.deadline - world.now;
     executeCommand(world, 'pause', { server });
     advanceTo(world, world.now + 400 * MS);
     const queuedMessageIds = node.inbox.map(({ envelope }) => envelope!.id);
     expect(queuedMessageIds.length).toBeGreaterThan(2);
     executeCommand(world, 'resume', { server });
-    expect(node.election.deadline - world.now).toBe(remainingTime);
+    expect(node.electionTimer.deadline - world.now).toBe(remainingTime);
     const deliveryEvents = queuedMessageIds.map(() => takeEvent(world)!);
     expect(deliveryEvents.map(({ envelope, at }) => [envelope!.id, at])).toEqual(
       queuedMessageIds.map((id) => [id, world.now]),
     );
-    expect(deliveryEvents.every(({ fired }) => fired.length > 0)).toBe(true);
+    expect(deliveryEvents.every(({ firedRules }) => firedRules.length > 0)).toBe(true);
   });
 
   test('a server that has not started can crash, but cannot pause or time out', () => {
     const world = createWorld(runWith({ diskLatency: MS }));
     for (const name of ['pause', 'timeout', 'heartbeat'] as const)
-      expect(executeCommand(world, name, { server: 1 }).refusal).toEqual({
+      expect(executeCommand(world, name, { server: 1 }).rejection).toEqual({
         reason: 'notStarted',
         facts: { server: 1 },
       });
-    expect(executeCommand(world, 'crash', { server: 2 }).refusal).toBeNull();
+    expect(executeCommand(world, 'crash', { server: 2 }).rejection).toBeNull();
     advanceTo(world, 1000 * MS);
     expect(world.nodes[1]!.status).toBe('down');
     expect(leaderOf(world)).toBeGreaterThan(0);
@@ -261,9 +263,12 @@ describe('server commands', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const event = executeCommand(world, 'timeout', { server });
-    // `sent` is the number of messages that the event sent.
-    expect([event.timer, event.after!.volatile.role.name, event.sent]).toEqual(['election', 'candidate', 4]);
-    expect(executeCommand(world, 'timeout', { server: leaderOf(world) }).refusal?.reason).toBe('leaderHasNoTimer');
+    expect([event.timer, event.after!.volatile.role.name, event.sentMessageCount]).toEqual([
+      'election',
+      'candidate',
+      4,
+    ]);
+    expect(executeCommand(world, 'timeout', { server: leaderOf(world) }).rejection?.reason).toBe('leaderHasNoTimer');
   });
 });
 
@@ -276,11 +281,11 @@ test('under the manual clock, events happen only through commands', () => {
     return executeCommand(world, name, args);
   };
   executeNext('timeout', { server: 1 });
-  const [requestToS2] = world.held;
+  const [requestToS2] = world.heldMessages;
   expect([requestToS2!.to, requestToS2!.deliverAt]).toEqual([2, Infinity]);
   executeNext('deliver', { message: requestToS2!.id });
-  const vote = world.held.find(({ to }) => to === 1)!;
+  const vote = world.heldMessages.find(({ to }) => to === 1)!;
   expect(executeNext('deliver', { message: vote.id }).after!.volatile.role.name).toBe('leader');
-  expect(executeNext('heartbeat', { server: 1 }).sent).toBe(2);
-  expect(executeNext('release', { message: world.held[0]!.id }).refusal?.reason).toBe('manualClock');
+  expect(executeNext('heartbeat', { server: 1 }).sentMessageCount).toBe(2);
+  expect(executeNext('release', { message: world.heldMessages[0]!.id }).rejection?.reason).toBe('manualClock');
 });

@@ -8,7 +8,7 @@ import type { ArgsOf, CommandArgs, CommandParam } from './params.ts';
 /** The kind of object that a command applies to, which decides the menus that offer it. `dial` means a setting. */
 export type CommandSubject =
   | 'server'
-  | 'members'
+  | 'membership'
   | 'link'
   | 'message'
   | 'network'
@@ -25,24 +25,20 @@ export interface CommandTarget {
   readonly server?: {
     readonly status: 'up' | 'down' | 'paused';
     readonly role: RoleName;
-    readonly writesUnderWay: number;
+    readonly pendingWriteCount: number;
     readonly lastApplied: Index;
     /** The last index that its snapshot covers; 0 without a snapshot. */
     readonly snapshotIndex: Index;
     /** Indexed by server id; empty unless the server is a leader. */
     readonly nextIndex: readonly Index[];
     /** The servers that have replied to this leader since its last quorum check; absent without CheckQuorum. */
-    readonly heard?: readonly ServerId[];
+    readonly respondedServers?: readonly ServerId[];
     /** Whether this follower heard from a leader within the minimum election timeout. */
-    readonly hearsLeader?: boolean;
+    readonly hasRecentLeaderContact?: boolean;
     /** Its membership status; absent for a voter. */
-    readonly standing?: 'outgoing' | 'learner' | 'none';
+    readonly nonVoterStatus?: 'outgoing' | 'learner' | 'none';
   };
-  /**
-   * `there` and `back` are true if the link is cut in the forward or reverse direction. `poor` is true if it is flaky
-   * or slow.
-   */
-  readonly link?: { readonly there: boolean; readonly back: boolean; readonly poor?: boolean };
+  readonly link?: { readonly isForwardCut: boolean; readonly isReverseCut: boolean; readonly isDegraded?: boolean };
   readonly message?: { readonly fate: 'arrive' | 'lose' | 'held' };
 }
 
@@ -56,17 +52,17 @@ export interface CommandDefinition<
   /** The text of its menu item. */
   readonly label: string;
   /** A shorter label for a button next to the target. Defaults to `label`. */
-  readonly verb?: string;
+  readonly shortLabel?: string;
   readonly subject: CommandSubject;
   /** Its keyboard shortcut; '' for none. */
-  readonly key: string;
+  readonly shortcut: string;
   /** Set if the command breaks something or holds back a message. */
-  readonly fault?: true;
+  readonly isFault?: true;
   /** For a fault: whether these arguments heal it instead. */
   heals?(args: Args): boolean;
   readonly params: Params;
   /** Validates the arguments together, after each has passed by itself. Returns an error sentence or null. */
-  problem?(args: Args): string | null;
+  validateArgs?(args: Args): string | null;
   /** What the command does, in one or two sentences. */
   readonly help: string;
   /** Its sentence in the event list. `message` is the name of the message that it applies to, if any. */

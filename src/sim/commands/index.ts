@@ -55,9 +55,10 @@ export const commandDefinition = (name: CommandName): CommandDefinition<CommandN
 /** Whether the command breaks something when it is given these arguments. */
 export function isFault(name: CommandName, args: CommandArgs): boolean {
   const definition = commandDefinition(name);
-  if (definition.fault === true) return definition.heals?.(args) !== true;
-  // For an `unsafe` parameter, any value other than the default breaks an assumption of Raft.
-  return definition.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default);
+  if (definition.isFault === true) return definition.heals?.(args) !== true;
+  return definition.params.some(
+    (param) => 'nonDefaultIsFault' in param && (args[param.name] ?? param.default) !== param.default,
+  );
 }
 
 /** Writes and reads are shown as a client's operations, and all other commands as the user's actions. */

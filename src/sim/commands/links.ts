@@ -1,7 +1,4 @@
-/**
- * Commands that cut, degrade and heal the links between servers. In `isOffered`, `link.there` and `link.back` are true
- * if the forward or reverse direction is cut, and `link.poor` if the link is flaky or slow.
- */
+/** Commands that cut, degrade and heal the links between servers. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { serverNames } from '../util/english.ts';
 import { defineCommand } from './define.ts';
@@ -21,8 +18,8 @@ export const LINK_COMMANDS = [
     id: 'cut',
     label: 'Cut both directions',
     subject: 'link',
-    key: 'K',
-    fault: true,
+    shortcut: 'K',
+    isFault: true,
     params: TWO_WAY_PARAMS,
     help: 'Blocks all messages between two servers, in both directions. Messages in flight on the link are lost.',
     sentence: ({ a, b }) => `You cut the link between S${a} and S${b}.`,
@@ -30,14 +27,14 @@ export const LINK_COMMANDS = [
     shortSummary: ({ a, b }) => `S${a}–S${b} cut`,
     consequence: 'The two servers can no longer send messages to each other.',
     glyph: 'cut',
-    isOffered: ({ link }) => !(link?.there && link.back),
+    isOffered: ({ link }) => !(link?.isForwardCut && link.isReverseCut),
   }),
   defineCommand({
     id: 'cutOneWay',
     label: 'Cut one direction',
     subject: 'link',
-    key: 'Shift+K',
-    fault: true,
+    shortcut: 'Shift+K',
+    isFault: true,
     params: ONE_WAY_PARAMS,
     help: 'Blocks messages from one server to another. The opposite direction is not affected.',
     sentence: ({ from, to }) => `You cut the link from S${from} to S${to}.`,
@@ -45,14 +42,14 @@ export const LINK_COMMANDS = [
     shortSummary: ({ from, to }) => `S${from} to S${to} cut`,
     consequence: 'Messages in the opposite direction are not affected.',
     glyph: 'cut',
-    isOffered: ({ link }) => !link?.there,
+    isOffered: ({ link }) => !link?.isForwardCut,
   }),
   defineCommand({
     id: 'flakyLink',
     label: 'Make one direction flaky',
     subject: 'link',
-    key: '',
-    fault: true,
+    shortcut: '',
+    isFault: true,
     params: [
       ...ONE_WAY_PARAMS,
       { name: 'loss', type: 'integer', label: 'Loss in percent', min: 1, max: 100, default: 50 },
@@ -61,14 +58,14 @@ export const LINK_COMMANDS = [
     sentence: ({ from, to, loss }) => `You make the link from S${from} to S${to} drop ${loss}% of its messages.`,
     summary: ({ from, to }) => `Flaky link from S${from} to S${to}`,
     consequence: 'Only messages sent from now on are affected.',
-    isOffered: ({ link }) => !link?.there,
+    isOffered: ({ link }) => !link?.isForwardCut,
   }),
   defineCommand({
     id: 'slowLink',
     label: 'Slow down one direction',
     subject: 'link',
-    key: '',
-    fault: true,
+    shortcut: '',
+    isFault: true,
     params: [
       ...ONE_WAY_PARAMS,
       { name: 'by', type: 'duration', label: 'Delay', min: 1000, max: 10_000_000, default: 100_000 },
@@ -77,13 +74,13 @@ export const LINK_COMMANDS = [
     sentence: ({ from, to, by: delay }) => `You add ${delay / 1000} ms of delay to the link from S${from} to S${to}.`,
     summary: ({ from, to }) => `Slow link from S${from} to S${to}`,
     consequence: 'Only messages sent from now on are affected.',
-    isOffered: ({ link }) => !link?.there,
+    isOffered: ({ link }) => !link?.isForwardCut,
   }),
   defineCommand({
     id: 'healLink',
     label: 'Heal link',
     subject: 'link',
-    key: '',
+    shortcut: '',
     params: TWO_WAY_PARAMS,
     help: 'Restores the link between two servers in both directions.',
     sentence: ({ a, b }) => `You heal the link between S${a} and S${b}.`,
@@ -91,13 +88,13 @@ export const LINK_COMMANDS = [
     shortSummary: ({ a, b }) => `S${a}–S${b} healed`,
     consequence: 'The two servers can exchange messages normally again.',
     glyph: 'heal',
-    isOffered: ({ link }) => link?.there === true || link?.back === true || link?.poor === true,
+    isOffered: ({ link }) => link?.isForwardCut === true || link?.isReverseCut === true || link?.isDegraded === true,
   }),
   defineCommand({
     id: 'healOneWay',
     label: 'Heal one direction',
     subject: 'link',
-    key: '',
+    shortcut: '',
     params: ONE_WAY_PARAMS,
     help: 'Restores the link from one server to another. The opposite direction is not affected.',
     sentence: ({ from, to }) => `You heal the link from S${from} to S${to}.`,
@@ -106,14 +103,14 @@ export const LINK_COMMANDS = [
     consequence: 'Messages in the opposite direction are not affected.',
     glyph: 'heal',
     /** Offered only when it differs from `healLink`. */
-    isOffered: ({ link }) => link?.there === true && link.back,
+    isOffered: ({ link }) => link?.isForwardCut === true && link.isReverseCut,
   }),
   defineCommand({
     id: 'partition',
     label: 'Partition',
     subject: 'network',
-    key: 'L',
-    fault: true,
+    shortcut: 'L',
+    isFault: true,
     params: [{ name: 'sides', type: 'sides', label: 'Sides' }],
     help: 'Splits the network so that servers can reach only the servers on their own side. Any servers that you leave out form one more side.',
     sentence: ({ sides }) =>
@@ -132,7 +129,7 @@ export const LINK_COMMANDS = [
     id: 'healAll',
     label: 'Heal all',
     subject: 'network',
-    key: 'H',
+    shortcut: 'H',
     params: [],
     help: 'Restores every link in both directions. Messages that were already lost are not recovered.',
     sentence: () => 'You heal all links.',

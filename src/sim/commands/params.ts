@@ -15,8 +15,8 @@ export type CommandArgs = Readonly<Record<string, ArgValue>>;
 export type CommandParam =
   /** A server's id. */
   | { readonly name: string; readonly type: 'server'; readonly label: string }
-  /** A server's id, or 0, whose meaning `zero` describes. */
-  | { readonly name: string; readonly type: 'target'; readonly label: string; readonly zero: string }
+  /** A server's id, or 0. */
+  | { readonly name: string; readonly type: 'target'; readonly label: string; readonly meaningOfZero: string }
   /** A client's number. Parsed arguments omit it for C1, as runs did before there were several clients. */
   | { readonly name: string; readonly type: 'client'; readonly label: string }
   | { readonly name: string; readonly type: 'message'; readonly label: string }
@@ -45,7 +45,7 @@ export type CommandParam =
       readonly choices: readonly string[];
       readonly default: string;
       /** Any other value than the default breaks an assumption of Raft. That is a fault, and random runs avoid it. */
-      readonly unsafe?: true;
+      readonly nonDefaultIsFault?: true;
     }
   | {
       readonly name: string;

@@ -32,7 +32,7 @@ export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand 
 /** The part of a command or condition definition that is needed to validate arguments. */
 interface ParamsDefinition {
   readonly params: readonly CommandParam[];
-  problem?(args: CommandArgs): string | null;
+  validateArgs?(args: CommandArgs): string | null;
 }
 
 /** Validates arguments and fills in defaults. */
@@ -55,7 +55,7 @@ export function parseArgs(
       ok: false,
       problem: `${errorPrefix}: unknown argument “${showValue(unknownName)}”. ${expectedArgs(definition)}`,
     };
-  const problem = definition.problem?.(args) ?? null;
+  const problem = definition.validateArgs?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };
 }
 
@@ -86,7 +86,7 @@ function valueProblem(param: CommandParam, value: unknown): string | null {
     case 'target':
       return isInteger(value, 0, MAX_SERVER_ID)
         ? null
-        : `${param.label} must be a server number, or 0 for ${param.zero}.`;
+        : `${param.label} must be a server number, or 0 for ${param.meaningOfZero}.`;
     case 'client':
       return isInteger(value, 1, MAX_CLIENTS) ? null : `${param.label} must be a client from C1 to C${MAX_CLIENTS}.`;
     case 'message':

@@ -1,5 +1,6 @@
 /**
  * The reasons why a command can be rejected, and their text. A key that ends in "So" means that nothing would change.
+ * Traces contain these keys, so they are released names.
  */
 
 export const NO_MAJORITY_TEXT =

@@ -9,14 +9,14 @@ import { findSetting, formatSetting, settingProblem, SETTINGS } from '../setting
 import { defineCommand } from './define.ts';
 import { FIRST_CLIENT } from './params.ts';
 
-const CLIENT_SETTINGS = SETTINGS.filter((setting) => 'of' in setting && setting.of === 'eachClient');
+const CLIENT_SETTINGS = SETTINGS.filter((setting) => 'scope' in setting && setting.scope === 'eachClient');
 
 export const SETTING_COMMANDS = [
   defineCommand({
     id: 'setDial',
     label: 'Change a setting',
     subject: 'dial',
-    key: '',
+    shortcut: '',
     params: [
       {
         name: 'dial',
@@ -25,10 +25,10 @@ export const SETTING_COMMANDS = [
         choices: SETTINGS.map(({ id }) => id),
         default: SETTINGS[0].id,
       },
-      // Each setting has its own range, which `problem` checks.
+      // Each setting has its own range, which `validateArgs` checks.
       { name: 'value', type: 'integer', label: 'Value', min: 0, max: Math.max(...SETTINGS.map(({ max }) => max)) },
     ],
-    problem: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
+    validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
     help: 'Changes a setting for the rest of the run. Messages that are already in flight are not affected.',
     sentence: ({ dial: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)}.`,
@@ -39,7 +39,7 @@ export const SETTING_COMMANDS = [
     id: 'setClientDial',
     label: 'Change a client setting',
     subject: 'dial',
-    key: '',
+    shortcut: '',
     params: [
       { name: 'client', type: 'client', label: 'Client' },
       {
@@ -57,7 +57,7 @@ export const SETTING_COMMANDS = [
         max: Math.max(...CLIENT_SETTINGS.map(({ max }) => max)),
       },
     ],
-    problem: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
+    validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
     help: 'Gives one client its own request rate, timeout or retry limit, until you change that setting for all clients.',
     sentence: ({ client = FIRST_CLIENT, dial: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)} for C${client}.`,
@@ -68,7 +68,7 @@ export const SETTING_COMMANDS = [
     id: 'setClock',
     label: 'Change the clock mode',
     subject: 'clock',
-    key: '',
+    shortcut: '',
     params: [{ name: 'clock', type: 'choice', label: 'Clock', choices: ['manual', 'auto'], default: 'manual' }],
     help: 'With the manual clock, nothing happens until you choose the next event. When you switch back to the automatic clock, waiting messages and timers are rescheduled.',
     sentence: ({ clock }) =>
@@ -80,7 +80,7 @@ export const SETTING_COMMANDS = [
     id: 'setOption',
     label: 'Change an option',
     subject: 'option',
-    key: '',
+    shortcut: '',
     params: [
       { name: 'option', type: 'choice', label: 'Option', choices: OPTION_IDS, default: OPTION_IDS[0]! },
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on' },
@@ -94,7 +94,7 @@ export const SETTING_COMMANDS = [
     id: 'setPreset',
     label: 'Choose a preset',
     subject: 'option',
-    key: '',
+    shortcut: '',
     params: [
       { name: 'preset', type: 'choice', label: 'Preset', choices: PRESETS.map(({ id }) => id), default: PRESETS[0].id },
     ],
@@ -107,7 +107,7 @@ export const SETTING_COMMANDS = [
     id: 'setReads',
     label: 'Choose a read mode',
     subject: 'option',
-    key: '',
+    shortcut: '',
     params: [{ name: 'way', type: 'choice', label: 'Read mode', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
     help: 'Sets the read mode of all clients. Choosing lease reads also turns on leader leases, leader stickiness and CheckQuorum.',
     sentence: ({ way: readMode }) =>
@@ -119,19 +119,18 @@ export const SETTING_COMMANDS = [
     id: 'setRule',
     label: 'Turn a rule on or off',
     subject: 'rule',
-    key: '',
+    shortcut: '',
     params: [
       { name: 'rule', type: 'choice', label: 'Rule', choices: MUTANT_IDS, default: MUTANT_IDS[0]! },
-      // `unsafe` makes any value other than the default count as a fault.
-      { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', unsafe: true },
+      { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', nonDefaultIsFault: true },
     ],
     help: 'Turning off a rule can break Raft’s guarantees, which shows why the rule is needed.',
-    sentence: ({ rule, state }) => `You turn ${state} the ${mutantName(rule)}.`,
-    summary: ({ rule, state }) => `Rule ${state}: ${MUTANTS[rule].short}`,
+    sentence: ({ rule, state }) => `You turn ${state} the ${disabledRuleName(rule)}.`,
+    summary: ({ rule, state }) => `Rule ${state}: ${MUTANTS[rule].requirementName}`,
     shortSummary: ({ state }) => `Rule ${state}`,
     consequence: '',
   }),
 ] as const;
 
-/** The name of the rule that a mutant (a broken rule) turns off, without an article: "election restriction (RV-3)". */
-export const mutantName = (id: MutantId): string => `${MUTANTS[id].short} (${MUTANTS[id].rule})`;
+/** The name of a rule that can be disabled, without an article: "election restriction (RV-3)". */
+export const disabledRuleName = (id: MutantId): string => `${MUTANTS[id].requirementName} (${MUTANTS[id].rule})`;

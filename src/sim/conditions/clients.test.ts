@@ -6,10 +6,10 @@ import { type CommandArgs, createWorld, type SimEvent, takeEvent } from '../inde
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import {
   changeSetting,
-  INCREMENT_AGAIN,
+  RETRIED_INCREMENT_SCRIPT,
   scriptedHistory,
-  readAtOldLeader,
-  set,
+  readAtOldLeaderScript,
+  writeX,
 } from '../../history/testing/scripted-runs.ts';
 import type { ConditionName } from './index.ts';
 import { predicateFor } from './predicates/index.ts';
@@ -25,7 +25,7 @@ function matchingEvents({ end: finalWorld }: History, name: ConditionName, args:
 }
 
 test('the read conditions hold when a read is sent and when it waits, and clientFinishes holds for the writer', () => {
-  const history = scriptedHistory(readAtOldLeader('readIndex'));
+  const history = scriptedHistory(readAtOldLeaderScript('readIndex'));
   expect(matchingEvents(history, 'clientReads', { server: 1 })).toMatchObject([{ command: { name: 'read' } }]);
   expect(matchingEvents(history, 'clientReads', { server: 3 })).toEqual([]);
   // The read waits for a round of heartbeats, not for a commit. Server 0 means any server.
@@ -37,16 +37,16 @@ test('the read conditions hold when a read is sent and when it waits, and client
 });
 
 test('clientWrites holds once for each write, also for those from writeRate, and never for a read', () => {
-  const history = scriptedHistory([set('1', 1), changeSetting('writeRate', 20), changeSetting('readRate', 20), 500]);
-  const writes = clientHistory(history.end).operations.filter(({ way: readMode }) => readMode === null);
+  const history = scriptedHistory([writeX('1', 1), changeSetting('writeRate', 20), changeSetting('readRate', 20), 500]);
+  const writes = clientHistory(history.end).operations.filter(({ readMode }) => readMode === null);
   expect(writes.length).toBeGreaterThan(5);
   expect(matchingEvents(history, 'clientWrites', { server: 0 }).map(({ id }) => id)).toEqual(
-    writes.map(({ invokedBy }) => invokedBy),
+    writes.map(({ invokeEventId }) => invokeEventId),
   );
 });
 
 test('the conditions for a retry and for a detected duplicate each hold once', () => {
-  const history = scriptedHistory([['setOption', { option: 'sessions', state: 'on' }], ...INCREMENT_AGAIN]);
+  const history = scriptedHistory([['setOption', { option: 'sessions', state: 'on' }], ...RETRIED_INCREMENT_SCRIPT]);
   expect(matchingEvents(history, 'clientRetries')).toMatchObject([{ kind: 'client', operation: { retries: 1 } }]);
   expect(matchingEvents(history, 'session', { step: 'repeat', server: 1 })).toHaveLength(1);
   expect(matchingEvents(history, 'notLinearizable')).toEqual([]);
@@ -57,7 +57,7 @@ test('notLinearizable holds at exactly the response that makes the whole history
   for (const seed of [1, 2, 3, 6, 12, 18]) {
     const history = randomClientHistory(seed);
     const verdictAfter = (events: number) =>
-      checkHistory(clientHistory(worldAt(history, { events, now: 0 })).recorded).kind;
+      checkHistory(clientHistory(worldAt(history, { events, now: 0 })).checkerOperations).kind;
     const [violatingEvent, ...otherEvents] = matchingEvents(history, 'notLinearizable');
     expect(otherEvents).toEqual([]);
     expect(verdictAfter(violatingEvent?.id ?? history.end.events)).toBe('linearizable');

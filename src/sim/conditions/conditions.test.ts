@@ -28,12 +28,12 @@ import { parseCondition } from './parse.ts';
 import { predicateFor } from './predicates/index.ts';
 
 /**
- * Replays random runs, half of them with a broken rule, and calls `onEvent` for each event until `isEnough` returns
+ * Replays random runs, half of them with a disabled rule, and calls `onEvent` for each event until `isEnough` returns
  * true.
  */
 function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
-    const overrides = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
+    const overrides = seed % 2 === 0 ? { extraDisabledRules: ['votesForAnyLog'] as const } : {};
     const world =
       seed % 3 === 0
         ? createWorld(randomClientHistory(seed / 3).end.run)
@@ -57,7 +57,7 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
   );
 }
 
-/** Values that these runs don't reach: checks that the broken rule doesn't violate, and a client that gives up. */
+/** Values that these runs don't reach: checks that the disabled rule doesn't violate, and a client that gives up. */
 const UNREACHED_VALUES = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
 
 test(
@@ -273,7 +273,7 @@ describe('running until a condition stops', () => {
       const event = takeEvent(world)!;
       if (event.envelope?.body.type === 'ClientAnswer') results.push(holds(world, event, { outcome: 'any' }));
     }
-    expect([results, world.draft.operation!.returnedAt]).toEqual([[true, false], world.now]);
+    expect([results, world.currentEvent.operation!.returnedAt]).toEqual([[true, false], world.now]);
   });
 
   test('when a client gives up because there is no leader', () => {
@@ -283,7 +283,7 @@ describe('running until a condition stops', () => {
   });
 
   test('when the given safety property is violated, and not for another one', () => {
-    const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' }, { unsafe: ['votesTwice'] });
+    const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' }, { extraDisabledRules: ['votesTwice'] });
     advanceTo(world, 0);
     executeCommand(world, 'timeout', { server: 1 });
     executeCommand(world, 'timeout', { server: 3 });
@@ -306,10 +306,10 @@ describe('running until a condition stops', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     runUntil(world, 'logsAgree', {});
-    expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
-    // With a broken rule, a fully applied log can have the same length as the others and still differ.
+    expect(world.nodes.map(({ stateMachine }) => stateMachine.values)).toEqual(Array(5).fill(['1']));
+    // With a disabled rule, a fully applied log can have the same length as the others and still differ.
     const holds = predicateFor('logsAgree');
-    const applyEvent = { ...world.draft, marks: EventMark.apply };
+    const applyEvent = { ...world.currentEvent, marks: EventMark.apply };
     expect(holds(world, applyEvent, {})).toBe(true);
     const [node] = world.nodes;
     const { persistent } = node!.server;

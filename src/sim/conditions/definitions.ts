@@ -10,8 +10,7 @@ const SERVER_PARAM = {
   name: 'server',
   type: 'target',
   label: 'Server',
-  // What the value 0 means.
-  zero: 'any server',
+  meaningOfZero: 'any server',
 } as const satisfies CommandParam;
 
 const INDEX_PARAM = {

@@ -11,12 +11,12 @@ test('writes complete in order, even if the disk latency drops while they are pe
     executeCommand(world, 'write', { op: 'increment', key: 'x', value: '', target: 1 });
     advanceTo(world, world.now + 20 * MS);
   }
-  const [firstWrite, secondWrite, thirdWrite] = node.writes;
+  const [firstWrite, secondWrite, thirdWrite] = node.pendingWrites;
   expect(firstWrite!.dueAt - firstWrite!.issuedAt).toBe(80 * MS);
   expect([secondWrite!.dueAt, thirdWrite!.dueAt]).toEqual([firstWrite!.dueAt, firstWrite!.dueAt]);
   const { length: lengthBefore } = node.durable.log;
   advanceTo(world, firstWrite!.dueAt);
-  expect([node.writes.length, node.durable.log.length]).toEqual([0, lengthBefore + 3]);
+  expect([node.pendingWrites.length, node.durable.log.length]).toEqual([0, lengthBefore + 3]);
 });
 
 test('a leader is elected soon after a disk that was too slow for elections becomes fast again', () => {

@@ -8,7 +8,7 @@ import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';
 import { recordAcknowledgment } from '../checks/monitor.ts';
 import { transmit } from '../network/network.ts';
 import type { DiskWrite, SimNode } from '../state/node.ts';
-import { DueKind, enqueue } from '../state/event-queue.ts';
+import { ScheduledKind, enqueue } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import { CLIENT, type Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -23,69 +23,72 @@ export function issueWrite(
   node: SimNode,
   { write, persistent, lastIndex }: PersistEffect,
 ): DiskWrite | null {
-  const { diskLatency } = world.dials;
-  const isIdle = node.writes.length === 0;
-  const previousDueAt = isIdle ? 0 : node.writes[node.writes.length - 1]!.dueAt;
+  const { diskLatency } = world.settings;
+  const isIdle = node.pendingWrites.length === 0;
+  const previousDueAt = isIdle ? 0 : node.pendingWrites[node.pendingWrites.length - 1]!.dueAt;
   const dueAt = Math.max(previousDueAt, world.now + diskLatency + writeJitter(world, node, write));
-  const diskWrite = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issuedBy: world.events };
+  const diskWrite = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issueEventId: world.events };
   if (isIdle && diskLatency === 0) {
     makeDurable(world, node, diskWrite);
     return diskWrite;
   }
-  node.writes.push(diskWrite);
+  node.pendingWrites.push(diskWrite);
   if (isIdle) scheduleOldest(world, node);
   return null;
 }
 
-function writeJitter({ run, dials: settings }: World, { id }: SimNode, write: WriteId): Micros {
+function writeJitter({ run, settings }: World, { id }: SimNode, write: WriteId): Micros {
   if (settings.diskLatency === 0) return 0;
   const { writeJitter = 0 } = run.options;
   if (writeJitter === 0) return 0;
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.write, id, 0), write), writeJitter);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.diskWriteJitter, id, 0), write), writeJitter);
 }
 
 /** Makes the oldest pending write durable and returns it. */
 export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
-  const write = node.writes.shift()!;
-  // `writeSeq` identifies the queue entry that completes the oldest write; -1 means that there is none.
-  node.writeSeq = -1;
+  const write = node.pendingWrites.shift()!;
+  node.oldestWriteSeq = -1;
   makeDurable(world, node, write);
-  if (node.writes.length > 0) scheduleOldest(world, node);
+  if (node.pendingWrites.length > 0) scheduleOldest(world, node);
   return write;
 }
 
 /** Sends the held messages whose writes are now durable. */
 export function releaseHeldMessages(world: World, node: SimNode): void {
-  if (node.held.length === 0) return;
-  // `after` is the id of the write that a message is waiting for.
-  const readyMessages = node.held.filter((heldMessage) => heldMessage.after <= node.durableWrite);
+  if (node.sendsAwaitingDisk.length === 0) return;
+  const readyMessages = node.sendsAwaitingDisk.filter(
+    (heldMessage) => heldMessage.requiredWriteId <= node.lastDurableWriteId,
+  );
   if (readyMessages.length === 0) return;
-  node.held = node.held.filter((heldMessage) => heldMessage.after > node.durableWrite);
-  for (const { to, message, answer } of readyMessages) {
+  node.sendsAwaitingDisk = node.sendsAwaitingDisk.filter(
+    (heldMessage) => heldMessage.requiredWriteId > node.lastDurableWriteId,
+  );
+  for (const { to, message, response } of readyMessages) {
     if (message !== null) sendMessage(world, node, to, message);
-    else if (answer !== null) transmit(world, node.id, CLIENT, answer);
+    else if (response !== null) transmit(world, node.id, CLIENT, response);
   }
 }
 
 export function sendMessage(world: World, node: SimNode, to: ServerId, message: Message): void {
   transmit(world, node.id, to, message);
-  if (world.ghost !== null && message.type === 'AppendEntriesResponse' && message.success) {
-    recordAcknowledgment(world.ghost, node, to, message);
+  if (world.ghostState !== null && message.type === 'AppendEntriesResponse' && message.success) {
+    recordAcknowledgment(world.ghostState, node, to, message);
   }
 }
 
 /** Reschedules the pending writes after a switch to the automatic clock. Overdue writes become due now. */
 export function resumeWrites(world: World, node: SimNode): void {
-  node.writes = node.writes.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
+  node.pendingWrites = node.pendingWrites.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
   scheduleOldest(world, node);
 }
 
 function makeDurable(world: World, node: SimNode, write: DiskWrite): void {
   node.durable = write.persistent;
-  node.durableWrite = write.write;
+  node.lastDurableWriteId = write.write;
 }
 
 function scheduleOldest(world: World, node: SimNode): void {
-  node.writeSeq = world.seq++;
-  if (!world.manual) enqueue(world.queue, node.writes[0]!.dueAt, node.writeSeq, DueKind.write, node.id, null);
+  node.oldestWriteSeq = world.nextSeq++;
+  if (!world.isClockManual)
+    enqueue(world.queue, node.pendingWrites[0]!.dueAt, node.oldestWriteSeq, ScheduledKind.diskWrite, node.id, null);
 }

@@ -24,7 +24,7 @@ function slowDiskRun(seed: number, options: Partial<Run['options']>): Run {
  * RequestVote within that time instead of waiting for its disk.
  */
 function worldWithCandidate(run: Run) {
-  const world = createWorld(run, { checks: false });
+  const world = createWorld(run, { runsSafetyChecks: false });
   for (let boots = 0; boots < 5; boots++) takeEvent(world);
   executeCommand(world, 'timeout', { server: 1 });
   return world;
@@ -69,14 +69,14 @@ test('the candidate’s own vote counts only once it is on disk (PS-2), even wit
   const world = worldWithCandidate(slowDiskRun(1, { askWithin: 0 }));
   const role = () => world.nodes[0]!.server.volatile.role;
   expect(role()).toMatchObject({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-  while (takeEvent(world)!.kind !== 'written' || world.draft.server !== 1);
+  while (takeEvent(world)!.kind !== 'written' || world.currentEvent.server !== 1);
   expect(role()).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
 });
 
 test('writeJitter adds a random delay within that limit to a disk write', () => {
   const dueTimes = Array.from({ length: 50 }, (_, seed) => {
     const world = worldWithCandidate(slowDiskRun(seed, { writeJitter: 4 * MS }));
-    return world.nodes[0]!.writes[0]!.dueAt;
+    return world.nodes[0]!.pendingWrites[0]!.dueAt;
   });
   expect(Math.min(...dueTimes)).toBeGreaterThanOrEqual(5 * MS);
   expect(Math.max(...dueTimes)).toBeLessThanOrEqual(9 * MS);

@@ -2,7 +2,7 @@
 import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
-import { lacksCopies } from '../../raft/replication/commitment.ts';
+import { lacksMajority } from '../../raft/replication/commitment.ts';
 import { checkServer } from '../checks/monitor.ts';
 import { entryHeldAt } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
@@ -12,23 +12,22 @@ import { nodeOf, type World } from '../state/world.ts';
 
 /** Ends the event that `beginEvent` started. */
 export function finishEvent(world: World, kind: EventKind): void {
-  const { draft } = world;
-  const { server } = draft;
-  draft.kind = kind;
-  draft.sent = world.nextMessage - draft.firstSent;
+  const { currentEvent } = world;
+  const { server } = currentEvent;
+  currentEvent.kind = kind;
+  currentEvent.sentMessageCount = world.nextMessageId - currentEvent.firstSentMessageId;
   if (server !== CLIENT) {
     const node = nodeOf(world, server);
-    draft.after = node.server;
-    // Link the event to the previous event at the same server.
-    draft.previous = node.lastEventId;
-    node.lastEventId = draft.id;
-    if (world.ghost !== null) {
-      checkServer(world, world.ghost, node);
-      world.ghost.lastCheckedState = null;
+    currentEvent.after = node.server;
+    currentEvent.previousAtServer = node.lastEventId;
+    node.lastEventId = currentEvent.id;
+    if (world.ghostState !== null) {
+      checkServer(world, world.ghostState, node);
+      world.ghostState.lastCheckedState = null;
     }
   }
-  draft.marks |= marksOf(world, draft);
-  const messageId = draft.envelope === null ? 0 : draft.envelope.id;
+  currentEvent.marks |= marksOf(world, currentEvent);
+  const messageId = currentEvent.envelope === null ? 0 : currentEvent.envelope.id;
   world.eventHash = mixBits(
     world.eventHash ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b),
   );
@@ -36,11 +35,11 @@ export function finishEvent(world: World, kind: EventKind): void {
   world.eventsAtNow++;
 }
 
-function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft): number {
-  const marks = fired.length > 0 && hasNotableRejection(fired) ? EventMark.refusal : 0;
+function marksOf(world: World, { firedRules, before, beforeCompaction, after }: EventDraft): number {
+  const marks = firedRules.length > 0 && hasNotableRejection(firedRules) ? EventMark.ruleRejection : 0;
   if (before === after || before === null || after === null) return marks;
   // Compare with the state before compaction, so that taking a snapshot is not marked as a log change.
-  return marks | changeMarks(world, before, uncompacted ?? after);
+  return marks | changeMarks(world, before, beforeCompaction ?? after);
 }
 
 function changeMarks(world: World, before: Server, after: Server): number {
@@ -53,7 +52,7 @@ function changeMarks(world: World, before: Server, after: Server): number {
 
 function persistentChangeMarks(world: World, before: Persistent, after: Persistent): number {
   const isNewTerm = before.currentTerm !== after.currentTerm;
-  let marks = isNewTerm ? EventMark.term : 0;
+  let marks = isNewTerm ? EventMark.termChange : 0;
   if (after.votedFor !== NOBODY && (isNewTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
   if (before.log === after.log) return marks;
   // An entry is never replaced by another from the same term, so comparing the last entry is enough.
@@ -72,7 +71,7 @@ function persistentChangeMarks(world: World, before: Persistent, after: Persiste
 function volatileChangeMarks(before: Volatile, after: Volatile): number {
   let marks = 0;
   if (before.role !== after.role) {
-    if (before.role.name !== after.role.name) marks |= EventMark.role;
+    if (before.role.name !== after.role.name) marks |= EventMark.roleChange;
     else if (after.role.name === 'candidate') marks |= EventMark.vote;
   }
   if (after.commitIndex > before.commitIndex) marks |= EventMark.commit;
@@ -94,7 +93,7 @@ function hasNotableRejection(fired: readonly Fired[]): boolean {
     if (rule === 'RI-4') continue;
     // The commit rule (CM-1) routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
     // noteworthy.
-    if (lacksCopies(report)) continue;
+    if (lacksMajority(report)) continue;
     return true;
   }
   return false;

@@ -1,5 +1,5 @@
 /**
- * Handlers for each kind of event, which fill in `world.draft`. Both the event queue and the user's commands call them.
+ * Handlers for each kind of event, which fill in `world.currentEvent`. Both the event queue and the user's commands call them.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
 import { connectionRefused, receiveResponse } from '../clients/client.ts';
@@ -25,20 +25,20 @@ export function deliverMessage(world: World, envelope: Envelope): void {
     return;
   }
   // A manually delivered message can arrive at the same instant as the server's first start, before its boot event.
-  if (!node.booted) bootNode(world, node);
+  if (!node.hasBooted) bootNode(world, node);
   setEventServer(world, node);
   if (node.status === 'paused') {
     node.inbox.push({ envelope, write: null });
-    world.draft.marks |= EventMark.queuedWhilePaused;
+    world.currentEvent.marks |= EventMark.queuedWhilePaused;
     return;
   }
   if (from === CLIENT) {
     const { body } = envelope;
     if (body.type !== 'ClientRequest') return;
-    world.draft.marks |= EventMark.client;
+    world.currentEvent.marks |= EventMark.client;
     stepServer(world, node, acceptRequest(node, body));
   } else {
-    world.deliveries++;
+    world.deliveryCount++;
     stepServer(world, node, { type: 'message', from, message: envelope.body as ServerMessage });
   }
 }
@@ -46,26 +46,25 @@ type ServerMessage = Exclude<Envelope['body'], { type: 'ClientRequest' | 'Client
 
 export function loseMessage(world: World, envelope: Envelope, reason: LossReason): void {
   setEventMessage(world, envelope);
-  world.draft.lost = reason;
-  world.draft.marks |= EventMark.lost;
+  world.currentEvent.lossReason = reason;
+  world.currentEvent.marks |= EventMark.messageLost;
 }
 
 /** Starts a server for the first time. */
 export function bootNode(world: World, node: SimNode): void {
   setEventServer(world, node);
-  node.booted = true;
+  node.hasBooted = true;
   stepServer(world, node, { type: 'start' });
 }
 
 /** Handles a timer that has expired or that the user has fired. */
 export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
-  const { draft } = world;
+  const { currentEvent } = world;
   const timer = timerOf(node, kind);
   setEventServer(world, node);
-  draft.timer = kind;
-  draft.cause = timer.setBy;
-  // `since` is when the wait for this event began.
-  draft.since = timer.setAt;
+  currentEvent.timer = kind;
+  currentEvent.cause = timer.setEventId;
+  currentEvent.waitStartedAt = timer.setAt;
   timer.deadline = Infinity;
   stepServer(world, node, { type: 'timeout', timer: kind });
 }
@@ -80,7 +79,7 @@ export function finishWrite(world: World, node: SimNode): void {
   setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
-    world.draft.marks |= EventMark.queuedWhilePaused;
+    world.currentEvent.marks |= EventMark.queuedWhilePaused;
   } else notifyWriteDone(world, node, write);
 }
 
@@ -91,7 +90,7 @@ export function reportWrite(world: World, node: SimNode): void {
   setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
-    world.draft.marks |= EventMark.queuedWhilePaused;
+    world.currentEvent.marks |= EventMark.queuedWhilePaused;
   } else notifyWriteDone(world, node, write);
 }
 
@@ -101,14 +100,13 @@ function notifyWriteDone(world: World, node: SimNode, write: DiskWrite): void {
 }
 
 function setEventMessage(world: World, envelope: Envelope): void {
-  world.draft.envelope = envelope;
-  world.draft.cause = envelope.sentBy;
-  world.draft.since = envelope.sentAt;
+  world.currentEvent.envelope = envelope;
+  world.currentEvent.cause = envelope.sendEventId;
+  world.currentEvent.waitStartedAt = envelope.sentAt;
 }
 
 function setCauseToWrite(world: World, write: DiskWrite): void {
-  world.draft.cause = write.issuedBy;
-  world.draft.since = write.issuedAt;
-  // The last log index that is now on disk.
-  world.draft.written = write.lastIndex;
+  world.currentEvent.cause = write.issueEventId;
+  world.currentEvent.waitStartedAt = write.issuedAt;
+  world.currentEvent.writtenIndex = write.lastIndex;
 }

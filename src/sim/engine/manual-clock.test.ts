@@ -30,7 +30,7 @@ function worldDuringReplication(diskLatency = 0): World {
   return world;
 }
 
-const deadlines = (world: World): number[] => world.nodes.map(({ election }) => election.deadline);
+const deadlines = (world: World): number[] => world.nodes.map(({ electionTimer }) => electionTimer.deadline);
 
 describe('switching to the manual clock', () => {
   test('holds all messages in flight and stops automatic events', () => {
@@ -56,7 +56,7 @@ describe('switching to the manual clock', () => {
     expect(messagesInFlight(world).every(({ fate }) => fate === 'lose')).toBe(true);
     switchToManual(world);
     const [message] = messagesInFlight(world);
-    expect(executeCommand(world, 'deliver', { message: message!.id }).lost).toBeNull();
+    expect(executeCommand(world, 'deliver', { message: message!.id }).lossReason).toBeNull();
   });
 
   test('makes a waiting client retry immediately', () => {
@@ -64,7 +64,7 @@ describe('switching to the manual clock', () => {
     advanceTo(world, 0);
     write(world, 'x', '1', 2);
     // Run until S2 has replied that it knows no leader.
-    while (world.clients.open[0]!.request === 1) takeEvent(world);
+    while (world.clients.pendingOperations[0]!.request === 1) takeEvent(world);
     switchToManual(world);
     const { operation, at } = takeEvent(world)!;
     expect([operation!.attempts, at]).toEqual([2, world.now]);
@@ -78,14 +78,14 @@ describe('switching to the automatic clock', () => {
     switchToManual(world);
     advanceTo(world, world.now + 20 * MS);
     switchToAuto(world);
-    const { latency, jitter } = world.dials;
+    const { latency, jitter } = world.settings;
     for (const { deliverAt, fate } of messagesInFlight(world)) {
       expect(deliverAt).toBeGreaterThanOrEqual(world.now + latency);
       expect(deliverAt).toBeLessThanOrEqual(world.now + latency + jitter);
       expect(fate).toBe('arrive');
     }
     advanceTo(world, world.now + 500 * MS);
-    expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
+    expect(world.nodes.map(({ stateMachine }) => stateMachine.values)).toEqual(Array(5).fill(['1']));
   });
 
   test('fires overdue timers immediately in deadline order, and keeps the other deadlines', () => {
@@ -93,10 +93,10 @@ describe('switching to the automatic clock', () => {
     switchToManual(world);
     for (const message of messagesInFlight(world)) executeCommand(world, 'drop', { message: message.id });
     const followers = world.nodes.filter(({ id }) => id !== leaderOf(world));
-    const followersByDeadline = [...followers].sort((a, b) => a.election.deadline - b.election.deadline);
-    const [firstTimer, secondTimer, thirdTimer, lastTimer] = followersByDeadline.map(({ id, election }) => ({
+    const followersByDeadline = [...followers].sort((a, b) => a.electionTimer.deadline - b.electionTimer.deadline);
+    const [firstTimer, secondTimer, thirdTimer, lastTimer] = followersByDeadline.map(({ id, electionTimer }) => ({
       id,
-      deadline: election.deadline,
+      deadline: electionTimer.deadline,
     }));
     const now = thirdTimer!.deadline;
     executeCommand(world, 'crash', { server: leaderOf(world) });
@@ -107,18 +107,18 @@ describe('switching to the automatic clock', () => {
     expect(timeoutEvents.map(({ timer, server, at }) => [timer, server, at])).toEqual(
       [firstTimer, secondTimer, thirdTimer].map((timer) => ['election', timer!.id, now]),
     );
-    expect(world.nodes[lastTimer!.id - 1]!.election.deadline).toBe(lastTimer!.deadline);
+    expect(world.nodes[lastTimer!.id - 1]!.electionTimer.deadline).toBe(lastTimer!.deadline);
   });
 
   test('completes pending disk writes in order, and none in the past', () => {
     const world = worldDuringReplication(40 * MS);
-    while (leaderOf(world) === 0 || world.nodes[leaderOf(world) - 1]!.writes.length === 0) takeEvent(world);
+    while (leaderOf(world) === 0 || world.nodes[leaderOf(world) - 1]!.pendingWrites.length === 0) takeEvent(world);
     const node = world.nodes[leaderOf(world) - 1]!;
-    const [oldestWrite] = node.writes;
+    const [oldestWrite] = node.pendingWrites;
     switchToManual(world);
     write(world, 'y', '2', node.id);
     executeCommand(world, 'deliver', { message: messagesInFlight(world).at(-1)!.id });
-    const issuedWriteIds = node.writes.map((pendingWrite) => pendingWrite.write);
+    const issuedWriteIds = node.pendingWrites.map((pendingWrite) => pendingWrite.write);
     expect(issuedWriteIds.length).toBeGreaterThan(1);
     advanceTo(world, oldestWrite!.dueAt + MS);
     switchToAuto(world);
@@ -126,7 +126,7 @@ describe('switching to the automatic clock', () => {
     while (finishedWriteIds.length < issuedWriteIds.length) {
       const { kind, server, at } = takeEvent(world)!;
       expect(at).toBeGreaterThanOrEqual(oldestWrite!.dueAt + MS);
-      if (kind === 'written' && server === node.id) finishedWriteIds.push(node.durableWrite);
+      if (kind === 'written' && server === node.id) finishedWriteIds.push(node.lastDurableWriteId);
     }
     expect(finishedWriteIds).toEqual(issuedWriteIds);
   });
@@ -136,14 +136,14 @@ describe('switching to the automatic clock', () => {
     write(world, 'x', '1', 1);
     switchToManual(world);
     advanceTo(world, world.now + 10 * DEFAULT_SETTINGS.clientTimeout);
-    expect(world.clients.open[0]!.outcome).toBe('pending');
+    expect(world.clients.pendingOperations[0]!.outcome).toBe('pending');
     executeCommand(world, 'drop', { message: messagesInFlight(world).find(({ from }) => from === 0)!.id });
     const { now } = world;
     switchToAuto(world);
     advanceTo(world, now + DEFAULT_SETTINGS.clientTimeout - 1);
-    expect(world.clients.open.length).toBe(1);
+    expect(world.clients.pendingOperations.length).toBe(1);
     advanceTo(world, now + DEFAULT_SETTINGS.clientTimeout);
-    expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['unknown']);
+    expect(toArray(world.clients.finishedOperations).map(({ outcome }) => outcome)).toEqual(['unknown']);
   });
 
   test('fires a timer on resume if it was overdue when its server was paused', () => {
@@ -154,25 +154,25 @@ describe('switching to the automatic clock', () => {
     executeCommand(world, 'pause', { server });
     switchToAuto(world);
     executeCommand(world, 'resume', { server });
-    expect(world.nodes[server - 1]!.election.deadline).toBe(world.now);
+    expect(world.nodes[server - 1]!.electionTimer.deadline).toBe(world.now);
   });
 });
 
 test('rejects switching to the current clock mode', () => {
   const world = settledWorld();
-  expect(commandRejectionText(switchToAuto(world).refusal!)).toBe('The clock is already automatic.');
+  expect(commandRejectionText(switchToAuto(world).rejection!)).toBe('The clock is already automatic.');
   switchToManual(world);
-  expect(commandRejectionText(switchToManual(world).refusal!)).toBe('The clock is already manual.');
+  expect(commandRejectionText(switchToManual(world).rejection!)).toBe('The clock is already manual.');
 });
 
 test('the clock mode is copied to forks and changes the state hash', () => {
   const world = settledWorld(runWith({ latency: 0, jitter: 0 }));
   expect(messagesInFlight(world)).toEqual([]);
   const fork = forkWorld(world);
-  fork.manual = true;
+  fork.isClockManual = true;
   expect(stateHash(fork)).not.toBe(stateHash(world));
   switchToManual(world);
-  expect(forkWorld(world).manual).toBe(true);
+  expect(forkWorld(world).isClockManual).toBe(true);
 });
 
 /** Like the hashes in `determinism.test.ts`, this one may change only with `SIMULATOR_VERSION`. */

@@ -6,21 +6,19 @@ import { startRequestTimer, retryAllNow } from '../clients/client.ts';
 import { ensureAllWorkloads } from '../clients/workload.ts';
 import { resumeWrites } from './disk.ts';
 import { holdAllMessages, sendAllHeld } from '../network/network.ts';
-import { DueKind, removeWhere } from '../state/event-queue.ts';
+import { ScheduledKind, removeWhere } from '../state/event-queue.ts';
 import { restartTimer, timerOf, TIMERS } from './timers.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** The timed events that never fire by themselves under the manual clock. */
 const AUTOMATIC_KINDS: readonly number[] = [
-  DueKind.election,
-  DueKind.heartbeat,
-  // The timer for the minimum election timeout since a server last heard from a leader.
-  DueKind.silence,
-  DueKind.write,
-  DueKind.clientTimeout,
-  // A client's next automatic operation.
-  DueKind.work,
+  ScheduledKind.electionTimer,
+  ScheduledKind.heartbeatTimer,
+  ScheduledKind.minElectionTimer,
+  ScheduledKind.diskWrite,
+  ScheduledKind.clientTimeout,
+  ScheduledKind.workloadOperation,
 ];
 
 /**
@@ -28,17 +26,17 @@ const AUTOMATIC_KINDS: readonly number[] = [
  * which show their order. Client requests no longer time out, and a client that is waiting to retry does so now.
  */
 export function switchToManualClock(world: World): void {
-  world.manual = true;
+  world.isClockManual = true;
   holdAllMessages(world);
   removeWhere(world.queue, (slot) => AUTOMATIC_KINDS.includes(world.queue.kind[slot]!));
   // The timers no longer have queue entries.
-  for (const node of world.nodes) for (const kind of TIMERS) node[kind].queuedSeq = -1;
+  for (const node of world.nodes) for (const kind of TIMERS) timerOf(node, kind).queuedSeq = -1;
   retryAllNow(world);
 }
 
 /** Sends the held messages. Overdue timers and disk writes become due now, in their original order. */
 export function switchToAutoClock(world: World): void {
-  world.manual = false;
+  world.isClockManual = false;
   sendAllHeld(world);
   const pendingEvents: { readonly at: Micros; readonly seq: number; readonly start: () => void }[] = [];
   for (const node of world.nodes) {
@@ -49,12 +47,12 @@ export function switchToAutoClock(world: World): void {
       if (timer.deadline === Infinity) continue;
       pendingEvents.push({ at: timer.deadline, seq: timer.seq, start: () => restartTimer(world, node, kind) });
     }
-    const [write] = node.writes;
+    const [write] = node.pendingWrites;
     if (write !== undefined) {
-      pendingEvents.push({ at: write.dueAt, seq: node.writeSeq, start: () => resumeWrites(world, node) });
+      pendingEvents.push({ at: write.dueAt, seq: node.oldestWriteSeq, start: () => resumeWrites(world, node) });
     }
   }
   pendingEvents.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
-  for (const operation of world.clients.open) startRequestTimer(world, operation);
+  for (const operation of world.clients.pendingOperations) startRequestTimer(world, operation);
   ensureAllWorkloads(world, world.events);
 }

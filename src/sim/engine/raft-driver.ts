@@ -23,9 +23,9 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
   node.server = server;
   // If the log has a configuration entry (`change`), the quorum may change within this event, so check after each step.
-  if (world.ghost !== null && server.persistent.log.change) checkServer(world, world.ghost, node);
+  if (world.ghostState !== null && server.persistent.log.change) checkServer(world, world.ghostState, node);
   reportFiredRules(world, fired);
-  const { applied: appliedBefore } = node.machine;
+  const { lastApplied: appliedBefore } = node.stateMachine;
   let completedWrite: DiskWrite | null = null;
   for (const effect of effects) {
     if (effect.type === 'persist') completedWrite = issueWrite(world, node, effect);
@@ -34,26 +34,28 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   // Without disk latency, the write is already durable, so Raft is notified within the same event.
   if (completedWrite !== null)
     stepServer(world, node, { type: 'written', write: completedWrite.write, lastIndex: completedWrite.lastIndex });
-  if (node.machine.applied !== appliedBefore && needsSnapshot(world, node)) compactServerLog(world, node, node.machine);
+  if (node.stateMachine.lastApplied !== appliedBefore && needsSnapshot(world, node))
+    compactServerLog(world, node, node.stateMachine);
 }
 
-function reportFiredRules({ draft }: World, fired: readonly Fired[]): void {
-  if (fired.length > 0) draft.fired = draft.fired.length === 0 ? fired : [...draft.fired, ...fired];
+function reportFiredRules({ currentEvent }: World, fired: readonly Fired[]): void {
+  if (fired.length > 0)
+    currentEvent.firedRules = currentEvent.firedRules.length === 0 ? fired : [...currentEvent.firedRules, ...fired];
 }
 
 /** Whether the server has applied `compactAfter` entries since its last snapshot (dissertation §5.1.2). */
-const needsSnapshot = ({ dials: { compactAfter } }: World, { machine, server }: SimNode): boolean =>
-  compactAfter > 0 && machine.applied - server.persistent.log.base.index >= compactAfter;
+const needsSnapshot = ({ settings: { compactAfter } }: World, { stateMachine, server }: SimNode): boolean =>
+  compactAfter > 0 && stateMachine.lastApplied - server.persistent.log.base.index >= compactAfter;
 
 /**
  * Takes a snapshot of `machine`. The safety checks run first, because they need the entries that are about to be
  * discarded.
  */
 export function compactServerLog(world: World, node: SimNode, machine: StateMachine): void {
-  const { draft, ghost } = world;
-  if (ghost !== null) checkServer(world, ghost, node);
-  draft.uncompacted = node.server;
-  stepServer(world, node, { type: 'compact', index: machine.applied, data: serializeStateMachine(machine) });
+  const { currentEvent, ghostState } = world;
+  if (ghostState !== null) checkServer(world, ghostState, node);
+  currentEvent.beforeCompaction = node.server;
+  stepServer(world, node, { type: 'compact', index: machine.lastApplied, data: serializeStateMachine(machine) });
 }
 
 /** Performs any effect except `persist`, which `stepServer` handles itself. */
@@ -61,12 +63,12 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
   switch (effect.type) {
     case 'send': {
       const { to, message, after: requiredWrite } = effect;
-      if (requiredWrite <= node.durableWrite) return sendMessage(world, node, to, message);
+      if (requiredWrite <= node.lastDurableWriteId) return sendMessage(world, node, to, message);
       // With `askWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
       const { askWithin } = world.run.options;
       if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
         transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
-      else node.held.push({ after: requiredWrite, to, message, answer: null });
+      else node.sendsAwaitingDisk.push({ requiredWriteId: requiredWrite, to, message, response: null });
       return;
     }
     case 'setTimer':
@@ -74,22 +76,26 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
     case 'clearTimer':
       return clearTimer(node, effect.timer);
     case 'apply': {
-      const expectedIndex = node.machine.applied + 1;
-      node.machine = applyCached(world.applyCache, node.machine, effect.entry);
-      world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected: expectedIndex });
-      if (world.results.length === 0) world.firstResultIndex = effect.index;
-      world.results.push(node.machine);
+      const expectedIndex = node.stateMachine.lastApplied + 1;
+      node.stateMachine = applyCached(world.applyCache, node.stateMachine, effect.entry);
+      world.ghostState?.uncheckedApplications.push({
+        entry: effect.entry,
+        stateHash: node.stateMachine.contentHash,
+        expectedIndex,
+      });
+      if (world.applyResults.length === 0) world.firstResultIndex = effect.index;
+      world.applyResults.push(node.stateMachine);
       // A restarted server applies its whole log in one event.
-      if (world.results.length <= MAX_SESSION_REPORTS) reportFiredRules(world, node.machine.fired);
+      if (world.applyResults.length <= MAX_SESSION_REPORTS) reportFiredRules(world, node.stateMachine.firedRules);
       return;
     }
     case 'restore':
-      node.machine = restoreStateMachine(effect.snapshot);
+      node.stateMachine = restoreStateMachine(effect.snapshot);
       return;
     case 'answer': {
-      const answer = closeRequest(world, node, effect.request, effect.answer);
-      if (effect.after <= node.durableWrite) transmit(world, node.id, CLIENT, answer);
-      else node.held.push({ after: effect.after, to: CLIENT, message: null, answer });
+      const response = closeRequest(world, node, effect.request, effect.answer);
+      if (effect.after <= node.lastDurableWriteId) transmit(world, node.id, CLIENT, response);
+      else node.sendsAwaitingDisk.push({ requiredWriteId: effect.after, to: CLIENT, message: null, response });
     }
   }
 }
@@ -98,4 +104,5 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
  * Whether the server's log is durable. Votes are granted for the log that RequestVote describes (§5.4.1). If a crash
  * could still lose part of that log, they could elect a server that no longer has it.
  */
-const hasWrittenLog = ({ server, durableWrite }: SimNode): boolean => server.volatile.writes.log <= durableWrite;
+const hasWrittenLog = ({ server, lastDurableWriteId }: SimNode): boolean =>
+  server.volatile.writes.log <= lastDurableWriteId;

@@ -6,19 +6,26 @@ import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
-export function serverTime({ now }: World, { clock, status, stalled, statusChangedAt }: SimNode): Micros {
-  // A stall stops the process but not its clock. The clock showed `reading` at the simulated time `at`.
-  const runningUntil = status === 'paused' && !stalled ? statusChangedAt : now;
-  return clock.reading + Math.floor(((runningUntil - clock.at) * clock.rate) / ACCURATE_CLOCK.rate);
+export function serverTime(
+  { now }: World,
+  { clock, status, isPausedWithClockRunning, statusChangedAt }: SimNode,
+): Micros {
+  const runningUntil = status === 'paused' && !isPausedWithClockRunning ? statusChangedAt : now;
+  return (
+    clock.readingAtAnchor +
+    Math.floor(((runningUntil - clock.anchorTime) * clock.ratePercent) / ACCURATE_CLOCK.ratePercent)
+  );
 }
 
 /** Returns the simulated time that passes while this server's clock advances by `duration`. */
-export const realDuration = ({ clock: { rate } }: SimNode, duration: Micros): Micros =>
-  rate === ACCURATE_CLOCK.rate ? duration : Math.ceil((duration * ACCURATE_CLOCK.rate) / rate);
+export const realDuration = ({ clock: { ratePercent } }: SimNode, duration: Micros): Micros =>
+  ratePercent === ACCURATE_CLOCK.ratePercent
+    ? duration
+    : Math.ceil((duration * ACCURATE_CLOCK.ratePercent) / ratePercent);
 
 /** Changes the clock's speed from now on, without making it jump. */
-export function setClockRate(world: World, node: SimNode, rate: number): void {
-  node.clock = { rate, at: world.now, reading: serverTime(world, node) };
+export function setClockRate(world: World, node: SimNode, ratePercent: number): void {
+  node.clock = { ratePercent, anchorTime: world.now, readingAtAnchor: serverTime(world, node) };
 }
 
 /** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound (LL-1). */
@@ -29,5 +36,5 @@ export const leaseDuration = ({ electionTimeoutMin, driftBound }: Settings): Mic
 /** The clock that is passed to Raft, which needs one only for leases. */
 export const leaseClock = (world: World, node: SimNode): Clock | undefined =>
   world.options.leases === true
-    ? { now: serverTime(world, node), leaseDuration: leaseDuration(world.dials) }
+    ? { now: serverTime(world, node), leaseDuration: leaseDuration(world.settings) }
     : undefined;

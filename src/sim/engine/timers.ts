@@ -6,7 +6,7 @@
 import type { TimerKind } from '../../raft/core/types.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
 import { realDuration } from './server-clock.ts';
-import { DueKind, enqueue } from '../state/event-queue.ts';
+import { ScheduledKind, enqueue } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -15,20 +15,20 @@ import type { World } from '../state/world.ts';
 export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'silence'];
 
 const DUE_KIND_BY_TIMER = {
-  election: DueKind.election,
-  heartbeat: DueKind.heartbeat,
-  silence: DueKind.silence,
+  election: ScheduledKind.electionTimer,
+  heartbeat: ScheduledKind.heartbeatTimer,
+  silence: ScheduledKind.minElectionTimer,
 } as const;
 
 export function timerOf(node: SimNode, kind: TimerKind): ServerTimer {
-  if (kind === 'election') return node.election;
-  return kind === 'heartbeat' ? node.heartbeat : node.silence;
+  if (kind === 'election') return node.electionTimer;
+  return kind === 'heartbeat' ? node.heartbeatTimer : node.minElectionTimer;
 }
 
 export function setTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
-  timer.setBy = world.events;
+  timer.setEventId = world.events;
   startTimer(world, node, kind, world.now + realDuration(node, durationOf(world, node, kind)));
 }
 
@@ -39,7 +39,7 @@ function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {
     case 'heartbeat':
       return heartbeatInterval(world, node);
     case 'silence':
-      return silenceTimeout(world, node);
+      return minElectionTimeout(world, node);
   }
 }
 
@@ -115,8 +115,9 @@ function startTimer(world: World, node: SimNode, kind: TimerKind, deadline: Micr
     return;
   }
   timer.deadline = deadline;
-  timer.seq = world.seq++;
-  if (!world.manual && (timer.queuedSeq < 0 || deadline < timer.queuedTime)) queueTimer(world, node, kind, timer);
+  timer.seq = world.nextSeq++;
+  if (!world.isClockManual && (timer.queuedSeq < 0 || deadline < timer.queuedTime))
+    queueTimer(world, node, kind, timer);
 }
 
 function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
@@ -126,11 +127,11 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
 }
 
 /**
- * Draws an election timeout (EL-2). It goes through the rule table, so that a broken rule can remove the randomness.
+ * Draws an election timeout (EL-2). It goes through the rule table, so that a disabled rule can remove the randomness.
  */
 function electionTimeout(world: World, node: SimNode): Micros {
-  const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.dials;
-  const counter = node.electionDraws++;
+  const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.settings;
+  const counter = node.electionDrawCount++;
   const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
   const drawnTimeout = electionTimeoutMin + scaleRandom(randomBits, electionTimeoutMax - electionTimeoutMin);
   const timeout = world.options.rules.electionTimeout(drawnTimeout, electionTimeoutMin);
@@ -138,23 +139,26 @@ function electionTimeout(world: World, node: SimNode): Micros {
 }
 
 function heartbeatInterval(world: World, node: SimNode): Micros {
-  const { heartbeatInterval, timerJitter } = world.dials;
+  const { heartbeatInterval, timerJitter } = world.settings;
   if (timerJitter === 0) return heartbeatInterval;
-  return heartbeatInterval + jitter(world, node, RandomPurpose.heartbeatJitter, node.heartbeatDraws++);
+  return heartbeatInterval + jitter(world, node, RandomPurpose.heartbeatJitter, node.heartbeatDrawCount++);
 }
 
 /** How long after hearing from a leader a follower rejects other candidates (PV-2, CQ-3). */
-function silenceTimeout(world: World, node: SimNode): Micros {
-  const { electionTimeoutMin, timerJitter } = world.dials;
+function minElectionTimeout(world: World, node: SimNode): Micros {
+  const { electionTimeoutMin, timerJitter } = world.settings;
   if (timerJitter === 0) return electionTimeoutMin;
-  return electionTimeoutMin + jitter(world, node, RandomPurpose.silenceJitter, node.silenceDraws++);
+  return electionTimeoutMin + jitter(world, node, RandomPurpose.minElectionJitter, node.minElectionDrawCount++);
 }
 
 function jitter(world: World, node: SimNode, purpose: RandomPurpose, counter: number): Micros {
-  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, node.id, 0), counter), world.dials.timerJitter);
+  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, node.id, 0), counter), world.settings.timerJitter);
 }
 
 /** Returns the random delay before a candidate sends RequestVote. All requests of one election get the same delay. */
-export function voteRequestDelay({ run }: World, { id, electionDraws }: SimNode, maxDelay: Micros): Micros {
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.asking, id, 0), electionDraws), maxDelay);
+export function voteRequestDelay({ run }: World, { id, electionDrawCount }: SimNode, maxDelay: Micros): Micros {
+  return scaleRandom(
+    drawRandom(run.seed, streamOf(RandomPurpose.voteRequestDelay, id, 0), electionDrawCount),
+    maxDelay,
+  );
 }

@@ -7,28 +7,28 @@ import type { World } from '../state/world.ts';
 import type { CheckerCall } from './record.ts';
 
 export const operationKey = ({ command }: SimOperation): string => String(command['key']);
-export const isWrite = ({ way: readMode }: SimOperation): boolean => readMode === null;
+export const isWrite = ({ readMode }: SimOperation): boolean => readMode === null;
 
 /** Converts an operation as its client knew it before `event`. If it had not succeeded by then, it has no response. */
 export function toCheckerCall(operation: SimOperation, event: EventId = Infinity): CheckerCall {
-  const { id, client, outcome, invokedBy, returnedBy } = operation;
-  const invocation = { client, key: operationKey(operation), call: invokedBy };
-  const recorded =
-    outcome === 'done' && returnedBy < event
-      ? { ...invocation, ...toHistoryAction(operation), return: returnedBy }
+  const { id, client, outcome, invokeEventId, returnEventId } = operation;
+  const invocation = { client, key: operationKey(operation), call: invokeEventId };
+  const checkerOperation =
+    outcome === 'done' && returnEventId < event
+      ? { ...invocation, ...toHistoryAction(operation), return: returnEventId }
       : { ...invocation, ...toHistoryAction({ ...operation, outcome: 'pending' }) };
-  return { id, recorded, operation };
+  return { id, checkerOperation, operation };
 }
 
 export const initialCheckerCalls = (world: World, before?: EventId): CheckerCall[] =>
   // The writes of the starting logs have no client operation, and get negative ids.
-  initialWrites(world, before).map((recorded, i) => ({ id: -1 - i, recorded, operation: null }));
+  initialWrites(world, before).map((checkerOperation, i) => ({ id: -1 - i, checkerOperation, operation: null }));
 
 /**
  * Returns the finished operations in order of completion, skipping the leading ones for which `isTooEarly` is true.
  */
 export function endedOperations(
-  { clients: { closed: closedOperations } }: World,
+  { clients: { finishedOperations: closedOperations } }: World,
   isTooEarly: (operation: SimOperation) => boolean,
 ): SimOperation[] {
   const firstPosition = partitionPoint(0, closedOperations.length, (position) =>

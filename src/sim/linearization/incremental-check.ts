@@ -32,48 +32,54 @@ interface CheckedWorld {
 }
 
 /** The checker's conflict, in terms of the run's operations. */
-export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
+export interface OperationConflict extends Pick<HistoryConflict, 'kind' | 'isMinimal'> {
   /** In order of response. */
   readonly operations: readonly SimOperation[];
   // Whether the conflict also involves a write from the starting logs.
-  readonly withInitial: boolean;
+  readonly involvesStartingLogWrite: boolean;
 }
 
 /** The operations on one key since the last check. */
 interface KeyUpdate {
-  readonly ended: readonly SimOperation[];
+  readonly finishedOperations: readonly SimOperation[];
   /** The pending operations. A pending write may already have taken effect. */
-  readonly open: readonly CheckerCall[];
+  readonly pendingCalls: readonly CheckerCall[];
 }
 
-/** On success, the new order is the first `kept` operations of the old one, followed by `placed`. */
-type Extension = { readonly kept: number; readonly placed: readonly LinearizedCall[] } | Refutation | 'undecided';
+/** On success, the new order is the first `keptCount` operations of the old one, followed by `newSuffix`. */
+type Extension =
+  | { readonly keptCount: number; readonly newSuffix: readonly LinearizedCall[] }
+  | OperationConflict
+  | 'undecided';
 
 /**
  * Linearizes the new responses up to the first one that no order explains; null if there is no such response.
  * `budget` limits the checker's steps in one attempt.
  */
-export function extendLinearization(checkedWorld: CheckedWorld, budget?: number): Refutation | null {
+export function extendLinearization(checkedWorld: CheckedWorld, budget?: number): OperationConflict | null {
   const { linearization, end } = checkedWorld;
-  while (linearization.events < end.events) {
-    const uncheckedOperations = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
-    let refutation = checkBefore(
+  while (linearization.checkedEventCount < end.events) {
+    const uncheckedOperations = endedOperations(
+      end,
+      ({ returnEventId }) => returnEventId < linearization.checkedEventCount,
+    );
+    let conflict = checkBefore(
       checkedWorld,
       uncheckedOperations,
-      uncheckedOperations[BATCH_SIZE]?.returnedBy ?? end.events,
+      uncheckedOperations[BATCH_SIZE]?.returnEventId ?? end.events,
       budget,
     );
-    while (refutation !== null) {
+    while (conflict !== null) {
       // Another key may have an earlier conflict. If not, this call linearizes the responses before the conflicting
       // one.
-      const earlierRefutation = checkBefore(
+      const earlierConflict = checkBefore(
         checkedWorld,
         uncheckedOperations,
-        refutation.operations.at(-1)!.returnedBy,
+        conflict.operations.at(-1)!.returnEventId,
         budget,
       );
-      if (earlierRefutation === null) return refutation;
-      refutation = earlierRefutation;
+      if (earlierConflict === null) return conflict;
+      conflict = earlierConflict;
     }
   }
   return null;
@@ -85,26 +91,28 @@ function checkBefore(
   uncheckedOperations: SimOperation[],
   event: EventId,
   budget?: number,
-): Refutation | null {
+): OperationConflict | null {
   const { linearization } = checkedWorld;
-  const extensions: [KeyLinearization, KeyUpdate, Exclude<Extension, Refutation>][] = [];
+  const extensions: [KeyLinearization, KeyUpdate, Exclude<Extension, OperationConflict>][] = [];
   for (const [key, update] of updatesBefore(checkedWorld, uncheckedOperations, event)) {
-    const record = linearization.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
+    const record = linearization.keys.get(key) ?? { order: [], unknownOutcomeWrites: [], undecidedFrom: Infinity };
     linearization.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
     const extension = extend(record, update, budget);
     if (extension !== 'undecided' && 'operations' in extension) return extension;
     extensions.push([record, update, extension]);
   }
-  for (const [record, { ended }, extension] of extensions) {
-    record.unknown.push(...ended.filter((operation) => operation.outcome === 'unknown' && isWrite(operation)));
-    if (extension === 'undecided') record.undecidedFrom = ended[0]!.returnedBy;
+  for (const [record, { finishedOperations }, extension] of extensions) {
+    record.unknownOutcomeWrites.push(
+      ...finishedOperations.filter((operation) => operation.outcome === 'unknown' && isWrite(operation)),
+    );
+    if (extension === 'undecided') record.undecidedFrom = finishedOperations[0]!.returnEventId;
     else {
-      record.order.length = extension.kept;
-      for (const placed of extension.placed) record.order.push(placed);
+      record.order.length = extension.keptCount;
+      for (const placed of extension.newSuffix) record.order.push(placed);
     }
   }
-  linearization.events = event;
+  linearization.checkedEventCount = event;
   return null;
 }
 
@@ -113,71 +121,89 @@ function updatesBefore(
   uncheckedOperations: readonly SimOperation[],
   event: EventId,
 ): [string, KeyUpdate][] {
-  const count = countWhile(uncheckedOperations, ({ returnedBy }) => returnedBy < event);
+  const count = countWhile(uncheckedOperations, ({ returnEventId }) => returnEventId < event);
   if (count === 0) return [];
   const byKey = new Map<string, SimOperation[]>();
   for (const operation of uncheckedOperations.slice(0, count)) addToGroup(byKey, operationKey(operation), operation);
-  const open = [...uncheckedOperations.slice(count), ...end.clients.open]
-    .filter((operation) => operation.invokedBy < event)
+  const open = [...uncheckedOperations.slice(count), ...end.clients.pendingOperations]
+    .filter((operation) => operation.invokeEventId < event)
     .map((operation) => toCheckerCall(operation, event))
     .concat(initialCheckerCalls(end, event));
-  return [...byKey].map(([key, ended]) => [key, { ended, open: open.filter(({ recorded }) => recorded.key === key) }]);
+  return [...byKey].map(([key, finishedOperations]) => [
+    key,
+    { finishedOperations, pendingCalls: open.filter(({ checkerOperation }) => checkerOperation.key === key) },
+  ]);
 }
 
 function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): Extension {
   const { order } = record;
   // An operation may have been linearized while it was pending. Its response must now fit too, so it is checked again.
-  const settledCount = countLinearizedBefore(order, Math.min(...update.ended.map(({ invokedBy }) => invokedBy)));
+  const settledCount = countLinearizedBefore(
+    order,
+    Math.min(...update.finishedOperations.map(({ invokeEventId }) => invokeEventId)),
+  );
   for (let attempt = 0; ; attempt++) {
-    const kept = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
+    const keptCount = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
     // The last kept operation's linearization point and resulting value are the start of this attempt.
-    const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
-    const calls = callsAfter(record, kept, floor, update);
-    const clampedCalls = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));
+    const { point: floor, valueAfter: initial } = order[keptCount - 1] ?? { point: 0, valueAfter: null };
+    const calls = callsAfter(record, keptCount, floor, update);
+    const clampedCalls = calls.map(({ checkerOperation }) =>
+      checkerOperation.call < floor ? { ...checkerOperation, call: floor } : checkerOperation,
+    );
     const verdict = checkHistory(clampedCalls, { initial, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
     if (verdict.kind === 'linearizable') {
       let value = initial;
-      const placed = verdict.order.map((i): LinearizedCall => {
-        const { id, recorded, operation } = calls[i]!;
-        value = valueAfter(recorded, value);
-        return { id, recorded, operation, point: verdict.points[i]!, valueAfter: value };
+      const newSuffix = verdict.order.map((i): LinearizedCall => {
+        const { id, checkerOperation, operation } = calls[i]!;
+        value = valueAfter(checkerOperation, value);
+        return { id, checkerOperation, operation, point: verdict.points[i]!, valueAfter: value };
       });
-      return { kept, placed };
+      return { keptCount, newSuffix };
     }
-    if (kept === 0) return toRefutation(verdict.conflict, calls);
+    if (keptCount === 0) return toOperationConflict(verdict.conflict, calls);
   }
 }
 
 /**
- * Returns the calls that may follow the first `kept` operations, the last of which is linearized at `floor`. Writes
+ * Returns the calls that may follow the first `keptCount` operations, the last of which is linearized at `floor`. Writes
  * that ended with an unknown outcome before `floor` are left for an attempt with a longer suffix.
  */
 function callsAfter(
-  { order, unknown: unknownWrites }: KeyLinearization,
+  { order, unknownOutcomeWrites: unknownWrites }: KeyLinearization,
   kept: number,
   floor: number,
-  { ended, open }: KeyUpdate,
+  { finishedOperations, pendingCalls }: KeyUpdate,
 ): CheckerCall[] {
-  const recentUnknownWrites = unknownWrites.slice(countWhile(unknownWrites, ({ returnedBy }) => returnedBy < floor));
+  const recentUnknownWrites = unknownWrites.slice(
+    countWhile(unknownWrites, ({ returnEventId }) => returnEventId < floor),
+  );
   const candidateCalls = [
     ...order.slice(kept),
-    ...open,
-    ...[...recentUnknownWrites, ...ended].map((operation) => toCheckerCall(operation)),
+    ...pendingCalls,
+    ...[...recentUnknownWrites, ...finishedOperations].map((operation) => toCheckerCall(operation)),
   ];
   const calls = new Map<number, CheckerCall>(candidateCalls.map((call) => [call.id, call]));
-  for (const { id, outcome } of ended) if (outcome === 'gaveUp') calls.delete(id);
+  for (const { id, outcome } of finishedOperations) if (outcome === 'gaveUp') calls.delete(id);
   // Skip calls that are already in the kept prefix, so that no write takes effect twice.
-  const earliestCallEvent = candidateCalls.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
+  const earliestCallEvent = candidateCalls.reduce(
+    (least, { checkerOperation }) => Math.min(least, checkerOperation.call),
+    Infinity,
+  );
   for (let position = countLinearizedBefore(order, earliestCallEvent); position < kept; position++)
     calls.delete(order[position]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
 }
 
-export function toRefutation(
-  { kind, minimal, operations }: HistoryConflict,
+export function toOperationConflict(
+  { kind, isMinimal, operations }: HistoryConflict,
   calls: readonly CheckerCall[],
-): Refutation {
+): OperationConflict {
   const clientOperations = operations.flatMap((i) => calls[i]!.operation ?? []);
-  return { kind, minimal, operations: clientOperations, withInitial: clientOperations.length < operations.length };
+  return {
+    kind,
+    isMinimal,
+    operations: clientOperations,
+    involvesStartingLogWrite: clientOperations.length < operations.length,
+  };
 }

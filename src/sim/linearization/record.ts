@@ -6,7 +6,7 @@ import type { EventId } from '../state/types.ts';
 
 export interface LinearizationRecord {
   /** The number of events whose responses have been checked. */
-  events: number;
+  checkedEventCount: number;
   readonly keys: Map<string, KeyLinearization>;
 }
 
@@ -14,7 +14,7 @@ export interface KeyLinearization {
   /** A linearization that explains all responses for this key. */
   readonly order: LinearizedCall[];
   /** Writes with an unknown outcome, ordered by when their clients stopped waiting. */
-  readonly unknown: SimOperation[];
+  readonly unknownOutcomeWrites: SimOperation[];
   /** The event from which the checker could not decide within its budget; Infinity if it always could. */
   undecidedFrom: EventId;
 }
@@ -24,7 +24,7 @@ export interface KeyLinearization {
  */
 export interface CheckerCall {
   readonly id: number;
-  readonly recorded: HistoryOperation;
+  readonly checkerOperation: HistoryOperation;
   /** Null for a write from the starting logs. */
   readonly operation: SimOperation | null;
 }
@@ -35,7 +35,7 @@ export interface LinearizedCall extends CheckerCall {
   readonly valueAfter: RegisterValue;
 }
 
-export const createLinearizationRecord = (): LinearizationRecord => ({ events: 0, keys: new Map() });
+export const createLinearizationRecord = (): LinearizationRecord => ({ checkedEventCount: 0, keys: new Map() });
 
 /**
  * Counts the operations that are linearized before `event`. That prefix is a valid order for the history up to `event`.
@@ -44,14 +44,17 @@ export const countLinearizedBefore = (order: readonly LinearizedCall[], event: E
   countWhile(order, ({ point }) => point < event);
 
 /** Returns a copy with only what was recorded before the event `id`. */
-export function forkLinearizationRecord({ events, keys }: LinearizationRecord, id: EventId): LinearizationRecord {
-  const truncateKeyRecord = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
+export function forkLinearizationRecord(
+  { checkedEventCount, keys }: LinearizationRecord,
+  id: EventId,
+): LinearizationRecord {
+  const truncateKeyRecord = ({ order, unknownOutcomeWrites, undecidedFrom }: KeyLinearization): KeyLinearization => ({
     order: order.slice(0, countLinearizedBefore(order, id)),
-    unknown: unknown.filter(({ returnedBy }) => returnedBy < id),
+    unknownOutcomeWrites: unknownOutcomeWrites.filter(({ returnEventId }) => returnEventId < id),
     undecidedFrom: undecidedFrom < id ? undecidedFrom : Infinity,
   });
   return {
-    events: Math.min(events, id),
+    checkedEventCount: Math.min(checkedEventCount, id),
     keys: new Map([...keys].map(([key, record]) => [key, truncateKeyRecord(record)])),
   };
 }

@@ -27,7 +27,7 @@ function worldWithLeader(logs: readonly number[][], diskLatency = 0): World {
 
 /** Completes the sender's disk writes, then delivers the newest message from `from` to `to`. */
 function deliver(world: World, from: number, to: number): void {
-  while (world.nodes[from - 1]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: from });
+  while (world.nodes[from - 1]!.pendingWrites.length > 0) executeCommand(world, 'completeWrite', { server: from });
   executeCommand(world, 'deliver', { message: newestMessage(world, from, to).id });
 }
 
@@ -47,7 +47,7 @@ test.each([0, 5 * MS])(
     executeCommand(world, 'timeout', { server: 3 });
     executeCommand(world, 'timeout', { server: 3 });
     deliver(world, 1, 3);
-    while (world.nodes[2]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
+    while (world.nodes[2]!.pendingWrites.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
     expect(messageKind(newestMessage(world, 3, 1))).toBe('oldTerm');
   },
 );

@@ -72,10 +72,10 @@ describe('links', () => {
     executeCommand(world, 'cutOneWay', { from, to });
     expect(messageInFlight(world, firstRequest!.id)).toBeNull();
     const lossEvent = takeEvent(world)!;
-    expect([lossEvent.kind, lossEvent.lost, lossEvent.envelope!.id]).toEqual(['lost', 'cut', firstRequest!.id]);
-    expect(executeCommand(world, 'timeout', { server: from }).sent).toBe(4);
+    expect([lossEvent.kind, lossEvent.lossReason, lossEvent.envelope!.id]).toEqual(['lost', 'cut', firstRequest!.id]);
+    expect(executeCommand(world, 'timeout', { server: from }).sentMessageCount).toBe(4);
     expect(voteRequests(world).some((message) => message.to === to)).toBe(false);
-    expect(executeCommand(world, 'timeout', { server: to }).sent).toBe(4);
+    expect(executeCommand(world, 'timeout', { server: to }).sentMessageCount).toBe(4);
     expect(voteRequests(world).some((message) => message.from === to && message.to === from)).toBe(true);
     executeCommand(world, 'healLink', { a: from, b: to });
     executeCommand(world, 'timeout', { server: from });
@@ -85,10 +85,10 @@ describe('links', () => {
   test('healing one direction of a cut link leaves the other direction cut', () => {
     const world = settledWorld();
     executeCommand(world, 'cut', { a: 1, b: 2 });
-    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal).toBeNull();
-    expect([world.cut[linkIndex(world, 1, 2)], world.cut[linkIndex(world, 2, 1)]]).toEqual([0, 1]);
+    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).rejection).toBeNull();
+    expect([world.cutLinks[linkIndex(world, 1, 2)], world.cutLinks[linkIndex(world, 2, 1)]]).toEqual([0, 1]);
     // The command is rejected, because this direction already works.
-    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal?.reason).toBe('wayIsOpen');
+    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).rejection?.reason).toBe('wayIsOpen');
   });
 
   test('a partition replaces the previous one, and unlisted servers form one more side', () => {
@@ -105,13 +105,13 @@ describe('links', () => {
           [4, 3, 5],
           [2, 1],
         ],
-      }).refusal?.reason,
+      }).rejection?.reason,
     ).toBe('sidesAsTheyAre');
     executeCommand(world, 'partition', { sides: [[1], [2, 3], [4]] });
     expect(partitionSides(world)).toEqual([[1], [2, 3], [4], [5]]);
-    expect(executeCommand(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).refusal?.reason).toBe('oneSide');
+    expect(executeCommand(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).rejection?.reason).toBe('oneSide');
     executeCommand(world, 'healAll', {});
-    expect([partitionSides(world), world.cut.includes(1)]).toEqual([[], false]);
+    expect([partitionSides(world), world.cutLinks.includes(1)]).toEqual([[], false]);
   });
 
   test('a message to a server that is down is lost when it arrives', () => {
@@ -121,7 +121,7 @@ describe('links', () => {
     const kinds: EventRow['kind'][] = [];
     for (let event = takeEvent(world)!; kinds.at(-1) !== 'lost'; event = takeEvent(world)!) {
       kinds.push(event.kind);
-      if (event.lost !== null) expect([event.lost, event.at]).toEqual(['down', event.envelope!.deliverAt]);
+      if (event.lossReason !== null) expect([event.lossReason, event.at]).toEqual(['down', event.envelope!.deliverAt]);
     }
   });
 });
@@ -131,8 +131,8 @@ describe('a message in flight', () => {
     const world = worldDuringElection();
     const [firstRequest] = voteRequests(world);
     const event = executeCommand(world, 'drop', { message: firstRequest!.id });
-    expect([event.lost, event.envelope!.id]).toEqual(['dropped', firstRequest!.id]);
-    expect(executeCommand(world, 'drop', { message: firstRequest!.id }).refusal!.reason).toBe('messageGone');
+    expect([event.lossReason, event.envelope!.id]).toEqual(['dropped', firstRequest!.id]);
+    expect(executeCommand(world, 'drop', { message: firstRequest!.id }).rejection!.reason).toBe('messageGone');
   });
 
   test('can be delayed', () => {
@@ -147,7 +147,9 @@ describe('a message in flight', () => {
     const [firstRequest] = voteRequests(world);
     executeCommand(world, 'hold', { message: firstRequest!.id });
     expect(messageInFlight(world, firstRequest!.id)).toMatchObject({ fate: 'held', deliverAt: Infinity });
-    expect(executeCommand(world, 'delay', { message: firstRequest!.id, by: MS }).refusal!.reason).toBe('messageIsHeld');
+    expect(executeCommand(world, 'delay', { message: firstRequest!.id, by: MS }).rejection!.reason).toBe(
+      'messageIsHeld',
+    );
     advanceTo(world, world.now + 1000 * MS);
     executeCommand(world, 'release', { message: firstRequest!.id });
     expect(messageInFlight(world, firstRequest!.id)!.deliverAt).toBe(world.now + 5 * MS);
@@ -157,8 +159,8 @@ describe('a message in flight', () => {
     const world = worldDuringElection();
     const [firstRequest] = voteRequests(world);
     const event = executeCommand(world, 'deliver', { message: firstRequest!.id });
-    expect([event.server, event.envelope!.id, event.sent]).toEqual([firstRequest!.to, firstRequest!.id, 1]);
-    expect(event.fired.map(({ rule }) => rule)).toContain('TM-1');
+    expect([event.server, event.envelope!.id, event.sentMessageCount]).toEqual([firstRequest!.to, firstRequest!.id, 1]);
+    expect(event.firedRules.map(({ rule }) => rule)).toContain('TM-1');
   });
 
   test('can be duplicated', () => {

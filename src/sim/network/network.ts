@@ -4,7 +4,7 @@ import type { SimClient } from '../state/clients.ts';
 import { clientOfEnvelope, type Envelope, type MessageFate } from '../state/envelope.ts';
 import type { SimNode } from '../state/node.ts';
 import { degradeLink, findDegradedLink } from './degraded-links.ts';
-import { DueKind, FROM_INBOX, enqueue, type EventQueue, removeWhere } from '../state/event-queue.ts';
+import { ScheduledKind, FROM_INBOX, enqueue, type EventQueue, removeWhere } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import { CLIENT, type MessageId, type Micros } from '../state/types.ts';
 import { linkIndex, type World } from '../state/world.ts';
@@ -17,17 +17,17 @@ import { linkIndex, type World } from '../state/world.ts';
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], sendDelay = 0): void {
   const link = linkIndex(world, from, to);
   const counter = world.sentCountByLink[link]!++;
-  if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
+  if (world.cutLinks[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
     // The link is cut, so the message is lost immediately. The 0 means that it is not a duplicate.
     const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
-    enqueue(world.queue, world.now, world.seq++, DueKind.cut, world.events, envelope);
+    enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
     return;
   }
-  if (world.manual) {
-    world.held.push(createEnvelope(world, from, to, Infinity, 'held', 0, body));
+  if (world.isClockManual) {
+    world.heldMessages.push(createEnvelope(world, from, to, Infinity, 'held', 0, body));
     return;
   }
-  const { duplication } = world.dials;
+  const { duplication } = world.settings;
   const fate: MessageFate = isLost(world, from, to, counter) ? 'lose' : 'arrive';
   const envelope = createEnvelope(
     world,
@@ -51,7 +51,7 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
 }
 
 function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
-  const { loss } = world.dials;
+  const { loss } = world.settings;
   if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
   const degradedLink = findDegradedLink(world, from, to);
   return (
@@ -62,11 +62,11 @@ function isLost(world: World, from: ServerId, to: ServerId, counter: number): bo
 
 function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
   const server = envelope.from === CLIENT ? envelope.to : envelope.from;
-  return clients.all[clientOfEnvelope(envelope) - 1]?.cutFrom.includes(server) === true;
+  return clients.all[clientOfEnvelope(envelope) - 1]?.disconnectedServers.includes(server) === true;
 }
 
 function scheduleDelivery(world: World, envelope: Envelope): void {
-  enqueue(world.queue, envelope.deliverAt, world.seq++, DueKind.message, 0, envelope);
+  enqueue(world.queue, envelope.deliverAt, world.nextSeq++, ScheduledKind.message, 0, envelope);
 }
 
 /** Changes the arrival time of a message in flight. Infinity holds the message. */
@@ -78,21 +78,21 @@ export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: M
     deliverAt,
     fate: isHeld ? 'held' : envelope.fate === 'held' ? 'arrive' : envelope.fate,
   };
-  if (isHeld) world.held.push(rescheduledEnvelope);
+  if (isHeld) world.heldMessages.push(rescheduledEnvelope);
   else scheduleDelivery(world, rescheduledEnvelope);
 }
 
 /** Holds all messages in flight for the manual clock, including those that would have been lost. */
 export function holdAllMessages(world: World): void {
   const { queue } = world;
-  world.held = messagesInFlight(world).map((envelope) => ({ ...envelope, deliverAt: Infinity, fate: 'held' }));
+  world.heldMessages = messagesInFlight(world).map((envelope) => ({ ...envelope, deliverAt: Infinity, fate: 'held' }));
   removeWhere(queue, (slot) => isInFlight(queue, slot));
 }
 
 /** Sends all held messages after a switch to the automatic clock. Each gets a new latency, and none is lost. */
 export function sendAllHeld(world: World): void {
-  const held = world.held.sort((a, b) => a.id - b.id);
-  world.held = [];
+  const held = world.heldMessages.sort((a, b) => a.id - b.id);
+  world.heldMessages = [];
   for (const envelope of held) {
     const { from, to } = envelope;
     const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
@@ -105,35 +105,35 @@ export function sendAllHeld(world: World): void {
 export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
   const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
-  const arrivalTime = world.manual
+  const arrivalTime = world.isClockManual
     ? Infinity
     : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
-  const copy = createEnvelope(world, from, to, arrivalTime, world.manual ? 'held' : 'arrive', id, body);
-  if (world.manual) world.held.push(copy);
+  const copy = createEnvelope(world, from, to, arrivalTime, world.isClockManual ? 'held' : 'arrive', id, body);
+  if (world.isClockManual) world.heldMessages.push(copy);
   else scheduleDelivery(world, copy);
 }
 
 /** Cuts one direction of a link. Each message in flight on it is lost immediately, in a separate event. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
-  world.cut[linkIndex(world, from, to)] = 1;
+  world.cutLinks[linkIndex(world, from, to)] = 1;
   stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
 }
 
 /** Cuts the client's links to these servers in both directions, and restores its other links. */
 export function cutClientFrom(world: World, client: SimClient, servers: readonly ServerId[]): void {
-  client.cutFrom = servers;
+  client.disconnectedServers = servers;
   stopMessages(world, (envelope) => isClientCut(world, envelope));
 }
 
 function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean): void {
   for (const envelope of messagesInFlight(world).filter(isStopped)) {
     removeFromFlight(world, envelope.id);
-    enqueue(world.queue, world.now, world.seq++, DueKind.cut, world.events, envelope);
+    enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
   }
 }
 
 export function openLink(world: World, from: ServerId, to: ServerId): void {
-  world.cut[linkIndex(world, from, to)] = 0;
+  world.cutLinks[linkIndex(world, from, to)] = 0;
 }
 
 /** Makes one direction of a link fully healthy: not cut, flaky or slow. */
@@ -148,7 +148,7 @@ export function restoreLink(world: World, from: ServerId, to: ServerId): void {
  */
 export function messagesInFlight(world: World): Envelope[] {
   const { queue } = world;
-  const envelopes = world.held.slice();
+  const envelopes = world.heldMessages.slice();
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
     if (isInFlight(queue, slot)) envelopes.push(queue.envelope[slot]!);
@@ -161,7 +161,7 @@ export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envel
   const envelopes = inbox.flatMap(({ envelope }) => envelope ?? []);
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
-    const isRequeued = queue.kind[slot] === DueKind.message && queue.data[slot] === FROM_INBOX;
+    const isRequeued = queue.kind[slot] === ScheduledKind.message && queue.data[slot] === FROM_INBOX;
     if (isRequeued && queue.envelope[slot]!.to === id) envelopes.push(queue.envelope[slot]!);
   }
   return envelopes;
@@ -169,19 +169,19 @@ export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envel
 
 /** Messages that wait for their sender's disk, are in the network, or wait at a paused server. */
 export const pendingMessages = (world: World): readonly Pick<Envelope, 'to' | 'body'>[] => [
-  ...world.nodes.flatMap(({ held }) =>
-    held.flatMap(({ to, message }) => (message === null ? [] : { to, body: message })),
+  ...world.nodes.flatMap(({ sendsAwaitingDisk }) =>
+    sendsAwaitingDisk.flatMap(({ to, message }) => (message === null ? [] : { to, body: message })),
   ),
   ...messagesInFlight(world),
   ...world.nodes.flatMap((node) => messagesWaiting(world, node)),
 ];
 
-export function messageInFlight({ queue, held }: World, id: MessageId): Envelope | null {
+export function messageInFlight({ queue, heldMessages }: World, id: MessageId): Envelope | null {
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
     if (isInFlight(queue, slot) && queue.envelope[slot]!.id === id) return queue.envelope[slot]!;
   }
-  return held.find((envelope) => envelope.id === id) ?? null;
+  return heldMessages.find((envelope) => envelope.id === id) ?? null;
 }
 
 /**
@@ -189,12 +189,12 @@ export function messageInFlight({ queue, held }: World, id: MessageId): Envelope
  * arrived.
  */
 function isInFlight({ kind, data }: EventQueue, slot: number): boolean {
-  return kind[slot] === DueKind.message && data[slot] !== FROM_INBOX;
+  return kind[slot] === ScheduledKind.message && data[slot] !== FROM_INBOX;
 }
 
 export function removeFromFlight(world: World, id: MessageId): void {
   const { queue } = world;
-  world.held = world.held.filter((envelope) => envelope.id !== id);
+  world.heldMessages = world.heldMessages.filter((envelope) => envelope.id !== id);
   removeWhere(queue, (slot) => isInFlight(queue, slot) && queue.envelope[slot]!.id === id);
 }
 
@@ -208,12 +208,12 @@ function createEnvelope(
   body: Envelope['body'],
 ): Envelope {
   return {
-    id: world.nextMessage++,
+    id: world.nextMessageId++,
     from,
     to,
     sentAt: world.now,
     deliverAt,
-    sentBy: world.events,
+    sendEventId: world.events,
     fate,
     duplicateOf,
     body,
@@ -221,7 +221,7 @@ function createEnvelope(
 }
 
 function latency(world: World, purpose: RandomPurpose, from: ServerId, to: ServerId, counter: number): Micros {
-  const { latency, jitter } = world.dials;
+  const { latency, jitter } = world.settings;
   const minLatency = latency + (findDegradedLink(world, from, to)?.delay ?? 0);
   if (jitter === 0) return minLatency;
   return minLatency + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), jitter);
@@ -246,7 +246,7 @@ function drawChance(
 export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);
   const areConnected = (a: ServerId, b: ServerId) =>
-    world.cut[linkIndex(world, a, b)] === 0 || world.cut[linkIndex(world, b, a)] === 0;
+    world.cutLinks[linkIndex(world, a, b)] === 0 || world.cutLinks[linkIndex(world, b, a)] === 0;
   const sides: ServerId[][] = [];
   for (const id of ids) {
     const connectedSides = sides.filter((side) => side.some((other) => areConnected(id, other)));

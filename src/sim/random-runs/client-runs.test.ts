@@ -1,37 +1,36 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { isStale } from '../clients/stale-reads.ts';
 import { advanceTo, createWorld, toArray } from '../index.ts';
 import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './client-runs.ts';
 
 const SEEDS_PER_TEST = 50;
 
-test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
+test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'with safe read modes and retries, every history is linearizable and reads get responses (seeds from %i)',
   (firstSeed) => {
     const observedValues = new Set<string | null>();
     for (let seed = firstSeed; seed < firstSeed + SEEDS_PER_TEST; seed++) {
-      const { violations, missing: livenessFailure, verdict, operations } = simulateClientRun(seed);
+      const { violations, livenessFailure, verdict, operations } = simulateClientRun(seed);
       // `npm run raftarium -- swarm --reads safe --seeds <seed>` prints a link to the run.
       expect([seed, violations, livenessFailure, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
-      for (const { way: readMode, remark, outcome } of operations)
-        observedValues.add(readMode).add(remark).add(outcome);
+      for (const { readMode, remark, outcome } of operations) observedValues.add(readMode).add(remark).add(outcome);
     }
     expect([...observedValues]).toEqual(expect.arrayContaining([...SAFE_READ_MODES, 'repeated', 'expired', 'unknown']));
   },
 );
 
 const UNSAFE_SETUPS: [string, ClientRunOptions][] = [
-  ['reads from any server', { reads: ['any'] }],
-  ['local reads at a leader', { reads: ['leader'] }],
-  ['leases with unbounded clock drift', { reads: ['lease'], badClocks: true }],
+  ['reads from any server', { readModes: ['any'] }],
+  ['local reads at a leader', { readModes: ['leader'] }],
+  ['leases with unbounded clock drift', { readModes: ['lease'], allowsClockFaults: true }],
   // 'blind' clients retry writes without a session.
-  ['retries without sessions', { retrying: 'blind' }],
+  ['retries without sessions', { retryPolicy: 'blind' }],
 ];
-for (const brokenRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
-  UNSAFE_SETUPS.push([brokenRule, { unsafe: [brokenRule], reads: ['lease'] }]);
+for (const disabledRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
+  UNSAFE_SETUPS.push([disabledRule, { extraDisabledRules: [disabledRule], readModes: ['lease'] }]);
 
 test.each(UNSAFE_SETUPS)(
   'some history is not linearizable, although all five safety properties hold: %s',
@@ -45,9 +44,12 @@ test.each(UNSAFE_SETUPS)(
 
 test('no read in a safe mode is marked as stale, even with cached responses and expired sessions', () => {
   for (let seed = 1; seed <= 30; seed++) {
-    const { run, now } = simulateClientRun(seed, { retrying: 'sessions' });
+    const { run, now } = simulateClientRun(seed, { retryPolicy: 'sessions' });
     const world = createWorld(run);
     advanceTo(world, now);
-    expect([seed, toArray(world.clients.closed).filter((read) => isStale(world, read))]).toEqual([seed, []]);
+    expect([seed, toArray(world.clients.finishedOperations).filter((read) => isStale(world, read))]).toEqual([
+      seed,
+      [],
+    ]);
   }
 });

@@ -34,11 +34,11 @@ export const SAFE_READ_MODES: readonly ReadModeId[] = READ_MODES.filter(({ isSaf
 
 export interface ClientRunOptions extends RandomRunOptions {
   /** The read modes that each run draws from. Defaults to all safe modes. */
-  readonly reads?: readonly ReadModeId[];
+  readonly readModes?: readonly ReadModeId[];
   /** By default, each run draws one of the two safe policies. */
-  readonly retrying?: RetryPolicy;
+  readonly retryPolicy?: RetryPolicy;
   /** Lets clocks drift, stop and jump even in runs that use leases. */
-  readonly badClocks?: boolean;
+  readonly allowsClockFaults?: boolean;
 }
 
 export interface ClientRunResult extends RandomRunResult {
@@ -47,11 +47,11 @@ export interface ClientRunResult extends RandomRunResult {
 }
 
 export function simulateClientRun(seed: number, options: ClientRunOptions = {}): ClientRunResult {
-  const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, watch } = options;
+  const { steps = 60, readModes = SAFE_READ_MODES, allowsClockFaults = false, onStep } = options;
   const random = createRandomSource(seed);
-  const modes = [pickRandom(reads, random), pickRandom(reads, random)];
+  const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const world = createWorld(randomClientRun(seed, random, modes, options));
-  const breaksClocks = badClocks || !modes.includes('lease');
+  const breaksClocks = allowsClockFaults || !modes.includes('lease');
   const changesMembers = random(3) === 0;
   for (let step = 0; step < steps; step++) {
     // Wait for up to 4 ms to 0.5 s, with the limit drawn on a logarithmic scale.
@@ -59,13 +59,13 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
     if (changesMembers && random(5) === 0) changeMembershipRandomly(world, random, breaksClocks);
     else injectFault(world, random, modes, breaksClocks);
     readAtEveryLeader(world, random, modes);
-    watch?.(world);
+    onStep?.(world);
   }
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
   // Removed servers may keep disrupting the cluster (MC-12), so responses are not guaranteed after membership changes.
-  const livenessFailure = answersReads(world, modes) || changesMembers ? '' : 'read';
+  const livenessFailure = answersReads(world, modes) || changesMembers ? '' : 'readUnanswered';
   return clientRunResult(world, livenessFailure);
 }
 
@@ -91,16 +91,16 @@ export function readAtEveryLeader(world: World, random: RandomSource, modes: rea
 
 /** The result of a finished run, with the linearizability verdict for its clients' history. */
 export function clientRunResult(world: World, livenessFailure: LivenessFailure): ClientRunResult {
-  const { operations, recorded } = clientHistory(world);
+  const { operations, checkerOperations } = clientHistory(world);
   const { run, violations, events, now } = world;
   return {
     run,
     violations: toArray(violations),
-    missing: livenessFailure,
+    livenessFailure,
     events,
     now,
     operations,
-    verdict: checkHistory(recorded),
+    verdict: checkHistory(checkerOperations),
   };
 }
 
@@ -112,9 +112,9 @@ export function randomClientRun(
 ): Run {
   const {
     servers,
-    on: enabledOptions,
-    unsafe = [],
-    retrying: retryPolicy = random(2) === 0 ? 'none' : 'sessions',
+    enabledOptions,
+    extraDisabledRules = [],
+    retryPolicy = random(2) === 0 ? 'none' : 'sessions',
   } = options;
   const run = randomRun(seed, random, servers, enabledOptions);
   const settings = toRunSettings({
@@ -128,7 +128,10 @@ export function randomClientRun(
     mostSessions: 2 + random(10),
   });
   const clientOptions = { reads: modes[0]!, sessions: retryPolicy === 'sessions', leases: modes.includes('lease') };
-  const parsed = parseRun({ ...run, options: { ...run.options, ...clientOptions, dials: settings, unsafe } });
+  const parsed = parseRun({
+    ...run,
+    options: { ...run.options, ...clientOptions, dials: settings, unsafe: extraDisabledRules },
+  });
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.run;
 }
@@ -166,7 +169,10 @@ function executeRandomFault(world: World, random: RandomSource, faults: readonly
       return;
     case 5:
       // Stay within the drift bound that leases assume.
-      executeCommand(world, 'drift', { server, rate: ACCURATE_CLOCK.rate + random(world.dials.driftBound / 10) });
+      executeCommand(world, 'drift', {
+        server,
+        rate: ACCURATE_CLOCK.ratePercent + random(world.settings.driftBound / 10),
+      });
       return;
     case 6:
       return duplicateRandomMessage(world, random);
@@ -185,9 +191,9 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   const rival = pickRandom(world.nodes, random);
   if (oldLeader === null || oldLeader === rival) return;
   // Stop the writes, because a rival that has missed one can't win.
-  const { writeRate } = world.dials;
+  const { writeRate } = world.settings;
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
-  advanceTo(world, world.now + world.dials.electionTimeoutMin);
+  advanceTo(world, world.now + world.settings.electionTimeoutMin);
   executeCommand(world, 'cut', { a: oldLeader.id, b: rival.id });
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
   executeCommand(world, 'partition', { sides: [[oldLeader.id]] });
@@ -195,16 +201,16 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   if (random(1) === 0)
     for (const node of world.nodes) if (node !== oldLeader && node !== rival) crashAndRestart(world, node.id);
   advanceUntil(world, () => (newestLeader(world) ?? oldLeader) !== oldLeader);
-  const id = world.clients.nextOperation;
+  const id = world.clients.nextOperationId;
   executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
-  advanceUntil(world, () => world.clients.open.every((operation) => operation.id !== id));
+  advanceUntil(world, () => world.clients.pendingOperations.every((operation) => operation.id !== id));
   executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader.id });
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
 /** Runs until `isDone` returns true, but for at most one election timeout. */
 function advanceUntil(world: World, isDone: () => boolean): void {
-  const deadline = world.now + world.dials.electionTimeoutMax;
+  const deadline = world.now + world.settings.electionTimeoutMax;
   while (world.now < deadline && !isDone()) advanceTo(world, deadline, 1);
 }
 
@@ -234,13 +240,14 @@ function duplicateRandomMessage(world: World, random: RandomSource): void {
 function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   // Retries can leave hundreds of entries, which may be repaired and sent one at a time.
-  for (let i = 0; i < 10 && world.clients.open.length > 0; i++) advanceTo(world, world.now + TIME_TO_ELECT);
-  const firstOperationId = world.clients.nextOperation;
+  for (let i = 0; i < 10 && world.clients.pendingOperations.length > 0; i++)
+    advanceTo(world, world.now + TIME_TO_ELECT);
+  const firstOperationId = world.clients.nextOperationId;
   for (const mode of modes) executeCommand(world, 'read', { key: 'n', way: mode });
   executeCommand(world, 'write', { key: 'last', value: 'word' });
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
-  const answeredReads = toArray(world.clients.closed).filter(
-    ({ id, way: readMode, outcome }) => id >= firstOperationId && readMode !== null && outcome === 'done',
+  const answeredReads = toArray(world.clients.finishedOperations).filter(
+    ({ id, readMode, outcome }) => id >= firstOperationId && readMode !== null && outcome === 'done',
   );
   return answeredReads.length === modes.length;
 }

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../../raft/core/rules.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { MEMBERSHIP_HANDLERS } from '../command-handlers/membership.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
 import { createWorld, newestLeader, takeEvent } from '../index.ts';
@@ -10,11 +10,11 @@ import { findLogProblems } from '../starting-logs/validity.ts';
 const SEEDS_PER_TEST = 20;
 const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
-test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
+test.each(Array.from({ length: scaledCaseCount(1) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
   'combined runs are safe, linearizable and live: seeds from %i',
   (firstSeed) => {
     for (const seed of seedsFrom(firstSeed)) {
-      const { violations, missing: livenessFailure, pausedActivity, verdict } = simulateCombinedRun(seed);
+      const { violations, livenessFailure, pausedActivity, verdict } = simulateCombinedRun(seed);
       // `npm run raftarium -- swarm --only combined --seeds <seed>` prints a link to the run.
       expect([seed, violations, livenessFailure, pausedActivity, verdict.kind]).toEqual([
         seed,
@@ -29,12 +29,12 @@ test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
 
 test('one run can combine starting logs, clients, switched options and several new servers', () => {
   const combinesAll = ({ run, events, operations }: CombinedRunResult) => {
-    const world = createWorld(run, { checks: false });
+    const world = createWorld(run, { runsSafetyChecks: false });
     const observedFeatures = new Set<string>();
     while (world.events < events) {
       const serverCountBefore = world.nodes.length;
-      const { command, refusal } = takeEvent(world)!;
-      if (command?.name === 'setOption' && refusal === null) observedFeatures.add('switch');
+      const { command, rejection } = takeEvent(world)!;
+      if (command?.name === 'setOption' && rejection === null) observedFeatures.add('switch');
       if (world.nodes.length > serverCountBefore + 1) observedFeatures.add('several servers');
     }
     const hasLogs = run.initial?.some(({ log }) => log.length > 0) === true;
@@ -50,8 +50,7 @@ describe('combined runs detect an injected bug:', () => {
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
     vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
-    // The liveness failure 'members' means that a membership change never finished.
-    expect(someRunFails(({ missing: livenessFailure }) => livenessFailure === 'members')).toBe(true);
+    expect(someRunFails(({ livenessFailure }) => livenessFailure === 'membershipChangeUnfinished')).toBe(true);
   });
 
   test('a paused leader that accepts a membership change', () => {

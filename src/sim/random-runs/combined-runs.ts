@@ -42,13 +42,13 @@ export interface CombinedRunResult extends ClientRunResult {
 }
 
 export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}): CombinedRunResult {
-  const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, on: enabledOptions, watch } = options;
+  const { steps = 60, readModes = SAFE_READ_MODES, allowsClockFaults = false, enabledOptions, onStep } = options;
   const random = createRandomSource(seed);
-  const modes = [pickRandom(reads, random), pickRandom(reads, random)];
+  const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const run = randomClientRun(seed, random, modes, options);
   const world = createWorld(random(2) === 0 ? run : { ...run, initial: randomStart(run, random) });
   // Leases assume that no clock stops or jumps (LL-2).
-  const breaksClocks = badClocks || !modes.includes('lease');
+  const breaksClocks = allowsClockFaults || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (10 + random(9))));
@@ -60,10 +60,10 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
     else if (action === 5) commandPausedServer(world, random, breaksClocks);
     else injectFault(world, random, modes, breaksClocks);
     readAtEveryLeader(world, random, modes);
-    watch?.(world);
+    onStep?.(world);
   }
   const isCatchUpStuck = catchUpHangs(world, random);
-  const result = clientRunResult(world, isCatchUpStuck ? 'members' : recover(world, random));
+  const result = clientRunResult(world, isCatchUpStuck ? 'membershipChangeUnfinished' : recover(world, random));
   return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
 }
 
@@ -72,7 +72,7 @@ function randomStart({ seed, options: { servers } }: Run, random: RandomSource):
   const run = defaultRun(seed, servers);
   const world = createWorld(
     { ...run, options: { ...run.options, dials: toRunSettings({ writeRate: 10 }) } },
-    { checks: false },
+    { runsSafetyChecks: false },
   );
   for (let step = random(12); step >= 0; step--) {
     advanceTo(world, world.now + random(400_000));
@@ -117,8 +117,11 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
   if (leader === null || newServers.at(-1)! > maxServers) return;
   const { voters, learners } = pendingConfiguration(world, leader.id);
   const remainingVoters = voters.filter(() => random(4) > 0);
-  const { refusal } = executeCommand(world, 'changeMembers', { voters: [...remainingVoters, ...newServers], learners });
-  if (refusal === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
+  const { rejection } = executeCommand(world, 'changeMembers', {
+    voters: [...remainingVoters, ...newServers],
+    learners,
+  });
+  if (rejection === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
 }
 
 /**
@@ -126,7 +129,7 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
  */
 const SERVER_COMMANDS = COMMANDS.filter(
   ({ id, subject }) =>
-    (subject === 'server' || subject === 'members') && !['crash', 'restart', 'resume', 'drift'].includes(id),
+    (subject === 'server' || subject === 'membership') && !['crash', 'restart', 'resume', 'drift'].includes(id),
 );
 
 /** Pauses a server, usually the leader, and issues a random command that is directed at it. */
@@ -146,7 +149,7 @@ function commandPausedServer(world: World, random: RandomSource, breaksClocks: b
  * must finish or abort the catch-up phase.
  */
 function catchUpHangs(world: World, random: RandomSource): boolean {
-  const { writeRate } = world.dials;
+  const { writeRate } = world.settings;
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isJoint } from '../../raft/core/configuration.ts';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import type { CommittedRecord } from '../state/ghost.ts';
 import { toArray } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
@@ -11,13 +11,13 @@ import { simulateFaultRun } from './fault-runs.ts';
 const SEEDS_PER_TEST = 100;
 
 describe('random faults cause no violation, and after healing a stable leader commits a write', () => {
-  const firstSeeds = Array.from({ length: cases(3) }, (_, i) => 1 + i * SEEDS_PER_TEST);
+  const firstSeeds = Array.from({ length: scaledCaseCount(3) }, (_, i) => 1 + i * SEEDS_PER_TEST);
   test.each(firstSeeds)('seeds from %i', (firstSeed) => {
     for (let seed = firstSeed; seed < firstSeed + SEEDS_PER_TEST; seed++) {
-      const { violations, missing: livenessFailure } = simulateFaultRun(seed);
+      const { violations, livenessFailure } = simulateFaultRun(seed);
       const failed = violations.length > 0 || livenessFailure !== '';
       // `npm run raftarium -- swarm --seeds <seed>` prints a link to the run.
-      expect(failed ? JSON.stringify({ seed, violations, missing: livenessFailure }) : '').toBe('');
+      expect(failed ? JSON.stringify({ seed, violations, livenessFailure }) : '').toBe('');
     }
   });
 });
@@ -29,13 +29,14 @@ test(
     const changeCounts = { changes: 0, joint: 0, inherited: 0 };
     for (let seed = 1; seed <= 100; seed++) {
       let committedRecords: readonly CommittedRecord[] = [];
-      // The ledger is the safety checks' list of committed entries.
-      simulateFaultRun(seed, { watch: ({ ghost }) => void (committedRecords = toArray(ghost!.ledger)) });
-      for (const { entry, committedIn } of committedRecords) {
+      simulateFaultRun(seed, {
+        onStep: ({ ghostState }) => void (committedRecords = toArray(ghostState!.committedRecords)),
+      });
+      for (const { entry, commitTerm } of committedRecords) {
         if (entry.payload.kind !== 'configuration') continue;
         changeCounts.changes++;
         if (isJoint(entry.payload.configuration)) changeCounts.joint++;
-        if (committedIn > entry.term) changeCounts.inherited++;
+        if (commitTerm > entry.term) changeCounts.inherited++;
       }
     }
     expect(changeCounts.changes).toBeGreaterThan(50);
@@ -45,7 +46,7 @@ test(
 );
 
 /**
- * Broken rules that this few random runs don't catch. The first two need a specific order of messages, which a scenario
+ * Disabled rules that so few random runs don't catch. The first two need a specific order of messages, which a scenario
  * sets up. The others cause only delays or harmless oddities. All of them are tested next to their rules.
  */
 const RARELY_CAUGHT_RULES: readonly MutantId[] = [
@@ -76,16 +77,16 @@ const FIRST_SEED: Partial<Record<MutantId, number>> = {
   changesBeforeCommit: 2666,
 };
 
-function isCaught(brokenRule: MutantId): boolean {
-  const firstSeed = FIRST_SEED[brokenRule] ?? 1;
+function isCaught(disabledRule: MutantId): boolean {
+  const firstSeed = FIRST_SEED[disabledRule] ?? 1;
   for (let seed = firstSeed; seed < firstSeed + 2000; seed++) {
-    const { violations, missing: livenessFailure } = simulateFaultRun(seed, { unsafe: [brokenRule] });
+    const { violations, livenessFailure } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
     if (violations.length > 0 || livenessFailure !== '') return true;
   }
   return false;
 }
 
-describe('random runs catch the broken rule', { tags: ['slow'] }, () => {
+describe('random runs catch the disabled rule', { tags: ['slow'] }, () => {
   // Rules that affect only clients are tested in `client-runs.test.ts`.
   test.each(MUTANT_IDS.filter((name) => !RARELY_CAUGHT_RULES.includes(name) && !(name in CLIENT_MUTANTS)))(
     '%s',

@@ -29,8 +29,7 @@ import { createRandomSource, type RandomSource } from './random-source.ts';
 export interface RandomRunResult {
   readonly run: Run;
   readonly violations: readonly Violation[];
-  // The progress that was missing after all faults were healed; '' if none was.
-  readonly missing: LivenessFailure;
+  readonly livenessFailure: LivenessFailure;
   readonly events: number;
   /** The simulated time at which the run ended. */
   readonly now: Micros;
@@ -42,21 +41,21 @@ export interface RandomRunOptions {
   /** The cluster size. By default, a random size from 1 to 7. */
   readonly servers?: number;
   /** Rules that are off in the run. */
-  readonly unsafe?: readonly MutantId[];
+  readonly extraDisabledRules?: readonly MutantId[];
   /** The options that are on. By default, each run draws its own and switches them as it goes. */
-  readonly on?: readonly OptionId[];
+  readonly enabledOptions?: readonly OptionId[];
   /** Called after every step, to inspect the world. */
-  readonly watch?: (world: World) => void;
+  readonly onStep?: (world: World) => void;
 }
 
 export function simulateFaultRun(
   seed: number,
-  { steps = 60, servers, unsafe: brokenRules = [], on: enabledOptions, watch }: RandomRunOptions = {},
+  { steps = 60, servers, extraDisabledRules: disabledRules = [], enabledOptions, onStep }: RandomRunOptions = {},
 ): RandomRunResult {
   const random = createRandomSource(seed);
   const run = randomRun(seed, random, servers, enabledOptions);
   const world = createWorld(
-    brokenRules.length === 0 ? run : { ...run, options: { ...run.options, unsafe: brokenRules } },
+    disabledRules.length === 0 ? run : { ...run, options: { ...run.options, unsafe: disabledRules } },
   );
   const commands =
     enabledOptions === undefined
@@ -71,7 +70,7 @@ export function simulateFaultRun(
     maybeResumeClock(world, random, (name, args) => {
       executeCommand(world, name, args);
     });
-    watch?.(world);
+    onStep?.(world);
   }
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
@@ -80,7 +79,7 @@ export function simulateFaultRun(
   return {
     run: world.run,
     violations: toArray(world.violations),
-    missing: livenessFailure,
+    livenessFailure,
     events: world.events,
     now: world.now,
   };

@@ -20,11 +20,15 @@ import { SECOND } from '../util/time.ts';
 import type { RandomSource } from './random-source.ts';
 import { dispensableServers, hasDisruptiveServer, isMembershipSettled, requiredServers } from './required-servers.ts';
 
-/**
- * The progress that was missing after healing; '' if none was. `stability`: the leader changed. `copies`: a reachable member
- * has not applied all committed entries. `members`: a membership change is unfinished. `read`: a read got no response.
- */
-export type LivenessFailure = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members' | 'read';
+/** The progress that was missing after healing; '' if none was. */
+export type LivenessFailure =
+  | ''
+  | 'noLeader'
+  | 'writeNotCommitted'
+  | 'leaderChanged'
+  | 'memberNotCaughtUp'
+  | 'membershipChangeUnfinished'
+  | 'readUnanswered';
 
 /** A connected majority must elect a leader within twenty election timeouts. */
 export const TIME_TO_ELECT = 20 * DEFAULT_SETTINGS.electionTimeoutMax;
@@ -34,7 +38,7 @@ const TIME_TO_COMMIT = 5 * SECOND;
 /** Long enough to probe and then send a log of thousands of entries, one per round trip. */
 const TIME_TO_REPLICATE = 120 * SECOND;
 
-/** A broken rule can cause an endless flood of messages. */
+/** A disabled rule can cause an endless flood of messages. */
 const EVENTS_TO_REPLICATE = 200_000;
 
 /**
@@ -52,7 +56,8 @@ export function healAllFaults(world: World, execute: CommandFunction<void>): voi
   for (const { id, status, clock } of world.nodes) {
     if (status === 'down') execute('restart', { server: id });
     if (status === 'paused') execute('resume', { server: id });
-    if (clock.rate !== ACCURATE_CLOCK.rate) execute('drift', { server: id, rate: ACCURATE_CLOCK.rate });
+    if (clock.ratePercent !== ACCURATE_CLOCK.ratePercent)
+      execute('drift', { server: id, rate: ACCURATE_CLOCK.ratePercent });
   }
   for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') execute('release', { message: id });
 }
@@ -130,22 +135,25 @@ function isolateMinority(world: World, random: RandomSource, members: readonly S
 function checkProgress(world: World, connected: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
   // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
-  if (leader === null) return findElectionDeadlock(world) === null ? 'leader' : '';
-  const operationId = world.clients.nextOperation;
+  if (leader === null) return findElectionDeadlock(world) === null ? 'noLeader' : '';
+  const operationId = world.clients.nextOperationId;
   // If no server is isolated, let the client find the leader by itself.
   const target = connected.length === world.nodes.length ? 0 : leader.id;
   executeCommand(world, 'write', { op: 'set', key: 'last', value: 'word', target });
   const { currentTerm } = leader.server.persistent;
   advanceTo(world, world.now + TIME_TO_COMMIT);
-  const isCommitted = toArray(world.clients.closed).some(({ id, outcome }) => id === operationId && outcome === 'done');
-  if (!isCommitted) return 'commit';
-  if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
-  if (!isMembershipSettled(world)) return 'members';
+  const isCommitted = toArray(world.clients.finishedOperations).some(
+    ({ id, outcome }) => id === operationId && outcome === 'done',
+  );
+  if (!isCommitted) return 'writeNotCommitted';
+  if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'leaderChanged';
+  if (!isMembershipSettled(world)) return 'membershipChangeUnfinished';
   // A leader outside `connected` may not reach every member.
   if (!connected.includes(leader.id)) return '';
   const reachableMembers = membersIn(currentConfiguration(world)).filter((id) => connected.includes(id));
-  const isUpToDate = (id: ServerId): boolean => nodeOf(world, id).machine.applied === leader.machine.applied;
-  return awaitReplication(world, () => reachableMembers.every(isUpToDate)) ? '' : 'copies';
+  const isUpToDate = (id: ServerId): boolean =>
+    nodeOf(world, id).stateMachine.lastApplied === leader.stateMachine.lastApplied;
+  return awaitReplication(world, () => reachableMembers.every(isUpToDate)) ? '' : 'memberNotCaughtUp';
 }
 
 /** Runs until `isDone` holds, and returns false if it still does not when the time or the events are used up. */

@@ -18,7 +18,7 @@ const EXEMPT_COMMANDS: readonly string[] = ['duplicate', 'setClock', 'setOption'
 
 /** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */
 export function pausedActivityIn(run: Run, events: number): PausedActivity | null {
-  const world = createWorld(run, { checks: false });
+  const world = createWorld(run, { runsSafetyChecks: false });
   while (world.events < events) {
     const pausedServers = world.nodes
       .filter(({ status }) => status === 'paused')

@@ -74,7 +74,7 @@ function removeEachOther(world: World, random: RandomSource): void {
 
 /** Takes a few steps under the manual clock, then may switch back, because little happens while the clock is manual. */
 export function maybeResumeClock(world: World, random: RandomSource, execute: CommandFunction<void>): void {
-  if (!world.manual) return;
+  if (!world.isClockManual) return;
   for (let choices = random(8); choices > 0; choices--) {
     const choice = randomChoice(world);
     if (choice !== null) execute(choice.name, choice.args);
@@ -92,7 +92,7 @@ export function randomArgs(
   if (args['client'] === FIRST_CLIENT) delete args['client'];
   if (definition.id === 'compact') {
     // Sometimes pick an index that has not been applied, to exercise the rejection.
-    const lastApplied = world.nodes[Number(args['server']) - 1]!.machine.applied;
+    const lastApplied = world.nodes[Number(args['server']) - 1]!.stateMachine.lastApplied;
     return { ...args, upTo: random(lastApplied + 1) };
   }
   if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, random) };
@@ -125,7 +125,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
       return 1 + random(2);
     case 'message': {
       const inFlight = messagesInFlight(world);
-      return inFlight[random(inFlight.length - 1)]?.id ?? 1 + random(world.nextMessage);
+      return inFlight[random(inFlight.length - 1)]?.id ?? 1 + random(world.nextMessageId);
     }
     case 'duration':
       return param.min + random(Math.min(param.max, 300_000) - param.min);
@@ -133,7 +133,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
       return param.min + random(param.max - param.min);
     case 'choice':
       // Any other value would break an assumption of Raft.
-      if (param.unsafe === true) return param.default;
+      if (param.nonDefaultIsFault === true) return param.default;
       return param.choices[random(param.choices.length - 1)]!;
     case 'text':
       return 'xyz'[random(2)]!;

@@ -1,6 +1,6 @@
 /** Determines which servers must be running and connected for the liveness check to expect progress. */
 import {
-  changeIndexOf,
+  latestConfigurationIndex,
   configurationOf,
   isVoterIn,
   isJoint,
@@ -62,7 +62,7 @@ export function isMembershipSettled(world: World): boolean {
   return (
     isVoterIn(newestConfiguration, leader.id) &&
     !isJoint(newestConfiguration) &&
-    changeIndexOf(persistent.log) <= volatile.commitIndex
+    latestConfigurationIndex(persistent.log) <= volatile.commitIndex
   );
 }
 
@@ -74,7 +74,7 @@ export function hasDisruptiveServer(world: World): boolean {
   const { nodes, options } = world;
   if (preventsDisruptiveServers(options)) return false;
   const members = membersIn(currentConfiguration(world));
-  return nodes.some(({ id, election }) => !members.includes(id) && election.deadline !== Infinity);
+  return nodes.some(({ id, electionTimer }) => !members.includes(id) && electionTimer.deadline !== Infinity);
 }
 
 /**

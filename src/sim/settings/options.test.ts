@@ -22,7 +22,7 @@ describe('switching CheckQuorum under an existing leader', () => {
     expect(leaderOf(world)).toBe(leader);
     setOption(world, 'checkQuorum', 'on');
     // The first quorum check may still count a reply that was in flight.
-    advanceTo(world, world.now + 2 * world.dials.electionTimeoutMax);
+    advanceTo(world, world.now + 2 * world.settings.electionTimeoutMax);
     expect(leaderNode(world)?.id).not.toBe(leader);
   });
 
@@ -31,32 +31,32 @@ describe('switching CheckQuorum under an existing leader', () => {
     const leader = leaderNode(world);
     executeCommand(world, 'pause', { server: leader.id });
     setOption(world, 'checkQuorum', 'on');
-    expect(leader.election.deadline).toBe(Infinity);
+    expect(leader.electionTimer.deadline).toBe(Infinity);
     executeCommand(world, 'resume', { server: leader.id });
-    expect(leader.election.deadline).toBeLessThanOrEqual(world.now + world.dials.electionTimeoutMax);
+    expect(leader.electionTimer.deadline).toBeLessThanOrEqual(world.now + world.settings.electionTimeoutMax);
   });
 
   test('stops the quorum checks once the option is off', () => {
     const world = settledWorld();
-    const { id, election } = leaderNode(world);
+    const { id, electionTimer } = leaderNode(world);
     setOption(world, 'checkQuorum', 'on');
     cutLinksTo(world, id);
     setOption(world, 'checkQuorum', 'off');
-    expect(election.deadline).toBe(Infinity);
+    expect(electionTimer.deadline).toBe(Infinity);
     advanceTo(world, world.now + 2000 * MS);
     expect(leaderOf(world)).toBe(id);
   });
 
   test('does not change the deadline of a leadership transfer', () => {
     const world = settledWorld();
-    const { id, election } = leaderNode(world);
+    const { id, electionTimer } = leaderNode(world);
     const target = followerOf(world);
     executeCommand(world, 'pause', { server: target });
     executeCommand(world, 'transfer', { server: id, to: target });
-    const { deadline } = election;
+    const { deadline } = electionTimer;
     for (const state of ['on', 'off'] as const) {
       setOption(world, 'checkQuorum', state);
-      expect(election.deadline).toBe(deadline);
+      expect(electionTimer.deadline).toBe(deadline);
     }
     advanceTo(world, deadline);
     // The transfer has been aborted, so it has no target anymore.
@@ -68,12 +68,11 @@ test('a follower remembers hearing from a leader for the minimum election timeou
   const world = settledWorld();
   setOption(world, 'preVote', 'on');
   const timerDurations = () => {
-    // The `silence` timer runs from the last message of a leader.
-    const { silence } = world.nodes[followerOf(world) - 1]!;
+    const { minElectionTimer } = world.nodes[followerOf(world) - 1]!;
     const durations = new Set<number>();
     for (let i = 0; i < 400; i++) {
       takeEvent(world);
-      if (silence.deadline !== Infinity) durations.add(silence.deadline - silence.setAt);
+      if (minElectionTimer.deadline !== Infinity) durations.add(minElectionTimer.deadline - minElectionTimer.setAt);
     }
     return [...durations];
   };

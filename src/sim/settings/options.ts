@@ -117,7 +117,7 @@ export const paperOptionsOf = (values: Partial<PaperOptionValues>): PaperOptionV
   Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, values[id] ?? true])) as PaperOptionValues;
 
 type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly group: 'clients' }>;
-type PresetSwitches = Pick<OptionValues, PresetOption['id']>;
+type PresetOptionValues = Pick<OptionValues, PresetOption['id']>;
 
 /** The options that presets set: all except the client options. */
 export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => option.group !== 'clients');
@@ -154,13 +154,13 @@ export const PRESETS = [
     id: 'paper',
     label: 'Raft paper',
     help: 'Servers follow Figure 2 of the paper, without leader stickiness (§6). The no-op entry (§8) and fast log backtracking (§5.3) are optional.',
-    switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
+    optionValues: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetOptionValues,
   },
   {
     id: 'etcd',
     label: 'etcd',
     help: 'This preset sets only the options below and is not a full model of etcd.',
-    switches: {
+    optionValues: {
       preVote: true,
       checkQuorum: true,
       stickiness: true,
@@ -173,7 +173,7 @@ export const PRESETS = [
     id: 'hashicorp',
     label: 'hashicorp/raft',
     help: 'This preset sets only the options below and is not a full model of hashicorp/raft.',
-    switches: {
+    optionValues: {
       preVote: true,
       checkQuorum: true,
       stickiness: true,
@@ -186,7 +186,7 @@ export const PRESETS = [
   readonly id: string;
   readonly label: string;
   readonly help: string;
-  readonly switches: PresetSwitches;
+  readonly optionValues: PresetOptionValues;
 }[];
 
 export type PresetId = (typeof PRESETS)[number]['id'];
@@ -194,14 +194,14 @@ export type OptionPreset = (typeof PRESETS)[number];
 
 export const presetNamed = (id: PresetId): OptionPreset => PRESETS.find((preset) => preset.id === id)!;
 
-export const matchesPreset = (switches: PresetSwitches, preset: OptionPreset): boolean =>
-  PRESET_OPTIONS.every(({ id }) => preset.switches[id] === switches[id]);
+export const matchesPreset = (optionValues: PresetOptionValues, preset: OptionPreset): boolean =>
+  PRESET_OPTIONS.every(({ id }) => preset.optionValues[id] === optionValues[id]);
 
 /**
  * The preset that matches these options, or undefined for a custom choice. The no-op entry and fast log backtracking are
  * optional in the paper, so the paper's preset also matches without them.
  */
-export const presetOf = (switches: PresetSwitches): OptionPreset | undefined =>
-  PRESET_OPTIONS.some((option) => !option.default && switches[option.id])
-    ? PRESETS.find((preset) => matchesPreset(switches, preset))
+export const presetOf = (optionValues: PresetOptionValues): OptionPreset | undefined =>
+  PRESET_OPTIONS.some((option) => !option.default && optionValues[option.id])
+    ? PRESETS.find((preset) => matchesPreset(optionValues, preset))
     : PRESETS[0];

@@ -8,7 +8,7 @@ export interface ReadModeDefinition {
   readonly id: ReadModeId;
   readonly label: string;
   /** Completes "C1 reads x ...". */
-  readonly how: string;
+  readonly sentencePhrase: string;
   /** The mode's guarantee and its cost, in a few words. */
   readonly description: string;
   /** Whether every read is linearizable. For lease reads, that depends on bounded clock drift. */
@@ -20,42 +20,42 @@ export const READ_MODES: readonly ReadModeDefinition[] = [
   {
     id: 'any',
     label: 'Local read (any server)',
-    how: 'from any server’s local state',
+    sentencePhrase: 'from any server’s local state',
     description: 'fastest, but can return stale data',
     isSafe: false,
   },
   {
     id: 'leader',
     label: 'Local read (leader)',
-    how: 'from a leader’s local state',
+    sentencePhrase: 'from a leader’s local state',
     description: 'fast, but can return stale data',
     isSafe: false,
   },
   {
     id: 'log',
     label: 'Read through the log',
-    how: 'through the log',
+    sentencePhrase: 'through the log',
     description: 'linearizable, but adds a log entry for each read',
     isSafe: true,
   },
   {
     id: 'readIndex',
     label: 'ReadIndex',
-    how: 'using ReadIndex',
+    sentencePhrase: 'using ReadIndex',
     description: 'linearizable, but waits for a round of heartbeats',
     isSafe: true,
   },
   {
     id: 'lease',
     label: 'Lease read',
-    how: 'using a leader lease',
+    sentencePhrase: 'using a leader lease',
     description: 'linearizable as long as clock drift is bounded',
     isSafe: true,
   },
   {
     id: 'follower',
     label: 'Follower read',
-    how: 'using a follower read',
+    sentencePhrase: 'using a follower read',
     description: 'linearizable, but waits for the leader’s readIndex',
     isSafe: true,
   },

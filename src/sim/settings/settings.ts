@@ -20,9 +20,9 @@ interface Definition {
    * Set if the setting was added after the first release. It is hashed only when changed, so older runs keep their
    * hashes.
    */
-  readonly later?: true;
+  readonly addedAfterFirstRelease?: true;
   /** Set for client settings. With 'eachClient', each client can have its own value. */
-  readonly of?: 'clients' | 'eachClient';
+  readonly scope?: 'clients' | 'eachClient';
 }
 type SettingUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
 
@@ -130,8 +130,8 @@ export const SETTINGS = [
     step: 1,
     default: 0,
     description: 'The rate at which each client sends writes automatically.',
-    later: true,
-    of: 'eachClient',
+    addedAfterFirstRelease: true,
+    scope: 'eachClient',
   },
   {
     id: 'compactAfter',
@@ -143,7 +143,7 @@ export const SETTINGS = [
     default: 0,
     description:
       'The number of entries that a server applies before it takes its next snapshot. A value of 0 turns off automatic snapshots.',
-    later: true,
+    addedAfterFirstRelease: true,
   },
   {
     id: 'clients',
@@ -154,8 +154,8 @@ export const SETTINGS = [
     step: 1,
     default: 1,
     description: 'The number of clients that send requests to the cluster.',
-    later: true,
-    of: 'clients',
+    addedAfterFirstRelease: true,
+    scope: 'clients',
   },
   {
     id: 'readRate',
@@ -166,8 +166,8 @@ export const SETTINGS = [
     step: 1,
     default: 0,
     description: 'The rate at which each client sends reads automatically. Slow responses lower the actual rate.',
-    later: true,
-    of: 'eachClient',
+    addedAfterFirstRelease: true,
+    scope: 'eachClient',
   },
   {
     id: 'clientTimeout',
@@ -178,8 +178,8 @@ export const SETTINGS = [
     step: 10 * MS,
     default: 1000 * MS,
     description: 'The time that a client waits for a response before its request times out.',
-    later: true,
-    of: 'eachClient',
+    addedAfterFirstRelease: true,
+    scope: 'eachClient',
   },
   {
     id: 'retries',
@@ -191,8 +191,8 @@ export const SETTINGS = [
     default: 0,
     description:
       'The maximum number of times that a client resends a write whose outcome is unknown. Retrying is safe only with client sessions.',
-    later: true,
-    of: 'eachClient',
+    addedAfterFirstRelease: true,
+    scope: 'eachClient',
   },
   {
     id: 'mostSessions',
@@ -204,8 +204,8 @@ export const SETTINGS = [
     default: 50,
     description:
       'The maximum number of client sessions that servers keep. When a new session would exceed the limit, the least recently used session expires.',
-    later: true,
-    of: 'clients',
+    addedAfterFirstRelease: true,
+    scope: 'clients',
   },
   {
     id: 'driftBound',
@@ -217,15 +217,15 @@ export const SETTINGS = [
     default: 100,
     description:
       'The leader shortens its lease to allow for clock drift. The lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
-    later: true,
-    of: 'clients',
+    addedAfterFirstRelease: true,
+    scope: 'clients',
   },
 ] as const satisfies readonly Definition[];
 
 export type SettingId = (typeof SETTINGS)[number]['id'];
-type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly later: true }>['id'];
+type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly addedAfterFirstRelease: true }>['id'];
 
-export type ClientSettingId = Extract<(typeof SETTINGS)[number], { readonly of: 'eachClient' }>['id'];
+export type ClientSettingId = Extract<(typeof SETTINGS)[number], { readonly scope: 'eachClient' }>['id'];
 
 /** The value of every setting. */
 export type Settings = Readonly<Record<SettingId, number>>;
@@ -233,7 +233,10 @@ export type Settings = Readonly<Record<SettingId, number>>;
 export type RunSettings = Omit<Settings, OptionalSettingId> & Partial<Pick<Settings, OptionalSettingId>>;
 
 export type SettingDefinition = Definition &
-  ({ readonly id: ClientSettingId; readonly of: 'eachClient' } | { readonly id: SettingId; readonly of?: 'clients' });
+  (
+    | { readonly id: ClientSettingId; readonly scope: 'eachClient' }
+    | { readonly id: SettingId; readonly scope?: 'clients' }
+  );
 
 const BY_ID: ReadonlyMap<string, SettingDefinition> = new Map(SETTINGS.map((setting) => [setting.id, setting]));
 
@@ -267,7 +270,9 @@ export function toRunSettings(settings: Partial<Settings>): RunSettings {
   const entries = SETTINGS.map(
     (setting: SettingDefinition) => [setting, settings[setting.id] ?? setting.default] as const,
   );
-  const storedEntries = entries.filter(([setting, value]) => setting.later !== true || value !== setting.default);
+  const storedEntries = entries.filter(
+    ([setting, value]) => setting.addedAfterFirstRelease !== true || value !== setting.default,
+  );
   return Object.fromEntries(storedEntries.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
 }
 

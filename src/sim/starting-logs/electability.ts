@@ -7,7 +7,7 @@ export interface Electability {
   /** A term above that of every running server, so that no server has voted in it yet. */
   readonly term: Term;
   /** The size of a majority of all servers, including those that are down (EL-3). */
-  readonly needed: number;
+  readonly majoritySize: number;
   /**
    * For each running server, the servers that can vote for it under the election restriction (RV-3), including itself.
    */
@@ -25,7 +25,7 @@ export function electabilityOf(servers: readonly ServerLog[], isDown: (id: Serve
   }));
   return {
     term: Math.max(0, ...runningServers.map(({ currentTerm }) => currentTerm)) + 1,
-    needed: majoritySize,
+    majoritySize,
     candidates,
     winners: candidates.filter(({ voters }) => voters.length >= majoritySize).map(({ id }) => id),
   };

@@ -12,7 +12,7 @@ import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 /** Formats each range of entries as "status first-last holders". "open 2-2 123": entry 2, on S1 to S3, may be lost. */
 const describeRanges = (...logs: readonly string[]) =>
   entrySafetyRanges(serverLogsFrom(logs)).map(
-    ({ fate: status, first, last, holders }) => `${status} ${first}-${last} ${holders.join('')}`,
+    ({ status, firstIndex, lastIndex, holders }) => `${status} ${firstIndex}-${lastIndex} ${holders.join('')}`,
   );
 
 test('Figure 8: an earlier-term entry on a majority can still be lost in (c), but is safe in (e)', () => {
@@ -50,12 +50,12 @@ test('an entry can be lost even if every server that can win now has it', () => 
   expect(describeRanges(...logs)).toContain('open 2-2 123');
 
   const { run } = runStandaloneSearch({
-    start: { servers: 5, logs, maxEntries: 1 },
+    initialCluster: { servers: 5, logs, maxEntries: 1 },
     // S1 replaces one entry at S2 and S3. Their logs then end in term 2, so they can vote for S5.
     setupSteps: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
-    bounds: { term: 7, entries: 4, steps: 1 },
-    // `ghost.leaders` has the leader of each term.
-    matchesStep: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
+    bounds: { term: 7, maxLogLength: 4, steps: 1 },
+    matchesStep: ({ after }) =>
+      after.ghostState.leaderByTerm.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
     dependsOnServerIds: true,
   });
   expect(run).not.toBeNull();
@@ -71,14 +71,14 @@ function classifyByModelChecking(logs: readonly string[], entries: readonly { in
   const [deletedEntries, missingAtLeader, committedEntries] = [new Set<number>(), new Set<number>(), new Set<number>()];
   const highestTerm = Math.max(...logs.flatMap((log) => log.split(' ').map(Number)));
   runStandaloneSearch({
-    start: { servers: logs.length, logs, maxEntries: 1 },
-    bounds: { term: highestTerm + 1, entries: 3 },
+    initialCluster: { servers: logs.length, logs, maxEntries: 1 },
+    bounds: { term: highestTerm + 1, maxLogLength: 3 },
     matchesStep: (step) => {
-      const { servers, ghost } = step.after;
+      const { servers, ghostState } = step.after;
       for (const [i, { index, term }] of entries.entries()) {
         if (!servers.some(({ persistent }) => hasEntry(persistent.log, index, term))) deletedEntries.add(i);
         if (electedIn(step).some(({ persistent }) => !hasEntry(persistent.log, index, term))) missingAtLeader.add(i);
-        if (hasEntry(ghost.committed, index, term)) committedEntries.add(i);
+        if (hasEntry(ghostState.committedLog, index, term)) committedEntries.add(i);
       }
       return false;
     },
@@ -97,13 +97,13 @@ test('the classification agrees with the model checker for three servers', () =>
   fc.assert(
     fc.property(logs, (sample) => {
       const ranges = entrySafetyRanges(serverLogsFrom(sample));
-      const entries = ranges.flatMap(({ fate: status, first, last, holders }) =>
-        Array.from({ length: last - first + 1 }, (_, i) => {
-          const index = first + i;
-          return { index, term: Number(sample[holders[0]! - 1]!.split(' ')[index - 1]), fate: status };
+      const entries = ranges.flatMap(({ status, firstIndex, lastIndex, holders }) =>
+        Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
+          const index = firstIndex + i;
+          return { index, term: Number(sample[holders[0]! - 1]!.split(' ')[index - 1]), status };
         }),
       );
-      expect(entries.map(({ fate: status }) => status)).toEqual(classifyByModelChecking(sample, entries));
+      expect(entries.map(({ status }) => status)).toEqual(classifyByModelChecking(sample, entries));
     }),
     { numRuns: 15, seed: 1 },
   );
@@ -122,9 +122,9 @@ test('the predicted winners are exactly the servers that the model checker can e
     const electedLeaders = new Set<number>();
     const recordLeader = (after: readonly number[]) => void (after[term] && electedLeaders.add(after[term]));
     runStandaloneSearch({
-      start: { servers: 5, logs },
-      bounds: { term, entries: 0, participants: runningIds, steps: 4 },
-      matchesStep: (step) => (recordLeader(step.after.ghost.leaders), false),
+      initialCluster: { servers: 5, logs },
+      bounds: { term, maxLogLength: 0, participants: runningIds, steps: 4 },
+      matchesStep: (step) => (recordLeader(step.after.ghostState.leaderByTerm), false),
       dependsOnServerIds: true,
     });
     expect([...electedLeaders].sort()).toEqual(winners);

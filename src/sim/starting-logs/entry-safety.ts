@@ -15,21 +15,21 @@ export type EntrySafetyStatus = 'safe' | 'open' | 'removed';
 
 /** Consecutive entries that are stored on the same servers and have the same status. */
 export interface EntrySafetyRange {
-  readonly fate: EntrySafetyStatus;
-  readonly first: Index;
-  readonly last: Index;
+  readonly status: EntrySafetyStatus;
+  readonly firstIndex: Index;
+  readonly lastIndex: Index;
   /** The term of the last entry in the range. */
   readonly term: Term;
   readonly holders: readonly ServerId[];
   /** Whether a majority stores the entries, which by itself doesn't make them safe (Figure 8). */
-  readonly majority: boolean;
+  readonly isOnMajority: boolean;
   /**
    * The servers that are missing the entries, have a later last term, and can be elected now or after logs are
    * repaired.
    */
-  readonly rivals: readonly ServerId[];
+  readonly electableWithoutEntries: readonly ServerId[];
   /** For `removed` entries, the first index at which their log differs from the safe entries. Otherwise 0. */
-  readonly parts: Index;
+  readonly conflictIndex: Index;
 }
 
 /** Returns the ranges sorted by index. The logs must have passed `findLogProblems`. */
@@ -38,12 +38,12 @@ export function entrySafetyRanges(servers: readonly ServerLog[]): readonly Entry
   const serversWith = (index: Index, term: Term) => servers.filter(({ log }) => log[index - 1] === term);
   const futureLeaders = possibleLeaders(servers);
   /** Returns the servers that can be elected without the entry. If there are none, the entry is safe. */
-  const rivalsOf = (index: Index, term: Term) => futureLeaders.filter(({ log }) => log[index - 1] !== term);
+  const electableWithout = (index: Index, term: Term) => futureLeaders.filter(({ log }) => log[index - 1] !== term);
 
   // All entries before a safe entry are safe too, and safe prefixes never conflict, so the longest one contains them
   // all.
   const safePrefix = servers
-    .map(({ log }) => log.slice(0, log.findLastIndex((term, i) => rivalsOf(i + 1, term).length === 0) + 1))
+    .map(({ log }) => log.slice(0, log.findLastIndex((term, i) => electableWithout(i + 1, term).length === 0) + 1))
     .reduce((longest, log) => (log.length > longest.length ? log : longest), []);
 
   const ranges = new Map<string, EntrySafetyRange>();
@@ -56,16 +56,16 @@ export function entrySafetyRanges(servers: readonly ServerLog[]): readonly Entry
       const holderIds = serversWith(index, term).map(({ id }) => id);
       const key = `${status} ${holderIds.join(' ')}`;
       const range = ranges.get(key);
-      if (range !== undefined && range.last >= index) continue;
+      if (range !== undefined && range.lastIndex >= index) continue;
       ranges.set(key, {
-        ...{ fate: status, first: range?.first ?? index, last: index, term, holders: holderIds },
-        majority: holderIds.length >= majoritySize,
-        rivals: rivalsOf(index, term)
+        ...{ status, firstIndex: range?.firstIndex ?? index, lastIndex: index, term, holders: holderIds },
+        isOnMajority: holderIds.length >= majoritySize,
+        electableWithoutEntries: electableWithout(index, term)
           .filter((rival) => (rival.log.at(-1) ?? 0) > term)
           .map(({ id }) => id),
-        parts: status === 'removed' ? conflictAt + 1 : 0,
+        conflictIndex: status === 'removed' ? conflictAt + 1 : 0,
       });
     }
   }
-  return [...ranges.values()].sort((a, b) => a.first - b.first || a.holders[0]! - b.holders[0]!);
+  return [...ranges.values()].sort((a, b) => a.firstIndex - b.firstIndex || a.holders[0]! - b.holders[0]!);
 }

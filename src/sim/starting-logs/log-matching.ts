@@ -1,17 +1,17 @@
 /**
- * Two logs that agree at `index` but not at the earlier index `differs`. This check is separate from `validity.ts`
+ * Two logs that agree at `index` but not at the earlier `differingIndex`. This check is separate from `validity.ts`
  * because `parseRun` needs only this one, and is part of the first download.
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 
 export interface LogMatchingViolation {
   readonly index: Index;
-  readonly differs: Index;
+  readonly differingIndex: Index;
 }
 
 /** Checks that two logs with the same term at an index are identical up to it (§5.3). Returns null if they are. */
 export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[]): LogMatchingViolation | null {
   const lastMatchPosition = a.findLastIndex((term, i) => b[i] === term);
   const mismatchPosition = a.findIndex((term, i) => i < lastMatchPosition && b[i] !== term);
-  return mismatchPosition < 0 ? null : { index: lastMatchPosition + 1, differs: mismatchPosition + 1 };
+  return mismatchPosition < 0 ? null : { index: lastMatchPosition + 1, differingIndex: mismatchPosition + 1 };
 }

@@ -7,28 +7,32 @@ import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 const firstProblem = (servers: readonly ServerLog[]) => findLogProblems(servers)[0] ?? null;
 const problemInLogs = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
 
-// `falls`: a term decreases along a log. `ahead`: it exceeds currentTerm. `unwon`: no server can have won that term.
 test('each kind of problem identifies its servers and its entry', () => {
-  expect(problemInLogs('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
+  expect(problemInLogs('1 1', '1 2 1', '')).toEqual({ kind: 'termDecreases', server: 2, index: 3, term: 1 });
   expect(firstProblem(serverLogsFrom(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
-    ...{ kind: 'ahead', server: 2, index: 2, term: 2 },
+    ...{ kind: 'termAboveCurrentTerm', server: 2, index: 2, term: 2 },
   });
   expect(problemInLogs('1 2 2', '1 2 2', '1 1 2')).toEqual({
-    ...{ kind: 'mismatch', servers: [1, 3], term: 2, index: 3, differs: 2 },
+    ...{ kind: 'logMatching', servers: [1, 3], term: 2, index: 3, differingIndex: 2 },
   });
-  expect(problemInLogs('1 2', '2', '')).toEqual({ kind: 'twoLeaders', term: 2, servers: [1, 2], begins: [2, 1] });
-  expect(problemInLogs('1 1', '1 1', '2')).toEqual({ kind: 'unwon', server: 3, index: 1, term: 2 });
+  expect(problemInLogs('1 2', '2', '')).toEqual({
+    kind: 'twoLeaders',
+    term: 2,
+    servers: [1, 2],
+    termStartIndexes: [2, 1],
+  });
+  expect(problemInLogs('1 1', '1 1', '2')).toEqual({ kind: 'unwinnableTerm', server: 3, index: 1, term: 2 });
   expect(firstProblem(serverLogsFrom(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
-    ...{ kind: 'unwon', server: 1, index: 2, term: 2 },
+    ...{ kind: 'unwinnableTerm', server: 1, index: 2, term: 2 },
   });
 });
 
 test('every log that conflicts with an earlier, valid log is reported', () => {
   const logs = ['1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'];
   expect(findLogProblems(serverLogsFrom(logs))).toMatchObject([
-    { kind: 'mismatch', servers: [1, 2] },
-    { kind: 'mismatch', servers: [1, 3] },
-    { kind: 'falls', server: 5 },
+    { kind: 'logMatching', servers: [1, 2] },
+    { kind: 'logMatching', servers: [1, 3] },
+    { kind: 'termDecreases', server: 5 },
   ]);
   expect(findLogProblems(serverLogsFrom(['1 2', '2', '1 2']))).toMatchObject([{ kind: 'twoLeaders', servers: [1, 2] }]);
 });
@@ -60,8 +64,8 @@ const stateKey = (serverLogs: readonly Pick<ServerLog, 'currentTerm' | 'log'>[])
     .join('|');
 
 test.each([
-  { term: 3, entries: 1 },
-  { term: 2, entries: 2 },
+  { term: 3, maxLogLength: 1 },
+  { term: 2, maxLogLength: 2 },
 ])(
   'accepts exactly the three-server states that the model checker reaches within $term terms and $entries entries',
   (bounds) => {
@@ -74,9 +78,9 @@ test.each([
       reachableStates.add(stateKey(servers));
       return false;
     };
-    runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, matchesState: recordState });
+    runStandaloneSearch({ initialCluster: { servers: 3, maxEntries: 1 }, bounds, matchesState: recordState });
 
-    const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
+    const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.maxLogLength);
     const serverStates = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));
     const acceptedStates = new Set<string>();
     for (const a of serverStates)

@@ -21,12 +21,12 @@ export const startingLogs = ({ initial = [], options }: Run): readonly ServerLog
 
 export type StartingLogProblem =
   /** The entry's term is lower than that of the entry before it. */
-  | { readonly kind: 'falls'; readonly server: ServerId; readonly index: Index; readonly term: Term }
+  | { readonly kind: 'termDecreases'; readonly server: ServerId; readonly index: Index; readonly term: Term }
   /** The entry's term is higher than the server's currentTerm. */
-  | { readonly kind: 'ahead'; readonly server: ServerId; readonly index: Index; readonly term: Term }
-  /** The logs have the same entry at `index` but different entries at the earlier index `differs` (Log Matching). */
+  | { readonly kind: 'termAboveCurrentTerm'; readonly server: ServerId; readonly index: Index; readonly term: Term }
+  /** The logs have the same entry at `index` but different entries at the earlier `differingIndex` (Log Matching). */
   | ({
-      readonly kind: 'mismatch';
+      readonly kind: 'logMatching';
       readonly servers: readonly [ServerId, ServerId];
       readonly term: Term;
     } & LogMatchingViolation)
@@ -35,10 +35,10 @@ export type StartingLogProblem =
       readonly kind: 'twoLeaders';
       readonly term: Term;
       readonly servers: readonly [ServerId, ServerId];
-      readonly begins: readonly [Index, Index];
+      readonly termStartIndexes: readonly [Index, Index];
     }
   /** No majority can have elected a leader in the entry's term with the log that precedes the entry. */
-  | { readonly kind: 'unwon'; readonly server: ServerId; readonly index: Index; readonly term: Term };
+  | { readonly kind: 'unwinnableTerm'; readonly server: ServerId; readonly index: Index; readonly term: Term };
 
 /**
  * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
@@ -82,17 +82,17 @@ export function withCurrentTerms(
 function singleLogProblem({ id: server, currentTerm, log }: ServerLog): StartingLogProblem | null {
   const decreasePosition = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
   if (decreasePosition >= 0)
-    return { kind: 'falls', server, index: decreasePosition + 1, term: log[decreasePosition]! };
+    return { kind: 'termDecreases', server, index: decreasePosition + 1, term: log[decreasePosition]! };
   const futureTermPosition = log.findIndex((term) => term > currentTerm);
   return futureTermPosition < 0
     ? null
-    : { kind: 'ahead', server, index: futureTermPosition + 1, term: log[futureTermPosition]! };
+    : { kind: 'termAboveCurrentTerm', server, index: futureTermPosition + 1, term: log[futureTermPosition]! };
 }
 
 function logMatchingProblem({ id, log }: ServerLog, others: readonly ServerLog[]): StartingLogProblem | null {
   for (const other of others) {
     const mismatch = findLogMatchingViolation(other.log, log);
-    if (mismatch) return { kind: 'mismatch', servers: [other.id, id], term: log[mismatch.index - 1]!, ...mismatch };
+    if (mismatch) return { kind: 'logMatching', servers: [other.id, id], term: log[mismatch.index - 1]!, ...mismatch };
   }
   return null;
 }
@@ -110,7 +110,7 @@ function twoLeadersProblem(
   for (const [i, term] of log.entries()) {
     const other = termStarts.get(term);
     if (other === undefined || term === log[i - 1] || other.index === i + 1) continue;
-    return { kind: 'twoLeaders', term, servers: [other.holder.id, id], begins: [other.index, i + 1] };
+    return { kind: 'twoLeaders', term, servers: [other.holder.id, id], termStartIndexes: [other.index, i + 1] };
   }
   return null;
 }
@@ -135,7 +135,7 @@ function unwinnableTerms(
     // If a later leader changed a voter's log, one more server must have kept those entries and reached a later term.
     const keepers = servers.filter((other) => currentVoters.includes(other) || other.currentTerm > term);
     if (currentVoters.length + formerVoters.length < majoritySize || keepers.length <= majoritySize)
-      problems.set(holder.id, { kind: 'unwon', server: holder.id, index, term });
+      problems.set(holder.id, { kind: 'unwinnableTerm', server: holder.id, index, term });
   }
   return [...problems.values()];
 }

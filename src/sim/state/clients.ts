@@ -9,67 +9,78 @@ import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
 export interface SimClient {
   readonly id: number;
   /** The server that the client believes is the leader; 0 if it has no guess. */
-  leader: ServerId;
+  presumedLeader: ServerId;
   /** The counter of the client's random stream. */
-  draws: number;
+  randomDrawCount: number;
   /**
    * The client's session id, or 0 without a session (CL-2). `sequenceNum` is the last number that it gave a command.
    */
   clientId: Index;
   sequenceNum: number;
   /** The highest log index that the client has seen in a response, for monotonic reads (RI-6). */
-  seen: Index;
+  highestSeenIndex: Index;
   /** The servers that the client is disconnected from, in both directions. */
-  cutFrom: readonly ServerId[];
+  disconnectedServers: readonly ServerId[];
   /** This client's overrides of the global settings. */
-  dials: Partial<Pick<Settings, ClientSettingId>>;
+  settingOverrides: Partial<Pick<Settings, ClientSettingId>>;
   /** The sequence number of the queue entry for the client's next automatic operation; -1 if there is none. */
-  nextWork: number;
+  nextWorkloadSeq: number;
   /** The event that started the client's automatic operations. */
-  worksSince: EventId;
+  workloadStartEventId: EventId;
   /** The id of the operation that must finish before the client starts its next automatic one; 0 if there is none. */
-  busyWith: number;
+  awaitedOperationId: number;
 }
 
 export interface ClientPool {
   /** Every client that has ever existed in the run. Client i is at position i - 1. */
   readonly all: SimClient[];
   /** The read mode for reads that don't specify one. */
-  reads: ReadModeId;
+  readMode: ReadModeId;
   /** The pending operations, in order of invocation. */
-  open: SimOperation[];
+  pendingOperations: SimOperation[];
   /** The finished operations, in order of completion. */
-  closed: AppendOnlyList<SimOperation>;
-  nextOperation: number;
-  nextRequest: RequestId;
+  finishedOperations: AppendOnlyList<SimOperation>;
+  nextOperationId: number;
+  nextRequestId: RequestId;
 }
 
-export function createClients(reads: ReadModeId = DEFAULT_READ_MODE): ClientPool {
-  return { all: [], reads, open: [], closed: emptyList(), nextOperation: 1, nextRequest: 1 };
+export function createClients(readMode: ReadModeId = DEFAULT_READ_MODE): ClientPool {
+  return {
+    all: [],
+    readMode,
+    pendingOperations: [],
+    finishedOperations: emptyList(),
+    nextOperationId: 1,
+    nextRequestId: 1,
+  };
 }
 
 export function createClient(id: number): SimClient {
   return {
     id,
-    leader: 0,
-    draws: 0,
+    presumedLeader: 0,
+    randomDrawCount: 0,
     clientId: 0,
     sequenceNum: 0,
-    seen: 0,
-    cutFrom: [],
-    dials: {},
-    nextWork: -1,
-    worksSince: NO_EVENT,
-    busyWith: 0,
+    highestSeenIndex: 0,
+    disconnectedServers: [],
+    settingOverrides: {},
+    nextWorkloadSeq: -1,
+    workloadStartEventId: NO_EVENT,
+    awaitedOperationId: 0,
   };
 }
 
 export function forkClients(clients: ClientPool): ClientPool {
-  return { ...clients, all: clients.all.map((client) => ({ ...client })), open: clients.open.slice() };
+  return {
+    ...clients,
+    all: clients.all.map((client) => ({ ...client })),
+    pendingOperations: clients.pendingOperations.slice(),
+  };
 }
 
 export const clientOf = ({ all }: ClientPool, id: number): SimClient => all[id - 1]!;
 
 /** Returns the client's own value of a setting, or the global value if it has none. */
 export const clientSetting = (settings: Settings, client: SimClient, id: ClientSettingId): number =>
-  client.dials[id] ?? settings[id];
+  client.settingOverrides[id] ?? settings[id];

@@ -12,7 +12,7 @@ export interface Envelope {
   /** The scheduled arrival time; Infinity while the message is held. */
   readonly deliverAt: Micros;
   /** The event that sent the message. */
-  readonly sentBy: EventId;
+  readonly sendEventId: EventId;
   readonly fate: MessageFate;
   /** 0, or the id of the message that this one duplicates. */
   readonly duplicateOf: MessageId;
@@ -48,8 +48,7 @@ export interface ClientResponse {
 /** Returns the id of the client that sent or receives the message, or 0 for a message between servers. */
 export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
 
-/** A client's request (`asked`) and the server's response (`told`). */
 export interface ServedRequest {
-  readonly asked: ClientRequest;
-  readonly told: ClientResponse;
+  readonly request: ClientRequest;
+  readonly response: ClientResponse;
 }

@@ -13,42 +13,40 @@ const NONE: readonly never[] = [];
 
 /** Starts the next event. `finishEvent` fills in the fields that are known only at its end. */
 export function beginEvent(world: World): EventDraft {
-  // Discard the results of the entries that the previous event applied.
-  if (world.results.length > 0) world.results = [];
-  return (world.draft = createEventDraft(world.events, world.now, world.nextMessage, world.options));
+  if (world.applyResults.length > 0) world.applyResults = [];
+  return (world.currentEvent = createEventDraft(world.events, world.now, world.nextMessageId, world.options));
 }
 
-export function createEventDraft(id: number, at: number, firstSent: number, options: Options): EventDraft {
+export function createEventDraft(id: number, at: number, firstSentMessageId: number, options: Options): EventDraft {
   return {
     id,
     at,
     kind: 'boot',
     server: CLIENT,
     cause: NO_EVENT,
-    // The time at which the wait for this event began. By default, there was no wait.
-    since: at,
-    previous: NO_EVENT,
+    waitStartedAt: at,
+    previousAtServer: NO_EVENT,
     envelope: null,
     timer: null,
     command: null,
-    refusal: null,
-    lost: null,
+    rejection: null,
+    lossReason: null,
     operation: null,
-    served: NONE,
-    written: 0,
+    servedRequests: NONE,
+    writtenIndex: 0,
     before: null,
-    uncompacted: null,
+    beforeCompaction: null,
     after: null,
-    fired: NONE,
+    firedRules: NONE,
     options,
-    firstSent,
-    sent: 0,
+    firstSentMessageId,
+    sentMessageCount: 0,
     marks: 0,
   };
 }
 
 /** Records the server at which the event happens. Call this before changing the server's state. */
 export function setEventServer(world: World, node: SimNode): void {
-  world.draft.server = node.id;
-  world.draft.before = node.server;
+  world.currentEvent.server = node.id;
+  world.currentEvent.before = node.server;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createQueue, DueKind, forkQueue, dequeue, enqueue, removeWhere, firstSlot } from './event-queue.ts';
+import { createQueue, ScheduledKind, forkQueue, dequeue, enqueue, removeWhere, firstSlot } from './event-queue.ts';
 
 const actions = fc.array(
   fc.oneof(
@@ -24,7 +24,7 @@ test('dequeues by time and then by sequence number, after any mix of insertions 
           expect({ time: queue.time[slot], seq: queue.seq[slot] }).toEqual(expectedQueue.shift());
           dequeue(queue);
         } else if ('push' in action) {
-          enqueue(queue, action.push, seq, DueKind.election, 1, null);
+          enqueue(queue, action.push, seq, ScheduledKind.electionTimer, 1, null);
           expectedQueue.push({ time: action.push, seq: seq++ });
           expectedQueue.sort((a, b) => a.time - b.time || a.seq - b.seq);
         } else {

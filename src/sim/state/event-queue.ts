@@ -6,30 +6,30 @@
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
 
-export const DueKind = {
+export const ScheduledKind = {
   /** A message arrives or is lost. `data` is `FROM_INBOX` if it had already arrived at a paused server. */
   message: 0,
   /** A server starts for the first time. `data` is the server. */
   boot: 1,
   /** An election or heartbeat timer expires. `data` is the server. */
-  election: 2,
-  heartbeat: 3,
+  electionTimer: 2,
+  heartbeatTimer: 3,
   /** A disk finishes its oldest write. `data` is the server. */
-  write: 4,
+  diskWrite: 4,
   /** A resumed server learns of a write that finished while it was paused. `data` is the server. */
-  report: 5,
+  writeNotification: 5,
   /** A message is lost on a cut link. `data` is the event that caused the loss. */
-  cut: 6,
+  lossOnCutLink: 6,
   /** A client request times out. `data` is the request. */
   clientTimeout: 7,
   /** A client tries another server. `data` is the request. */
   clientRetry: 8,
   /** The minimum election timeout expires. `data` is the server. */
-  silence: 9,
+  minElectionTimer: 9,
   /** A client starts its next automatic operation. `data` is the client. */
-  work: 10,
+  workloadOperation: 10,
 } as const;
-export type DueKind = (typeof DueKind)[keyof typeof DueKind];
+export type ScheduledKind = (typeof ScheduledKind)[keyof typeof ScheduledKind];
 
 /** Marks a message that has already left the network. */
 export const FROM_INBOX = 1;
@@ -38,7 +38,7 @@ export interface EventQueue {
   size: number;
   heap: Int32Array;
   /** The time of the slot at each heap position, cached so that most comparisons avoid an indirection. */
-  keys: Float64Array;
+  heapTimes: Float64Array;
   time: Float64Array;
   seq: Float64Array;
   kind: Uint8Array;
@@ -50,7 +50,7 @@ export function createQueue(capacity = 64): EventQueue {
   return {
     size: 0,
     heap: Int32Array.from({ length: capacity }, (_, slot) => slot),
-    keys: new Float64Array(capacity),
+    heapTimes: new Float64Array(capacity),
     time: new Float64Array(capacity),
     seq: new Float64Array(capacity),
     kind: new Uint8Array(capacity),
@@ -71,7 +71,7 @@ export function forkQueue(queue: EventQueue): EventQueue {
   copy.size = size;
   for (let i = 0; i < size; i++) {
     const slot = heap[i]!;
-    copy.keys[i] = queue.keys[i]!;
+    copy.heapTimes[i] = queue.heapTimes[i]!;
     copy.time[i] = queue.time[slot]!;
     copy.seq[i] = queue.seq[slot]!;
     copy.kind[i] = queue.kind[slot]!;
@@ -85,7 +85,7 @@ export function enqueue(
   queue: EventQueue,
   time: Micros,
   seq: number,
-  kind: DueKind,
+  kind: ScheduledKind,
   data: number,
   envelope: Envelope | null,
 ): void {
@@ -131,36 +131,36 @@ export function removeWhere(queue: EventQueue, matches: (slot: number) => boolea
     heap[keptCount++] = slot;
   }
   queue.size = keptCount;
-  for (let i = 0; i < keptCount; i++) queue.keys[i] = queue.time[heap[i]!]!;
+  for (let i = 0; i < keptCount; i++) queue.heapTimes[i] = queue.time[heap[i]!]!;
   for (let i = (keptCount >> 1) - 1; i >= 0; i--) siftDown(queue, i, heap[i]!);
 }
 
 function siftUp(queue: EventQueue, startPosition: number, slot: number): void {
-  const { heap, keys, time, seq } = queue;
+  const { heap, heapTimes, time, seq } = queue;
   const key = time[slot]!;
   let position = startPosition;
   while (position > 0) {
     const parent = (position - 1) >> 1;
-    const parentKey = keys[parent]!;
+    const parentKey = heapTimes[parent]!;
     if (parentKey < key || (parentKey === key && seq[heap[parent]!]! < seq[slot]!)) break;
     heap[position] = heap[parent]!;
-    keys[position] = parentKey;
+    heapTimes[position] = parentKey;
     position = parent;
   }
   heap[position] = slot;
-  keys[position] = key;
+  heapTimes[position] = key;
 }
 
 function siftDown(queue: EventQueue, startPosition: number, slot: number): void {
-  const { heap, keys, time, seq, size } = queue;
+  const { heap, heapTimes, time, seq, size } = queue;
   const key = time[slot]!;
   let position = startPosition;
   for (;;) {
     let child = 2 * position + 1;
     if (child >= size) break;
-    let childKey = keys[child]!;
+    let childKey = heapTimes[child]!;
     if (child + 1 < size) {
-      const rightKey = keys[child + 1]!;
+      const rightKey = heapTimes[child + 1]!;
       if (rightKey < childKey || (rightKey === childKey && seq[heap[child + 1]!]! < seq[heap[child]!]!)) {
         child++;
         childKey = rightKey;
@@ -168,24 +168,24 @@ function siftDown(queue: EventQueue, startPosition: number, slot: number): void 
     }
     if (key < childKey || (key === childKey && seq[slot]! < seq[heap[child]!]!)) break;
     heap[position] = heap[child]!;
-    keys[position] = childKey;
+    heapTimes[position] = childKey;
     position = child;
   }
   heap[position] = slot;
-  keys[position] = key;
+  heapTimes[position] = key;
 }
 
 function grow(queue: EventQueue): void {
   const largerQueue = createQueue(queue.heap.length * 2);
   largerQueue.heap.set(queue.heap);
-  largerQueue.keys.set(queue.keys);
+  largerQueue.heapTimes.set(queue.heapTimes);
   largerQueue.time.set(queue.time);
   largerQueue.seq.set(queue.seq);
   largerQueue.kind.set(queue.kind);
   largerQueue.data.set(queue.data);
   queue.envelope.forEach((envelope, slot) => (largerQueue.envelope[slot] = envelope));
   queue.heap = largerQueue.heap;
-  queue.keys = largerQueue.keys;
+  queue.heapTimes = largerQueue.heapTimes;
   queue.time = largerQueue.time;
   queue.seq = largerQueue.seq;
   queue.kind = largerQueue.kind;

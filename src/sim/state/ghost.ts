@@ -8,32 +8,32 @@ import type { Configuration, Index, Persistent, Server, ServerId, Term } from '.
 import { appendItem, itemAt, emptyList, type AppendOnlyList } from '../util/append-only-list.ts';
 import type { EventId } from './types.ts';
 
-export interface Ghost {
+export interface GhostState {
   /** The recently active terms. They are mutated in place, so a fork copies them. */
-  terms: TermGhost[];
-  /** The older terms. A term moves back to `terms` when it is needed again. */
-  past: AppendOnlyList<TermGhost>;
+  activeTerms: TermRecord[];
+  /** The older terms. A term moves back to `activeTerms` when it is needed again. */
+  pastTerms: AppendOnlyList<TermRecord>;
   highestTerm: Term;
   /** The committed entries, with index i at position i - 1. They are never overwritten. */
-  ledger: AppendOnlyList<CommittedRecord>;
+  committedRecords: AppendOnlyList<CommittedRecord>;
   /** The first entry that any server applied at each index, with index i at position i - 1. */
-  applied: AppendOnlyList<Application>;
-  /** For each server, an index up to which its log is known to match `ledger`. */
-  verified: Int32Array;
+  firstApplications: AppendOnlyList<Application>;
+  /** For each server, an index up to which its log is known to match `committedRecords`. */
+  committedMatchIndex: Int32Array;
   /** For each server, the contents of its disk after the last event. */
   readonly durable: (Persistent | null)[];
   /** The server's state when it was last checked during the current event; null if it has not been checked yet. */
   lastCheckedState: Server | null;
   /** The acknowledgments sent in the current event, as flattened triples of leader, term and matchIndex. */
-  acknowledgements: number[];
+  uncheckedAcks: number[];
   /** The entries applied in the current event. */
-  applications: AppliedEntry[];
+  uncheckedApplications: AppliedEntry[];
 }
 
-export interface TermGhost {
+export interface TermRecord {
   readonly term: Term;
   /** Empty if the term occurs only in the starting logs. Has several leaders only if Election Safety is violated. */
-  readonly leaders: LeaderGhost[];
+  readonly leaders: LeaderRecord[];
   /**
    * The entries created in this term. There are several ranges only if two leaders of the term started at different
    * indexes.
@@ -42,25 +42,25 @@ export interface TermGhost {
 }
 
 /** One leader of one term. A replica counts only for the leader to which it was acknowledged. */
-export interface LeaderGhost {
+export interface LeaderRecord {
   readonly server: ServerId;
   readonly term: Term;
-  readonly electedBy: EventId;
-  /** The leader's log. After it steps down, the prefix that `ledger` covers is dropped. */
+  readonly electionEventId: EventId;
+  /** The leader's log. After it steps down, the committed prefix is dropped. */
   log: Log;
   /** For each server, the last entry from the leader's term that the server has stored and acknowledged. */
-  acked: Int32Array;
+  ackedIndex: Int32Array;
   /** For each server, the index up to which its acknowledgments have been examined. */
-  seen: Int32Array;
+  examinedIndex: Int32Array;
   /** The configuration that the leader used as of its last event. */
   configuration: Configuration;
   /** The index of the last committed entry from the leader's own term. */
-  committed: Index;
+  lastCommittedIndex: Index;
 }
 
-/** Entries of one term from index `first` on, without a gap. */
+/** Entries of one term from `firstIndex` on, without a gap. */
 interface EntryRange {
-  readonly first: Index;
+  readonly firstIndex: Index;
   created: AppendOnlyList<CreatedEntry>;
 }
 
@@ -72,56 +72,56 @@ interface CreatedEntry {
 
 export interface CommittedRecord {
   readonly entry: Entry;
-  /** The term of the leader that committed the entry, or of the server that claimed it. */
-  readonly committedIn: Term;
+  /** The term of the leader that committed the entry, or of the server that treated it as committed. */
+  readonly commitTerm: Term;
   readonly event: EventId;
   /**
    * Set if the entry is not actually committed, but a server treated it as committed and may have told a client so.
    */
-  readonly claimed: boolean;
+  readonly isOnlyTreatedAsCommitted: boolean;
 }
 
 interface AppliedEntry {
   readonly entry: Entry;
   /** The hash of the state machine after the entry. A snapshot that ends at this index must have the same hash. */
-  readonly content: number;
+  readonly stateHash: number;
   /** The index that the server should have applied next. */
-  readonly expected: Index;
+  readonly expectedIndex: Index;
 }
-interface Application extends Omit<AppliedEntry, 'expected'> {
+interface Application extends Omit<AppliedEntry, 'expectedIndex'> {
   readonly server: ServerId;
   readonly event: EventId;
 }
 
-/** More terms than this are rarely active at the same time, except with a broken rule or very long delays. */
+/** More terms than this are rarely active at the same time, except with a disabled rule or very long delays. */
 const MAX_LIVE_TERMS = 8;
 
-export function createGhost(servers: number): Ghost {
+export function createGhost(servers: number): GhostState {
   return {
-    terms: [],
-    past: emptyList(),
+    activeTerms: [],
+    pastTerms: emptyList(),
     highestTerm: 0,
-    ledger: emptyList(),
-    applied: emptyList(),
-    verified: new Int32Array(servers + 1),
+    committedRecords: emptyList(),
+    firstApplications: emptyList(),
+    committedMatchIndex: new Int32Array(servers + 1),
     durable: new Array<Persistent | null>(servers + 1).fill(null),
     lastCheckedState: null,
-    acknowledgements: [],
-    applications: [],
+    uncheckedAcks: [],
+    uncheckedApplications: [],
   };
 }
 
 /** Grows the per-server arrays for a newly added server. */
-export function addServerToGhost(ghost: Ghost): void {
-  ghost.durable.push(null);
-  ghost.verified = widenSlots(ghost.verified, ghost.durable.length);
-  for (const term of ghost.terms) widenTerm(term, ghost.durable.length);
+export function addServerToGhost(ghostState: GhostState): void {
+  ghostState.durable.push(null);
+  ghostState.committedMatchIndex = widenSlots(ghostState.committedMatchIndex, ghostState.durable.length);
+  for (const term of ghostState.activeTerms) widenTerm(term, ghostState.durable.length);
 }
 
-function widenTerm({ leaders }: TermGhost, length: number): void {
+function widenTerm({ leaders }: TermRecord, length: number): void {
   for (const leader of leaders) {
-    leader.acked = widenSlots(leader.acked, length);
-    leader.seen = widenSlots(leader.seen, length);
+    leader.ackedIndex = widenSlots(leader.ackedIndex, length);
+    leader.examinedIndex = widenSlots(leader.examinedIndex, length);
   }
 }
 
@@ -132,68 +132,72 @@ function widenSlots(slots: Int32Array, length: number): Int32Array {
   return widerSlots;
 }
 
-export function forkGhost(ghost: Ghost): Ghost {
+export function forkGhost(ghostState: GhostState): GhostState {
   return {
-    ...ghost,
-    terms: ghost.terms.map(forkTerm),
-    verified: ghost.verified.slice(),
-    durable: ghost.durable.slice(),
+    ...ghostState,
+    activeTerms: ghostState.activeTerms.map(forkTerm),
+    committedMatchIndex: ghostState.committedMatchIndex.slice(),
+    durable: ghostState.durable.slice(),
     lastCheckedState: null,
-    acknowledgements: [],
-    applications: [],
+    uncheckedAcks: [],
+    uncheckedApplications: [],
   };
 }
 
-const forkTerm = ({ term, leaders, entryRanges }: TermGhost): TermGhost => ({
+const forkTerm = ({ term, leaders, entryRanges }: TermRecord): TermRecord => ({
   term,
-  leaders: leaders.map((leader) => ({ ...leader, acked: leader.acked.slice(), seen: leader.seen.slice() })),
+  leaders: leaders.map((leader) => ({
+    ...leader,
+    ackedIndex: leader.ackedIndex.slice(),
+    examinedIndex: leader.examinedIndex.slice(),
+  })),
   entryRanges: entryRanges.map((range) => ({ ...range })),
 });
 
 /** Returns the mutable record of `term`, or null if there is none. The newest terms are searched first. */
-export function termGhost(ghost: Ghost, term: Term): TermGhost | null {
-  const { terms } = ghost;
-  for (let i = terms.length - 1; i >= 0; i--) if (terms[i]!.term === term) return terms[i]!;
-  return term > ghost.highestTerm ? null : reactivateTerm(ghost, term);
+export function findTermRecord(ghostState: GhostState, term: Term): TermRecord | null {
+  const { activeTerms } = ghostState;
+  for (let i = activeTerms.length - 1; i >= 0; i--) if (activeTerms[i]!.term === term) return activeTerms[i]!;
+  return term > ghostState.highestTerm ? null : reactivateTerm(ghostState, term);
 }
 
-function addTerm(ghost: Ghost, term: Term): TermGhost {
-  const newTerm: TermGhost = { term, leaders: [], entryRanges: [] };
-  ghost.highestTerm = Math.max(ghost.highestTerm, term);
-  activateTerm(ghost, newTerm);
+function addTerm(ghostState: GhostState, term: Term): TermRecord {
+  const newTerm: TermRecord = { term, leaders: [], entryRanges: [] };
+  ghostState.highestTerm = Math.max(ghostState.highestTerm, term);
+  activateTerm(ghostState, newTerm);
   return newTerm;
 }
 
 /** Every term that has a record, in no particular order. */
-export function* allTerms({ terms, past }: Ghost): Generator<TermGhost> {
-  yield* terms;
-  for (let i = past.length - 1; i >= 0; i--) yield past.items[i]!;
+export function* allTerms({ activeTerms, pastTerms }: GhostState): Generator<TermRecord> {
+  yield* activeTerms;
+  for (let i = pastTerms.length - 1; i >= 0; i--) yield pastTerms.items[i]!;
 }
 
 /** Returns the record of `server` as leader of `term`, or undefined if it didn't lead that term. */
-export function leaderGhost(ghost: Ghost, server: ServerId, term: Term): LeaderGhost | undefined {
-  return termGhost(ghost, term)?.leaders.find((leader) => leader.server === server);
+export function findLeaderRecord(ghostState: GhostState, server: ServerId, term: Term): LeaderRecord | undefined {
+  return findTermRecord(ghostState, term)?.leaders.find((leader) => leader.server === server);
 }
 
 /** Every leader of every term, in no particular order. */
-export function* allLeaders(ghost: Ghost): Generator<LeaderGhost> {
-  for (const { leaders } of allTerms(ghost)) yield* leaders;
+export function* allLeaders(ghostState: GhostState): Generator<LeaderRecord> {
+  for (const { leaders } of allTerms(ghostState)) yield* leaders;
 }
 
 /** Returns the entry that was created at `index` in a term, with the server and event that created it. */
-export function createdAt({ entryRanges }: TermGhost, index: Index): CreatedEntry | undefined {
-  for (const { first, created } of entryRanges) {
-    if (index >= first && index < first + created.length) return itemAt(created, index - first);
+export function findCreatedEntry({ entryRanges }: TermRecord, index: Index): CreatedEntry | undefined {
+  for (const { firstIndex, created } of entryRanges) {
+    if (index >= firstIndex && index < firstIndex + created.length) return itemAt(created, index - firstIndex);
   }
   return undefined;
 }
 
 /** Records which server and event created an entry, unless that is already known. */
-export function recordEntry(ghost: Ghost, entry: Entry, server: ServerId, event: EventId): void {
-  const term = termGhost(ghost, entry.term) ?? addTerm(ghost, entry.term);
-  if (createdAt(term, entry.index) !== undefined) return;
-  let range = term.entryRanges.find(({ first, created }) => first + created.length === entry.index);
-  if (range === undefined) term.entryRanges.push((range = { first: entry.index, created: emptyList() }));
+export function recordEntry(ghostState: GhostState, entry: Entry, server: ServerId, event: EventId): void {
+  const term = findTermRecord(ghostState, entry.term) ?? addTerm(ghostState, entry.term);
+  if (findCreatedEntry(term, entry.index) !== undefined) return;
+  let range = term.entryRanges.find(({ firstIndex, created }) => firstIndex + created.length === entry.index);
+  if (range === undefined) term.entryRanges.push((range = { firstIndex: entry.index, created: emptyList() }));
   range.created = appendItem(range.created, { entry, server, event });
 }
 
@@ -202,27 +206,27 @@ export function recordEntry(ghost: Ghost, entry: Entry, server: ServerId, event:
  * count.
  */
 export function beginLeadership(
-  ghost: Ghost,
+  ghostState: GhostState,
   { id: server, persistent: { currentTerm: term, log } }: Server,
   configuration: Configuration,
-  electedBy: EventId,
+  electionEventId: EventId,
 ): void {
-  const earlierRecord = leaderGhost(ghost, server, term);
+  const earlierRecord = findLeaderRecord(ghostState, server, term);
   if (earlierRecord !== undefined) {
     earlierRecord.log = log;
     earlierRecord.configuration = configuration;
     return;
   }
-  const slotCount = ghost.verified.length;
-  const { leaders } = termGhost(ghost, term) ?? addTerm(ghost, term);
-  const [acked, seen] = [new Int32Array(slotCount), new Int32Array(slotCount)];
-  leaders.push({ server, term, electedBy, log, acked, seen, configuration, committed: 0 });
+  const slotCount = ghostState.committedMatchIndex.length;
+  const { leaders } = findTermRecord(ghostState, term) ?? addTerm(ghostState, term);
+  const [ackedIndex, examinedIndex] = [new Int32Array(slotCount), new Int32Array(slotCount)];
+  leaders.push({ server, term, electionEventId, log, ackedIndex, examinedIndex, configuration, lastCommittedIndex: 0 });
 }
 
 /** Drops the committed prefix of a former leader's log, which the checks no longer need. */
-export function endLeadership(ghost: Ghost, leader: LeaderGhost): void {
+export function endLeadership(ghostState: GhostState, leader: LeaderRecord): void {
   const { log } = leader;
-  const lastDroppedIndex = Math.min(ghost.ledger.length, lastIndex(log));
+  const lastDroppedIndex = Math.min(ghostState.committedRecords.length, lastIndex(log));
   if (lastDroppedIndex <= log.base.index) return;
   const entries = log.entries.slice(lastDroppedIndex - log.base.index, log.length);
   leader.log = {
@@ -232,20 +236,21 @@ export function endLeadership(ghost: Ghost, leader: LeaderGhost): void {
   };
 }
 
-function reactivateTerm(ghost: Ghost, term: Term): TermGhost | null {
-  const { items, length } = ghost.past;
+function reactivateTerm(ghostState: GhostState, term: Term): TermRecord | null {
+  const { items, length } = ghostState.pastTerms;
   const past = items.slice(0, length);
   const position = past.findLastIndex((other) => other.term === term);
   if (position < 0) return null;
   const [pastTerm] = past.splice(position, 1);
-  ghost.past = { items: past, length: past.length };
+  ghostState.pastTerms = { items: past, length: past.length };
   const activeTerm = forkTerm(pastTerm!);
-  widenTerm(activeTerm, ghost.durable.length);
-  activateTerm(ghost, activeTerm);
+  widenTerm(activeTerm, ghostState.durable.length);
+  activateTerm(ghostState, activeTerm);
   return activeTerm;
 }
 
-function activateTerm(ghost: Ghost, term: TermGhost): void {
-  ghost.terms.push(term);
-  if (ghost.terms.length > MAX_LIVE_TERMS) ghost.past = appendItem(ghost.past, ghost.terms.shift()!);
+function activateTerm(ghostState: GhostState, term: TermRecord): void {
+  ghostState.activeTerms.push(term);
+  if (ghostState.activeTerms.length > MAX_LIVE_TERMS)
+    ghostState.pastTerms = appendItem(ghostState.pastTerms, ghostState.activeTerms.shift()!);
 }

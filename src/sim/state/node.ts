@@ -17,13 +17,13 @@ export interface SimNode {
   /** The contents of the disk, from which the server restarts. */
   durable: Persistent;
   /** The id of the last durable write. */
-  durableWrite: WriteId;
+  lastDurableWriteId: WriteId;
   /** The pending disk writes, oldest first. */
-  writes: DiskWrite[];
+  pendingWrites: DiskWrite[];
   /** The sequence number of the queue entry that completes the oldest write; -1 if there is none. */
-  writeSeq: number;
+  oldestWriteSeq: number;
   /** Messages and client responses that are waiting for a disk write (PS-1, PS-3, RV-4). */
-  held: HeldSend[];
+  sendsAwaitingDisk: HeldSend[];
   /** The messages and finished writes that arrived while the server was paused, in order of arrival. */
   inbox: InboxItem[];
   /** Writes that finished during a pause, whose notifications were requeued on resume. */
@@ -32,29 +32,29 @@ export interface SimNode {
   requests: ClientRequest[];
   clock: ServerClock;
   /** Whether the current pause is a stall, which stops the process but not its clock. */
-  stalled: boolean;
-  readonly election: ServerTimer;
-  readonly heartbeat: ServerTimer;
+  isPausedWithClockRunning: boolean;
+  readonly electionTimer: ServerTimer;
+  readonly heartbeatTimer: ServerTimer;
   /** Measures the minimum election timeout, for example since the server last heard from a leader. */
-  readonly silence: ServerTimer;
+  readonly minElectionTimer: ServerTimer;
   /** The counters of each timer's random stream. */
-  electionDraws: number;
-  heartbeatDraws: number;
-  silenceDraws: number;
-  machine: StateMachine;
+  electionDrawCount: number;
+  heartbeatDrawCount: number;
+  minElectionDrawCount: number;
+  stateMachine: StateMachine;
   /** False until the server's first start, which is an event of its own. */
-  booted: boolean;
+  hasBooted: boolean;
   /** The last event at this server. */
   lastEventId: EventId;
 }
 
-/** A server's clock. It showed `reading` at the simulated time `at`, and runs at `rate` percent of normal speed. */
+/** A server's clock. It showed `readingAtAnchor` at the simulated time `anchorTime`. */
 export interface ServerClock {
-  readonly rate: number;
-  readonly at: Micros;
-  readonly reading: Micros;
+  readonly ratePercent: number;
+  readonly anchorTime: Micros;
+  readonly readingAtAnchor: Micros;
 }
-export const ACCURATE_CLOCK: ServerClock = { rate: 100, at: 0, reading: 0 };
+export const ACCURATE_CLOCK: ServerClock = { ratePercent: 100, anchorTime: 0, readingAtAnchor: 0 };
 
 export interface ServerTimer {
   /** Infinity while the timer is not running. */
@@ -62,7 +62,7 @@ export interface ServerTimer {
   /** The sequence number that orders it among events due at the same time. */
   seq: number;
   setAt: Micros;
-  setBy: EventId;
+  setEventId: EventId;
   /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
   /**
@@ -78,16 +78,15 @@ export interface DiskWrite {
   readonly lastIndex: Index;
   readonly dueAt: Micros;
   readonly issuedAt: Micros;
-  readonly issuedBy: EventId;
+  readonly issueEventId: EventId;
 }
 
-/** Exactly one of `message` and `answer` is set. */
+/** Exactly one of `message` and `response` is set. */
 interface HeldSend {
-  // The write that must be durable before this is sent.
-  readonly after: WriteId;
+  readonly requiredWriteId: WriteId;
   readonly to: ServerId;
   readonly message: Message | null;
-  readonly answer: ClientResponse | null;
+  readonly response: ClientResponse | null;
 }
 
 /** A message or a finished write: exactly one is set. */
@@ -108,23 +107,23 @@ export function createNode(server: Server): SimNode {
     status: 'up',
     statusChangedAt: 0,
     durable: server.persistent,
-    durableWrite: 0,
-    writes: [],
-    writeSeq: -1,
-    held: [],
+    lastDurableWriteId: 0,
+    pendingWrites: [],
+    oldestWriteSeq: -1,
+    sendsAwaitingDisk: [],
     inbox: [],
     writeNotifications: [],
     requests: [],
     clock: ACCURATE_CLOCK,
-    stalled: false,
-    election: createTimer(),
-    heartbeat: createTimer(),
-    silence: createTimer(),
-    electionDraws: 0,
-    heartbeatDraws: 0,
-    silenceDraws: 0,
-    machine: EMPTY_STATE_MACHINE,
-    booted: false,
+    isPausedWithClockRunning: false,
+    electionTimer: createTimer(),
+    heartbeatTimer: createTimer(),
+    minElectionTimer: createTimer(),
+    electionDrawCount: 0,
+    heartbeatDrawCount: 0,
+    minElectionDrawCount: 0,
+    stateMachine: EMPTY_STATE_MACHINE,
+    hasBooted: false,
     lastEventId: NO_EVENT,
   };
 }
@@ -134,7 +133,7 @@ function createTimer(): ServerTimer {
     deadline: Infinity,
     seq: -1,
     setAt: 0,
-    setBy: NO_EVENT,
+    setEventId: NO_EVENT,
     remaining: Infinity,
     queuedSeq: -1,
     queuedTime: Infinity,
@@ -144,13 +143,13 @@ function createTimer(): ServerTimer {
 export function forkNode(node: SimNode): SimNode {
   return {
     ...node,
-    writes: node.writes.slice(),
-    held: node.held.slice(),
+    pendingWrites: node.pendingWrites.slice(),
+    sendsAwaitingDisk: node.sendsAwaitingDisk.slice(),
     inbox: node.inbox.slice(),
     writeNotifications: node.writeNotifications.slice(),
     requests: node.requests.slice(),
-    election: { ...node.election },
-    heartbeat: { ...node.heartbeat },
-    silence: { ...node.silence },
+    electionTimer: { ...node.electionTimer },
+    heartbeatTimer: { ...node.heartbeatTimer },
+    minElectionTimer: { ...node.minElectionTimer },
   };
 }

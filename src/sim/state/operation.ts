@@ -12,14 +12,18 @@ export type OperationOutcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
 
 /**
  * The client's current step for a pending operation:
- * - `asks`: it has sent the request.
- * - `sentOn`: it has followed a redirect.
- * - `looks`: no leader was named, so it is waiting briefly before it tries another server.
- * - `tries`: it has sent the request to that other server.
- * - `repeats`: it has resent the request, because the outcome was unknown.
- * - `queued`: it is waiting for the session that another of its writes has requested.
+ * - `waitingToRetry`: no leader was named, so it is waiting briefly before it tries another server.
+ * - `tryingAnotherServer`: it has sent the request to that other server.
+ * - `retrying`: it has resent the request, because the outcome was unknown.
+ * - `waitingForSession`: another of its writes has already requested the session.
  */
-export type PendingStep = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats' | 'queued';
+export type PendingStep =
+  | 'requestSent'
+  | 'redirected'
+  | 'tryingAnotherServer'
+  | 'waitingToRetry'
+  | 'retrying'
+  | 'waitingForSession';
 
 export interface SimOperation {
   /** Numbered from 1 in the order of invocation. */
@@ -27,14 +31,14 @@ export interface SimOperation {
   readonly client: number;
   readonly command: Command;
   /** The read mode; null for a write. */
-  readonly way: ReadModeId | null;
+  readonly readMode: ReadModeId | null;
   /** The server that the user chose; 0 if the client chooses. */
   readonly target: ServerId;
   readonly invokedAt: Micros;
-  readonly invokedBy: EventId;
+  readonly invokeEventId: EventId;
   /** -1 while pending. */
   readonly returnedAt: Micros;
-  readonly returnedBy: EventId;
+  readonly returnEventId: EventId;
   readonly outcome: OperationOutcome;
   readonly result: string;
   readonly remark: ResultRemark;
@@ -42,29 +46,29 @@ export interface SimOperation {
    * Once the operation is done, the event that produced the response. `index` is the log index that the response
    * reflects.
    */
-  readonly answeredBy: EventId;
+  readonly responseEventId: EventId;
   readonly index: Index;
   /** The number of requests sent so far. */
   readonly attempts: number;
-  /** The server that the client contacted last. `askedAt` and `askedBy` are the time and event of that request. */
-  readonly asked: ServerId;
+  /** The server that the client contacted last. */
+  readonly contactedServer: ServerId;
   /** The client's current step in getting the request to a leader. */
-  readonly search: PendingStep;
+  readonly pendingStep: PendingStep;
   /**
    * Each attempt has its own request id, so a late response to an earlier attempt is not mistaken for the current one.
    */
   readonly request: RequestId;
-  readonly askedAt: Micros;
-  readonly askedBy: EventId;
+  readonly lastRequestAt: Micros;
+  readonly lastRequestEventId: EventId;
   /**
    * Set if a request got no response or was duplicated. The operation may then be executed even if another request is
    * rejected.
    */
-  readonly doubtful: boolean;
+  readonly mayHaveExecuted: boolean;
   /** How many times the request was resent because its outcome was unknown. */
   readonly retries: number;
   /** Whether the operation needs a session, so that the current request is a registration (CL-2). */
-  readonly registers: boolean;
+  readonly needsSession: boolean;
   /** The operation's session id and sequence number (CL-3); both 0 without a session. */
   readonly clientId: Index;
   readonly sequenceNum: number;

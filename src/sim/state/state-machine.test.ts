@@ -35,13 +35,13 @@ describe('the key-value store', () => {
   ])('returns the right state and result for %j', (commands, content, result) => {
     const machine = applyAll(...commands);
     expect(machine.keys.map((key, i) => `${key}=${machine.values[i]}`).join(' ')).toBe(content);
-    expect([machine.result, machine.applied]).toEqual([result, commands.length]);
+    expect([machine.result, machine.lastApplied]).toEqual([result, commands.length]);
   });
 
   test('changes only the applied index and the result for a no-op', () => {
     const machineBefore = applyAll(set('x', '1'));
     const machine = applyEntry(machineBefore, { index: 2, term: 1, prevTerm: 1, payload: { kind: 'noop' } });
-    expect(machine).toEqual({ ...machineBefore, applied: 2, result: '' });
+    expect(machine).toEqual({ ...machineBefore, lastApplied: 2, result: '' });
   });
 
   test('shares the cached result with a server that computed an equal state separately', () => {

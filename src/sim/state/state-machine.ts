@@ -12,17 +12,17 @@ import { deepEqual } from '../util/append-only-list.ts';
 
 export interface StateMachine {
   /** The index of the last applied entry. */
-  readonly applied: Index;
+  readonly lastApplied: Index;
   /** In ascending order; `values[i]` belongs to `keys[i]`. */
   readonly keys: readonly string[];
   readonly values: readonly string[];
   /** An incrementally updated hash of the keys and values. Equal stores have equal hashes. */
-  readonly content: number;
+  readonly contentHash: number;
   /** The result of the last applied entry. */
   readonly result: string;
   readonly remark: ResultRemark;
   /** The session rules that fired for the last applied entry. */
-  readonly fired: readonly Fired[];
+  readonly firedRules: readonly Fired[];
   readonly sessions: Sessions;
 }
 
@@ -36,14 +36,14 @@ export const EMPTY_STATE_MACHINE: StateMachine = machineOf(0, [], [], 0, '', [])
 
 /** Creates every state machine with the same object shape, which keeps the JavaScript engine's optimizations valid. */
 function machineOf(
-  applied: Index,
+  lastApplied: Index,
   keys: readonly string[],
   values: readonly string[],
-  content: number,
+  contentHash: number,
   result: string,
   sessions: Sessions,
 ): StateMachine {
-  return { applied, keys, values, content, result, remark: '', fired: NO_FIRED, sessions };
+  return { lastApplied, keys, values, contentHash, result, remark: '', firedRules: NO_FIRED, sessions };
 }
 
 type Pairs = [key: string, value: string][];
@@ -74,7 +74,7 @@ export function stateMachineAt(log: Log, index: Index): StateMachine {
   let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
   for (let entryIndex = log.base.index + 1; entryIndex <= index; entryIndex++) {
     const entry = entryAt(log, entryIndex);
-    // An entry is missing only if a broken rule has left a gap.
+    // An entry is missing only if a disabled rule has left a gap.
     if (entry !== undefined) machine = applyEntry(machine, entry);
   }
   return machine;
@@ -127,7 +127,7 @@ export function readKey({ keys, values }: StateMachine, key: string): ApplyResul
 }
 
 function execute(machine: StateMachine, applied: Index, command: Command): StateMachine {
-  const { keys, values, content, sessions } = machine;
+  const { keys, values, contentHash, sessions } = machine;
   const { op, key, value } = command;
   const position = keys.indexOf(String(key));
   const currentValue = position < 0 ? '' : values[position]!;
@@ -141,7 +141,7 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
     }
     case 'delete': {
       if (position < 0) return withSameStore(machine, applied, '');
-      const remainingHash = content ^ pairHash(String(key), currentValue);
+      const remainingHash = contentHash ^ pairHash(String(key), currentValue);
       return machineOf(
         applied,
         withoutPosition(keys, position),
@@ -165,13 +165,16 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
 }
 
 const withSameStore = (
-  { keys, values, content, sessions }: StateMachine,
+  { keys, values, contentHash, sessions }: StateMachine,
   applied: Index,
   result: string,
-): StateMachine => machineOf(applied, keys, values, content, result, sessions);
+): StateMachine => machineOf(applied, keys, values, contentHash, result, sessions);
 
-function withSessions(machine: StateMachine, { sessions, outcome, response, fired }: SessionStep): StateMachine {
-  return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
+function withSessions(
+  machine: StateMachine,
+  { sessions, outcome, response, fired: firedRules }: SessionStep,
+): StateMachine {
+  return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, firedRules, sessions };
 }
 
 /** Formats a command as `x=1`, `del x`, `x+1` or `get x`. Returns '' for an unknown operation. */
@@ -196,7 +199,7 @@ export function clientCommandText(command: Command): string {
 function withValue(machine: StateMachine, applied: Index, position: number, key: string, value: string): StateMachine {
   if (position >= 0) {
     const values = machine.values.slice();
-    const content = machine.content ^ pairHash(key, values[position]!) ^ pairHash(key, value);
+    const content = machine.contentHash ^ pairHash(key, values[position]!) ^ pairHash(key, value);
     values[position] = value;
     return machineOf(applied, machine.keys, values, content, value, machine.sessions);
   }
@@ -204,13 +207,13 @@ function withValue(machine: StateMachine, applied: Index, position: number, key:
   const insertAt = nextKeyPosition < 0 ? machine.keys.length : nextKeyPosition;
   const keys = [...machine.keys.slice(0, insertAt), key, ...machine.keys.slice(insertAt)];
   const values = [...machine.values.slice(0, insertAt), value, ...machine.values.slice(insertAt)];
-  return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
+  return machineOf(applied, keys, values, machine.contentHash ^ pairHash(key, value), value, machine.sessions);
 }
 
 const withoutPosition = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
 
 function sameContent(a: StateMachine, b: StateMachine): boolean {
-  if (a.applied !== b.applied || a.result !== b.result || a.remark !== b.remark) return false;
+  if (a.lastApplied !== b.lastApplied || a.result !== b.result || a.remark !== b.remark) return false;
   return sameList(a.keys, b.keys) && sameList(a.values, b.values) && deepEqual(a.sessions, b.sessions);
 }
 const sameList = (a: readonly string[], b: readonly string[]): boolean =>

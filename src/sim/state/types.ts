@@ -87,42 +87,42 @@ export interface SimEvent {
   /** The event that sent the message, set the timer, issued the disk write or otherwise caused this event. */
   readonly cause: EventId;
   /** The time at which the message was sent, the timer set or the write issued. Equals `at` if there was no wait. */
-  readonly since: Micros;
+  readonly waitStartedAt: Micros;
   /** The previous event at the same server. Together with `cause`, this defines the happened-before relation. */
-  readonly previous: EventId;
+  readonly previousAtServer: EventId;
   readonly envelope: Envelope | null;
   readonly timer: TimerKind | null;
   readonly command: RunCommand | null;
   /** Why `command` was rejected; null if it was executed or the event is not a command. */
-  readonly refusal: CommandRejection | null;
+  readonly rejection: CommandRejection | null;
   /** Why `envelope` was lost in this event; null if nothing was lost. */
-  readonly lost: LossReason | null;
+  readonly lossReason: LossReason | null;
   /** The state of the client's operation after this event; null if no client took part. */
   readonly operation: SimOperation | null;
   /** The client requests that the server responded to in this event. */
-  readonly served: readonly ServedRequest[];
+  readonly servedRequests: readonly ServedRequest[];
   /** If a disk write finished, the last log index on disk; otherwise 0. */
-  readonly written: Index;
+  readonly writtenIndex: Index;
   readonly before: Server | null;
   /** If the server took a snapshot, its state just before the log was compacted; otherwise null. */
-  readonly uncompacted: Server | null;
+  readonly beforeCompaction: Server | null;
   readonly after: Server | null;
-  readonly fired: readonly Fired[];
+  readonly firedRules: readonly Fired[];
   /** The options in effect during the event. They can change during a run. */
   readonly options: Options;
-  /** The event sent `sent` messages, with consecutive ids starting at `firstSent`. */
-  readonly firstSent: MessageId;
-  readonly sent: number;
+  /** The messages that an event sends have consecutive ids. */
+  readonly firstSentMessageId: MessageId;
+  readonly sentMessageCount: number;
   /** A bit set of `EventMark` values. */
   readonly marks: number;
 }
 
-/** Bit flags that classify events for filtering and navigation. `refusal` marks a noteworthy rejection by a rule. */
+/** Bit flags that classify events for filtering and navigation. `ruleRejection` is set only for noteworthy rejections. */
 export const EventMark = {
-  role: 1,
-  term: 2,
+  roleChange: 1,
+  termChange: 2,
   vote: 4,
-  refusal: 8,
+  ruleRejection: 8,
   commit: 16,
   apply: 32,
   append: 64,
@@ -131,7 +131,7 @@ export const EventMark = {
   fault: 256,
   client: 512,
   violation: 1024,
-  lost: 2048,
+  messageLost: 2048,
   /** A message or finished write was queued at a paused server. It is handled in a separate event on resume. */
   queuedWhilePaused: 4096,
   /** A user action, accepted or rejected: any command except a client's write or read. */
@@ -139,9 +139,9 @@ export const EventMark = {
 } as const;
 /** The marks of a key event. The Events list shows key events by default, and "Next key event" stops at them. */
 export const KEY_EVENT_MARKS =
-  EventMark.role |
+  EventMark.roleChange |
   EventMark.vote |
-  EventMark.refusal |
+  EventMark.ruleRejection |
   EventMark.commit |
   EventMark.truncate |
   EventMark.userAction |
@@ -158,12 +158,12 @@ export type CheckId =
   | 'commitRule'
   | 'applyOrder';
 
-/** A failed safety check. `event` and `against` are the two events that contradict each other. */
+/** A failed safety check. `event` and `conflictingEvent` are the two events that contradict each other. */
 export interface Violation {
   readonly check: CheckId;
   readonly event: EventId;
   /** The earlier of the two events; NO_EVENT if `event` is a violation by itself. */
-  readonly against: EventId;
+  readonly conflictingEvent: EventId;
   readonly servers: readonly ServerId[];
   readonly index: Index;
   readonly term: Term;

@@ -4,7 +4,7 @@
  */
 import { type Entry, type Log, snapshotOf } from '../../raft/core/log.ts';
 import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
-import { DueKind } from '../state/event-queue.ts';
+import { ScheduledKind } from '../state/event-queue.ts';
 import {
   applyEntry,
   EMPTY_STATE_MACHINE,
@@ -21,7 +21,7 @@ interface Leader {
   readonly term: number;
   log: readonly LogSlot[];
   /** The configuration that the leader used as of its last event. */
-  members: Voters;
+  configuration: Voters;
   /**
    * For each index, the servers that have stored this leader's current-term entry and acknowledged it to this leader.
    */
@@ -32,15 +32,15 @@ interface Voters {
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
 }
-interface LedgerRecord {
+interface CommittedRecord {
   readonly entry: Entry;
-  readonly committedIn: number;
+  readonly commitTerm: number;
   // Set if the entry is not actually committed, but a server treated it as committed.
-  readonly claimed: boolean;
+  readonly isOnlyTreatedAsCommitted: boolean;
 }
 
 export interface SafetyOracle {
-  readonly ledger: LedgerRecord[];
+  readonly committedRecords: CommittedRecord[];
   /** Each distinct violation, formatted as `event check index term servers`. */
   readonly violations: string[];
 }
@@ -56,7 +56,7 @@ interface Transition {
 
 export function createSafetyOracle(world: World): SafetyOracle & { observe(event: SimEvent): void } {
   const leaders: Leader[] = [];
-  const ledger: LedgerRecord[] = [];
+  const committedRecords: CommittedRecord[] = [];
   const violations: string[] = [];
   const reportedKeys = new Set<string>();
   /** For each index, the entry that was applied first, the server that applied it, and the resulting state. */
@@ -75,14 +75,19 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   const leaderOf = (server: number, term: number): Leader | undefined =>
     leaders.find((leader) => leader.server === server && leader.term === term);
 
-  const recordCommitted = (event: number, entry: Entry, committedIn: number, claimed: boolean): void => {
-    const index = ledger.length + 1;
+  const recordCommitted = (
+    event: number,
+    entry: Entry,
+    commitTerm: number,
+    isOnlyTreatedAsCommitted: boolean,
+  ): void => {
+    const index = committedRecords.length + 1;
     for (const { server, term, log } of leaders) {
-      if (term > committedIn && !holds(log[index - 1], entry)) {
+      if (term > commitTerm && !slotHasEntry(log[index - 1], entry)) {
         report('leaderCompleteness', event, index, term, [server]);
       }
     }
-    ledger.push({ entry, committedIn, claimed });
+    committedRecords.push({ entry, commitTerm, isOnlyTreatedAsCommitted });
   };
 
   /** Returns the configuration at an index of a log, which may come from the snapshot. */
@@ -121,7 +126,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     for (const [index, servers] of leader.holders) {
       const hasMajority = (group: readonly number[]) => 2 * group.filter((id) => servers.has(id)).length > group.length;
       if (index > upTo || !hasMajority(voters) || (outgoing.length > 0 && !hasMajority(outgoing))) continue;
-      for (const entry of leader.log.slice(ledger.length, index))
+      for (const entry of leader.log.slice(committedRecords.length, index))
         recordCommitted(event, entry as Entry, leader.term, false);
     }
   };
@@ -144,7 +149,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   };
 
   const recordReplicas = ({ term, log, holders }: Leader, server: number, disk: Log, upTo: number): void => {
-    // Use the entry's position rather than its index, because a broken rule can put an entry at the wrong position.
+    // Use the entry's position rather than its index, because a disabled rule can put an entry at the wrong position.
     for (const [i, entry] of slotsOf(disk).entries()) {
       if (entry === 'covered' || entry.term !== term || i >= upTo || !isSameEntry(log[i], entry)) continue;
       holders.set(i + 1, (holders.get(i + 1) ?? new Set()).add(server));
@@ -152,14 +157,14 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   };
 
   const observe = (event: SimEvent): void => {
-    const { before, uncompacted, after, server } = event;
+    const { before, beforeCompaction, after, server } = event;
     if (before === null || after === null) return;
     const disk = world.nodes[server - 1]!.durable;
-    if (uncompacted === null) return observeTransition({ event, before, after, disk });
+    if (beforeCompaction === null) return observeTransition({ event, before, after, disk });
     // If the disk has no latency, it matched the server's uncompacted state until the snapshot.
-    const diskBefore = disk.log === after.persistent.log ? uncompacted.persistent : disk;
-    observeTransition({ event, before, after: uncompacted, disk: diskBefore });
-    observeTransition({ event, before: uncompacted, after, disk });
+    const diskBefore = disk.log === after.persistent.log ? beforeCompaction.persistent : disk;
+    observeTransition({ event, before, after: beforeCompaction, disk: diskBefore });
+    observeTransition({ event, before: beforeCompaction, after, disk });
   };
 
   const observeTransition = ({ event, before, after, disk }: Transition): void => {
@@ -173,10 +178,12 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
       const firstOccurrence = leaders.find((leader) => leader.term === term);
       if (firstOccurrence !== undefined && firstOccurrence.server !== server)
         report('electionSafety', id, 0, term, [firstOccurrence.server, server]);
-      const missingRecord = ledger.find((record, i) => record.committedIn < term && !holds(log[i], record.entry));
+      const missingRecord = committedRecords.find(
+        (record, i) => record.commitTerm < term && !slotHasEntry(log[i], record.entry),
+      );
       if (missingRecord !== undefined) report('leaderCompleteness', id, missingRecord.entry.index, term, [server]);
       if (leaderOf(server, term) === undefined) {
-        leaders.push({ server, term, log, members: initialVoters, holders: new Map() });
+        leaders.push({ server, term, log, configuration: initialVoters, holders: new Map() });
       }
     }
     if (isLeader && wasLeader) {
@@ -201,10 +208,10 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
       const leader = leaderOf(server, term)!;
       for (const { members, upTo } of configurationsUsed(before, after)) {
         commit(id, leader, members, upTo);
-        leader.members = members;
+        leader.configuration = members;
       }
     }
-    for (const leader of leaders) commit(id, leader, leader.members, Infinity);
+    for (const leader of leaders) commit(id, leader, leader.configuration, Infinity);
 
     const snapshot = snapshotOf(after.persistent.log);
     const isRestart = command?.name === 'restart';
@@ -224,17 +231,17 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     if (after.volatile.commitIndex > before.volatile.commitIndex) {
       let isFirst = true;
       for (let index = 1; index <= after.volatile.commitIndex; index++) {
-        const record = ledger[index - 1];
+        const record = committedRecords[index - 1];
         const entry = log[index - 1];
-        if (entry === 'covered' || (record !== undefined && holds(entry, record.entry))) continue;
+        if (entry === 'covered' || (record !== undefined && slotHasEntry(entry, record.entry))) continue;
         // A leader that is a majority by itself commits each configuration change of the event separately.
         const isOwnChange =
           isLeader && entry?.payload.kind === 'configuration' && index > slotsOf(before.persistent.log).length;
         if (isFirst || isOwnChange) report('commitRule', id, index, entry?.term ?? term, [server]);
         isFirst = false;
       }
-      while (ledger.length < after.volatile.commitIndex && log[ledger.length] !== undefined) {
-        recordCommitted(id, log[ledger.length] as Entry, term, true);
+      while (committedRecords.length < after.volatile.commitIndex && log[committedRecords.length] !== undefined) {
+        recordCommitted(id, log[committedRecords.length] as Entry, term, true);
       }
     }
     for (let position = before.volatile.lastApplied; position < after.volatile.lastApplied; position++) {
@@ -257,7 +264,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   };
 
   for (const { id, server } of world.nodes) checkLog(-1, id, server.persistent.log);
-  return { ledger, violations, observe };
+  return { committedRecords, violations, observe };
 }
 
 /** Checks Log Matching for one pair of logs, as Figure 3 states it. */
@@ -266,15 +273,17 @@ export function logsMatch(a: Log, b: Log): boolean {
   const lastMatchPosition = slotsA.findLastIndex(
     (entry, i) => termOf(entry) !== 0 && termOf(entry) === termOf(slotsB[i]),
   );
-  return slotsA.every((entry, i) => i > lastMatchPosition || entry === 'covered' || holds(slotsB[i], entry));
+  return slotsA.every((entry, i) => i > lastMatchPosition || entry === 'covered' || slotHasEntry(slotsB[i], entry));
 }
 
 /** Returns every message that was sent in this event, including lost and held ones. */
-function sentIn({ queue, held }: World, { firstSent, sent }: SimEvent): Envelope[] {
+function sentIn({ queue, heldMessages }: World, { firstSentMessageId, sentMessageCount }: SimEvent): Envelope[] {
   const queuedMessages = [...queue.heap.subarray(0, queue.size)]
-    .filter((slot) => queue.kind[slot] === DueKind.message || queue.kind[slot] === DueKind.cut)
+    .filter((slot) => queue.kind[slot] === ScheduledKind.message || queue.kind[slot] === ScheduledKind.lossOnCutLink)
     .map((slot) => queue.envelope[slot]!);
-  return [...queuedMessages, ...held].filter(({ id }) => id >= firstSent && id < firstSent + sent);
+  return [...queuedMessages, ...heldMessages].filter(
+    ({ id }) => id >= firstSentMessageId && id < firstSentMessageId + sentMessageCount,
+  );
 }
 
 const slotsOf = ({ base, entries, length }: Log): LogSlot[] => [
@@ -292,4 +301,5 @@ const isSameEntry = (a: LogSlot | undefined, b: Entry): boolean =>
   a !== undefined && JSON.stringify(a) === JSON.stringify(b);
 
 /** Whether the slot has this entry. Entries that the snapshot covers count as present. */
-const holds = (slot: LogSlot | undefined, entry: Entry): boolean => slot === 'covered' || isSameEntry(slot, entry);
+const slotHasEntry = (slot: LogSlot | undefined, entry: Entry): boolean =>
+  slot === 'covered' || isSameEntry(slot, entry);

@@ -14,12 +14,12 @@ export const RandomPurpose = {
   duplicateLatency: 7,
   clientChoice: 8,
   /** Picks a random next event under the manual clock. */
-  choice: 9,
-  write: 10,
+  manualClockChoice: 9,
+  diskWriteJitter: 10,
   // The delay before a candidate sends RequestVote while its new term is still being written to disk.
-  asking: 11,
+  voteRequestDelay: 11,
   // Jitter of the timer that measures how long a server has not heard from a leader.
-  silenceJitter: 12,
+  minElectionJitter: 12,
   flakyLink: 13,
 } as const;
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];

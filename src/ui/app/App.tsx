@@ -38,7 +38,7 @@ const pages = {
 };
 
 /** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
-const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.fromScenario);
+const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);
 
 export function App() {
   useEffect(trackPassiveFocus, []);
@@ -108,7 +108,7 @@ function useFirstFocus(): void {
     if (isPausedAtStart && document.activeElement === document.body) focusPlay();
   }, [isPausedAtStart]);
   // After a run opens, focus Play so that Space controls playback instead of the button that opened the run.
-  const runsOpened = useStore((state) => state.runsOpened);
+  const runsOpened = useStore((state) => state.openedRunCount);
   const isRunVisible = useStore((state) => state.page === 'run' && state.dialog === 'none');
   const lastRunsOpened = useRef(0);
   useEffect(() => {
@@ -119,20 +119,20 @@ function useFirstFocus(): void {
 }
 
 /** Shows a Reload button instead of a blank page when a view throws. The run is safe in the store and in storage. */
-export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly broken: boolean }> {
-  override state = { broken: false };
+export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly hasError: boolean }> {
+  override state = { hasError: false };
 
   static getDerivedStateFromError() {
-    return { broken: true };
+    return { hasError: true };
   }
 
   override render() {
-    if (!this.state.broken) return this.props.children;
+    if (!this.state.hasError) return this.props.children;
     return (
       <main className={styles.broken} role="alert">
         <h1>{appText.crashed}</h1>
         <p>{appText.crashAdvice}</p>
-        <Button look="primary" onClick={() => window.location.reload()}>
+        <Button variant="primary" onClick={() => window.location.reload()}>
           {appText.reload}
         </Button>
       </main>

@@ -26,15 +26,15 @@ const dialogs = {
   newRun: NewRunDialog,
   write: OperationDialog,
   read: OperationDialog,
-  goTo: GoToTimeDialog,
+  goToTime: GoToTimeDialog,
   runUntil: RunUntilDialog,
   keyEvents: KeyEventsDialog,
   bookmarks: BookmarksDialog,
   branches: BranchesDialog,
-  members: MembershipChangeDialog,
+  membershipChange: MembershipChangeDialog,
   readModes: ReadModesDialog,
   intervalCheck: IntervalCheckDialog,
-  history: HistoryDialog,
+  historyFile: HistoryDialog,
   share: ShareDialog,
   qrCode: QrCodeDialog,
 };
@@ -48,7 +48,7 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
   };
-  if (dialog === 'keys')
+  if (dialog === 'shortcuts')
     return (
       <ShortcutsDialog
         rows={presenting ? shortcutRowsByLayout.presentation : shortcutRowsByLayout.page}

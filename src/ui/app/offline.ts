@@ -3,7 +3,7 @@ import { actions, useStore } from '../store/index.ts';
 import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/messages.ts';
 
 const labels = {
-  newer: 'A new version is available.',
+  updateAvailable: 'A new version is available.',
   reload: 'Reload to update',
   checkFailed: 'Couldn’t check for updates. Everything else works offline.',
 } as const;
@@ -31,7 +31,7 @@ async function watchForUpdates(registration: ServiceWorkerRegistration): Promise
 }
 
 function offerUpdate(newWorker: ServiceWorker): void {
-  actions.showNotice(labels.newer, { label: labels.reload, run: () => void activateUpdate(newWorker) });
+  actions.showNotice(labels.updateAvailable, { label: labels.reload, run: () => void activateUpdate(newWorker) });
 }
 
 /** Activates the new version, and reloads the page at the current time of the run. */

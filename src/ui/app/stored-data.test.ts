@@ -23,9 +23,9 @@ interface Release {
 type Check = (testStore: TestStore, text: string, release: Release) => void | Promise<void>;
 
 const CHECKS: Readonly<Record<string, Check>> = {
-  async run({ actions, state }, _, { shown: { digest, ...position } }) {
+  async run({ actions, state }, _, { shown: { digest, clock, events } }) {
     actions.continuePreviousRun();
-    await vi.waitFor(() => expect(state()).toMatchObject(position), 20_000);
+    await vi.waitFor(() => expect(state()).toMatchObject({ clock, eventCount: events }), 20_000);
     expect(await actions.fetchStateHash()).toBe(digest);
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);
@@ -34,17 +34,27 @@ const CHECKS: Readonly<Record<string, Check>> = {
       { note: 'The write is committed.' },
     ]);
   },
-  // The first release called the timeline "tape".
-  preferences: ({ state }, text) => expect(state()).toMatchObject(JSON.parse(text.replace('"tape"', '"timeline"'))),
+  preferences({ state }, text) {
+    // The first release called the timeline "tape".
+    const stored = JSON.parse(text.replace('"tape"', '"timeline"')) as Record<string, unknown>;
+    const { singleKeys, verbosity, interests, dock, ...sameNameInState } = stored;
+    expect(state()).toMatchObject({
+      ...sameNameInState,
+      characterShortcutsEnabled: singleKeys,
+      announcementLevel: verbosity,
+      keyEventKinds: interests,
+      historyView: dock,
+    });
+  },
   async progress({ actions, state }, text) {
-    const { lessons, playlists, quiz } = await actions.fetchSyllabus();
+    const { lessons, plans, quiz } = await actions.fetchSyllabus();
     const { progress } = state();
     expect(progress).toEqual(JSON.parse(text));
     const steps = lessons.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`));
     const questions = quiz.flatMap(({ id, variants }) => variants.map((_, i) => `${id}/${i + 1}`));
     for (const [id, { step }] of Object.entries(progress.lessons)) expect(steps).toContain(`${id}/${step}`);
     for (const { question } of progress.answers) expect([...steps, ...questions]).toContain(question);
-    expect(playlists.map(({ id }) => id)).toContain(progress.plan);
+    expect(plans.map(({ id }) => id)).toContain(progress.plan);
   },
   async done({ state }, text) {
     expect(state().completedScenarios).toEqual(JSON.parse(text));
@@ -61,7 +71,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     actions.setSpeed(1);
     actions.play();
     await environment.advance(10_000);
-    expect(state().hint).toBe('none');
+    expect(state().firstVisitHint).toBe('none');
   },
   async scores(testStore, text) {
     const game = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
@@ -118,11 +128,11 @@ describe.each([
     async (key, text) => {
       const fakeLocalStorage = storageOf(release.localStorage);
       vi.stubGlobal('localStorage', fakeLocalStorage);
-      const testStore = await startTestStore((environment) => (environment.store = fakeLocalStorage));
+      const testStore = await startTestStore((environment) => (environment.localStorage = fakeLocalStorage));
       // After the start, because resuming a presentation needs a real window.
       vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
       await CHECKS[key.replace('raftarium.', '')]!(testStore, text, release);
-      expect(testStore.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
+      expect(testStore.state().notices.filter(({ severity }) => severity === 'problem')).toEqual([]);
     },
   );
 });

@@ -26,7 +26,7 @@ export const appText = {
 
   /** Descriptions of search results. */
   searchResults: {
-    stops: 'Choose which events “Next key event” stops at.',
+    keyEvents: 'Choose which events “Next key event” stops at.',
     branches: 'Rename, compare or delete the branches of this run.',
     experiment: 'Run many elections and measure how long the cluster is without a leader.',
     editor: 'Write your own scenario as text.',
@@ -63,11 +63,11 @@ export const appText = {
     onlyServer: (id: number) => `There is no S${id}. This cluster has only S1.`,
     notLeader: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
     noMessages: 'No messages in flight.',
-    noMore: { cause: 'This event has no earlier cause.', effect: 'This event hasn’t had any effects yet.' },
+    noCausalLink: { cause: 'This event has no earlier cause.', effect: 'This event hasn’t had any effects yet.' },
   },
 
   /** Shown when a shortcut needs a selection and there is none. */
-  missing: {
+  missingSelection: {
     server: 'First select a server by pressing its number.',
     serverOrEntry: 'First select a server by pressing its number, or select the last entry to include in the snapshot.',
     message: 'First select a message by pressing M.',

@@ -4,8 +4,7 @@ import type { State } from '../store/index.ts';
 
 export interface IncomingSnapshot {
   readonly from: ServerId;
-  /** The snapshot's lastIncludedIndex. */
-  readonly last: number;
+  readonly lastIncludedIndex: number;
   /** The number of chunks received so far. */
   readonly receivedChunks: number;
   readonly totalChunks: number;
@@ -15,18 +14,20 @@ export interface IncomingSnapshot {
  * Returns the snapshot that a leader is sending to server `id`, or null if there is none that remains to be installed.
  */
 export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
-  // A snapshot's `last` is its lastIncludedIndex, and a partial snapshot's `size` counts the characters received.
-  const { receiving: partialSnapshot = null, commitIndex = 0 } = servers[id] ?? {};
+  const { incomingSnapshot: partialSnapshot = null, commitIndex = 0 } = servers[id] ?? {};
   const [newestTransfer] = servers
-    .flatMap((leader) => (leader?.sending ?? []).map((transfer) => ({ ...transfer, leader })))
+    .flatMap((leader) => (leader?.outgoingSnapshots ?? []).map((transfer) => ({ ...transfer, leader })))
     .filter(({ to, last: lastIncludedIndex }) => to === id && lastIncludedIndex > commitIndex)
     .sort((a, b) => b.leader.currentTerm - a.leader.currentTerm);
   if (newestTransfer === undefined) return null;
-  const { leader, last: lastIncludedIndex, of: totalChunks, size: chunkSize } = newestTransfer;
+  const { leader, last: lastIncludedIndex, chunkCount: totalChunks, chunkSize } = newestTransfer;
   return {
     from: leader.id,
-    last: lastIncludedIndex,
-    receivedChunks: partialSnapshot?.last === lastIncludedIndex ? Math.ceil(partialSnapshot.size / chunkSize) : 0,
+    lastIncludedIndex,
+    receivedChunks:
+      partialSnapshot?.lastIncludedIndex === lastIncludedIndex
+        ? Math.ceil(partialSnapshot.receivedLength / chunkSize)
+        : 0,
     totalChunks,
   };
 }

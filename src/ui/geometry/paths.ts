@@ -23,12 +23,12 @@ export function horizontalLinesPath(x: number, width: number, ...ys: readonly nu
   return path.toString();
 }
 
-/** Returns an × at each point. Each arm extends `arm` pixels horizontally and vertically. */
-export function crossesPath(points: Iterable<Point>, arm: number): string {
+/** Returns an × at each point. Each arm extends `armLength` pixels horizontally and vertically. */
+export function crossesPath(points: Iterable<Point>, armLength: number): string {
   const path = newPath();
   for (const { x, y } of points) {
-    addSegment(path, x - arm, y - arm, x + arm, y + arm);
-    addSegment(path, x + arm, y - arm, x - arm, y + arm);
+    addSegment(path, x - armLength, y - armLength, x + armLength, y + armLength);
+    addSegment(path, x + armLength, y - armLength, x - armLength, y + armLength);
   }
   return path.toString();
 }

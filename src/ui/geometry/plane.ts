@@ -70,7 +70,7 @@ export function distanceToBox(p: Point, box: Box): number {
 
 /** Returns the shortest distance between a segment and a box, or 0 if they touch. */
 export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
-  if (segmentMeetsBox(a, b, box)) return 0;
+  if (segmentIntersectsBox(a, b, box)) return 0;
   const { left, right, top, bottom } = box;
   const corners = [left, right].flatMap((x) => [top, bottom].map((y) => distanceToSegment({ x, y }, a, b)));
   return Math.min(distanceToBox(a, box), distanceToBox(b, box), ...corners);
@@ -82,7 +82,7 @@ export function distanceBetweenBoxes(a: Box, b: Box): number {
   return Math.hypot(dx, dy);
 }
 
-export function segmentMeetsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
+export function segmentIntersectsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
   const [left, top] = [box.left - margin, box.top - margin];
   const [right, bottom] = [box.right + margin, box.bottom + margin];
   const isInside = (p: Point) => p.x >= left && p.x <= right && p.y >= top && p.y <= bottom;

@@ -74,7 +74,7 @@ describe('row heights', () => {
 describe('visible rows', () => {
   // The leader and the candidates are pinned. `chooseVisibleRows` also takes the row count and the scroll offset.
   const servers = (pinned: readonly number[]) =>
-    Array.from({ length: 12 }, (_, i) => ({ id: i + 1, pinned: pinned.includes(i + 1) }));
+    Array.from({ length: 12 }, (_, i) => ({ id: i + 1, isPinned: pinned.includes(i + 1) }));
 
   test('are sorted by id if all of them fit', () =>
     expect(chooseVisibleRows(servers([7]).slice(0, 9), 9, 0)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]));

@@ -30,9 +30,9 @@ export interface RowLayout {
   readonly overviewHeight: number;
 }
 
-const SMALLEST_ROW = 26;
+const MIN_ROW_HEIGHT = 26;
 /** The minimum row height when the timeline has less than `TIGHT_HEIGHT` pixels, as on a laptop. */
-const SMALLEST_TIGHT_ROW = 22;
+const MIN_TIGHT_ROW_HEIGHT = 22;
 const TIGHT_HEIGHT = 270;
 /** The maximum height of the timeline, not counting the playback controls or the overview. */
 const MAX_TIMELINE_HEIGHT = 280;
@@ -46,9 +46,9 @@ const LOW_STRIP_HEIGHT = 40;
  * These heights refer to a presentation's 540 px layout, before it is scaled up. The smallest row keeps term numbers
  * legible with nine servers.
  */
-const PROJECTOR_TIMELINE = 156;
-const MAX_PROJECTOR_TIMELINE = 216;
-const SMALLEST_PROJECTOR_ROW = 21;
+const PROJECTOR_TIMELINE_HEIGHT = 156;
+const MAX_PROJECTOR_TIMELINE_HEIGHT = 216;
+const MIN_PROJECTOR_ROW_HEIGHT = 21;
 
 /** From this height on, a wide page shows all views together. On a shorter page, the user switches between them. */
 const MIN_LAPTOP_HEIGHT = 560;
@@ -61,9 +61,9 @@ const LOW_SCREEN_HEIGHT = 730;
 const STAGE_HEIGHT = 470;
 const MIN_STAGE_HEIGHT = 320;
 /** The heights of the playback controls, and of the compact and full headline bars. */
-const PLAYBACK_CONTROLS = 52;
-const HEADLINE = 56;
-const FULL_HEADLINE = 80;
+const PLAYBACK_CONTROLS_HEIGHT = 52;
+const COMPACT_HEADLINE_HEIGHT = 56;
+const FULL_HEADLINE_HEIGHT = 80;
 const FULL_HEADLINE_MIN_PAGE_HEIGHT = 800;
 /** This is more height than any timeline needs. */
 const AMPLE_HEIGHT = 320;
@@ -79,25 +79,30 @@ export function screenClassOf(width: number, height: number, isExpanded = false)
 
 /** Returns the height that is left for the timeline and its overview on a page of the given height. */
 export function availableTimelineHeight(height: number): number {
-  const headline = height < FULL_HEADLINE_MIN_PAGE_HEIGHT ? HEADLINE : FULL_HEADLINE;
+  const headline = height < FULL_HEADLINE_MIN_PAGE_HEIGHT ? COMPACT_HEADLINE_HEIGHT : FULL_HEADLINE_HEIGHT;
   return Math.min(
     AMPLE_HEIGHT,
-    height - headline - PLAYBACK_CONTROLS - (height < LOW_SCREEN_HEIGHT ? MIN_STAGE_HEIGHT : STAGE_HEIGHT),
+    height - headline - PLAYBACK_CONTROLS_HEIGHT - (height < LOW_SCREEN_HEIGHT ? MIN_STAGE_HEIGHT : STAGE_HEIGHT),
   );
 }
 
-/** Computes the rows for a cluster. `room` is the height that is available for the timeline. */
-export function rowLayout(servers: number, screen: ScreenClass, room = AMPLE_HEIGHT, clientCount = 0): RowLayout {
-  const withoutClients = serverRows(servers, screen, room);
+/** Computes the rows for a cluster. */
+export function rowLayout(
+  serverCount: number,
+  screen: ScreenClass,
+  availableHeight = AMPLE_HEIGHT,
+  clientCount = 0,
+): RowLayout {
+  const withoutClients = serverRows(serverCount, screen, availableHeight);
   if (clientCount === 0) return { ...withoutClients, clientRowCount: 0, clientRowHeight: 0 };
-  const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT_HEIGHT;
+  const isRoomy = (screen === 'desktop' || screen === 'wide') && availableHeight >= TIGHT_HEIGHT;
   const clients = clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
-  const clientRow = isRoomy && clients < MAX_CLIENT_ROWS ? CLIENT_ROW : SMALL_CLIENT_ROW;
+  const clientRow = isRoomy && clients < MAX_CLIENT_ROWS ? CLIENT_ROW_HEIGHT : SMALL_CLIENT_ROW_HEIGHT;
   // Shrink the server rows before taking any height from the cluster view.
   const { headerHeight, axisHeight, visibleRowCount } = withoutClients;
   const minRow = Math.min(
     withoutClients.rowHeight,
-    isRoomy || visibleRowCount === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW,
+    isRoomy || visibleRowCount === 1 ? MIN_ROW_HEIGHT : MIN_TIGHT_ROW_HEIGHT,
   );
   const rowHeight = Math.max(minRow, withoutClients.rowHeight - Math.ceil((clients * clientRow) / visibleRowCount));
   return {
@@ -116,8 +121,8 @@ export function rowLayout(servers: number, screen: ScreenClass, room = AMPLE_HEI
 const MAX_CLIENT_ROWS = 4;
 const TIGHT_CLIENT_ROWS = 2;
 const MAX_CLIENTS_ALWAYS_SHOWN = 3;
-const CLIENT_ROW = 36;
-const SMALL_CLIENT_ROW = 27;
+const CLIENT_ROW_HEIGHT = 36;
+const SMALL_CLIENT_ROW_HEIGHT = 27;
 
 /** Returns the combined height of the server rows and the client rows. */
 export const allRowsHeight = ({ height, headerHeight, axisHeight }: RowLayout): number =>
@@ -125,8 +130,8 @@ export const allRowsHeight = ({ height, headerHeight, axisHeight }: RowLayout): 
 
 type ServerRowSizes = Omit<RowLayout, 'clientRowCount' | 'clientRowHeight'>;
 
-function serverRows(servers: number, screen: ScreenClass, room: number): ServerRowSizes {
-  const count = Math.max(1, servers);
+function serverRows(serverCount: number, screen: ScreenClass, availableHeight: number): ServerRowSizes {
+  const count = Math.max(1, serverCount);
   switch (screen) {
     case 'short':
     case 'low': {
@@ -156,7 +161,7 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         screen,
         count,
         30,
-        SMALLEST_ROW,
+        MIN_ROW_HEIGHT,
         { headerHeight: 26, axisHeight: 27, gutterWidth: 92, overviewHeight: TOUCH_OVERVIEW_HEIGHT },
         TABLET_HEIGHT,
       );
@@ -165,27 +170,27 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         screen,
         count,
         count <= 5 ? 34 : 26,
-        SMALLEST_PROJECTOR_ROW,
+        MIN_PROJECTOR_ROW_HEIGHT,
         { headerHeight: 26, axisHeight: 0, gutterWidth: 92, overviewHeight: 0 },
-        count <= 5 ? PROJECTOR_TIMELINE : MAX_PROJECTOR_TIMELINE,
+        count <= 5 ? PROJECTOR_TIMELINE_HEIGHT : MAX_PROJECTOR_TIMELINE_HEIGHT,
       );
     case 'desktop':
     case 'wide': {
       const maxRow = screen === 'wide' && count <= 5 ? 46 : 39;
       const roomyMargins = { headerHeight: 26, axisHeight: 27, gutterWidth: 96, overviewHeight: 24 };
       const roomyMarginHeight = roomyMargins.headerHeight + roomyMargins.axisHeight + roomyMargins.overviewHeight;
-      if (count <= 5 && roomyMarginHeight + count * maxRow <= room)
-        return fitRows(screen, count, maxRow, SMALLEST_ROW, roomyMargins, Infinity);
+      if (count <= 5 && roomyMarginHeight + count * maxRow <= availableHeight)
+        return fitRows(screen, count, maxRow, MIN_ROW_HEIGHT, roomyMargins, Infinity);
       const tightMargins = {
         headerHeight: 22,
         axisHeight: 22,
         gutterWidth: count > 9 ? 112 : count > 5 ? 104 : 96,
         overviewHeight: 20,
       };
-      const minRow = room < TIGHT_HEIGHT ? SMALLEST_TIGHT_ROW : SMALLEST_ROW;
+      const minRow = availableHeight < TIGHT_HEIGHT ? MIN_TIGHT_ROW_HEIGHT : MIN_ROW_HEIGHT;
       const budget = Math.max(
         tightMargins.headerHeight + tightMargins.axisHeight + 5 * minRow,
-        Math.min(MAX_TIMELINE_HEIGHT, room - tightMargins.overviewHeight),
+        Math.min(MAX_TIMELINE_HEIGHT, availableHeight - tightMargins.overviewHeight),
       );
       return fitRows(screen, count, maxRow, minRow, tightMargins, budget);
     }
@@ -220,15 +225,15 @@ const MAX_BRANCHES = 4;
  * Returns the height of the branch list. The list is shown only on large screens, and only if the run has several
  * branches.
  */
-export function branchesHeight(branches: number, screen: ScreenClass): number {
-  const isShown = branches > 1 && (screen === 'desktop' || screen === 'wide');
-  return isShown ? Math.min(MAX_BRANCHES, branches) * BRANCH_HEIGHT + 8 : 0;
+export function branchListHeight(branchCount: number, screen: ScreenClass): number {
+  const isShown = branchCount > 1 && (screen === 'desktop' || screen === 'wide');
+  return isShown ? Math.min(MAX_BRANCHES, branchCount) * BRANCH_HEIGHT + 8 : 0;
 }
 
 interface RowServer {
   readonly id: ServerId;
   /** Whether the row stays at the top when not all rows fit. This is set for leaders and candidates. */
-  readonly pinned: boolean;
+  readonly isPinned: boolean;
 }
 
 /**
@@ -242,7 +247,7 @@ export function chooseVisibleRows(
   const ids = (list: readonly RowServer[]) => list.map(({ id }) => id);
   if (servers.length <= visibleRowCount) return ids(servers);
   // Keep some rows scrollable, even if every server is a candidate.
-  const pinned = ids(servers.filter((server) => server.pinned)).slice(0, Math.max(1, visibleRowCount - 2));
+  const pinned = ids(servers.filter((server) => server.isPinned)).slice(0, Math.max(1, visibleRowCount - 2));
   const scrollableIds = ids(servers).filter((id) => !pinned.includes(id));
   const room = visibleRowCount - pinned.length;
   const from = Math.max(0, Math.min(scrollOffset, scrollableIds.length - room));

@@ -2,10 +2,10 @@
  * Estimates the width of a line of text without the DOM, erring on the wide side. Each class of characters has a width
  * that is a fraction of the font size.
  */
-export function textWidth(text: string, size: number, bold = false): number {
+export function textWidth(text: string, fontSize: number, bold = false): number {
   let width = 0;
   for (const letter of text) width += letterWidth(letter);
-  return width * size * (bold ? 1.06 : 1);
+  return width * fontSize * (bold ? 1.06 : 1);
 }
 
 function letterWidth(letter: string): number {
@@ -17,6 +17,6 @@ function letterWidth(letter: string): number {
 }
 
 /** Returns the first text that fits, or '' if none does. List the longest variant first. */
-export function firstThatFits(texts: readonly string[], width: number, size: number, bold = false): string {
-  return texts.find((text) => textWidth(text, size, bold) <= width) ?? '';
+export function firstThatFits(texts: readonly string[], width: number, fontSize: number, bold = false): string {
+  return texts.find((text) => textWidth(text, fontSize, bold) <= width) ?? '';
 }

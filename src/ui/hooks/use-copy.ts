@@ -3,8 +3,7 @@ import { type RefObject, useEffect, useState } from 'react';
 /** How long a button shows "Copied", in milliseconds. */
 const STATUS_DURATION = 2500;
 
-/** `no` is the idle state, `yes` follows a successful copy, and `refused` means that the browser blocked the copy. */
-export type CopyStatus = 'no' | 'yes' | 'refused';
+export type CopyStatus = 'idle' | 'copied' | 'blocked';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
@@ -17,12 +16,12 @@ export function useCopy(field: RefObject<Field | null>) {
     readonly copied: CopyStatus;
     readonly copiedText: string;
   }>({
-    copied: 'no',
+    copied: 'idle',
     copiedText: '',
   });
   useEffect(() => {
-    if (status !== 'yes') return;
-    const timer = setTimeout(() => setStatus({ copied: 'no', copiedText }), STATUS_DURATION);
+    if (status !== 'copied') return;
+    const timer = setTimeout(() => setStatus({ copied: 'idle', copiedText }), STATUS_DURATION);
     return () => clearTimeout(timer);
   }, [status, copiedText]);
   const copy = async (text: string) => {
@@ -34,9 +33,9 @@ export function useCopy(field: RefObject<Field | null>) {
           )
         : copySelected(field.current!, text);
     if (!isCopied) select(field.current!);
-    setStatus({ copied: isCopied ? 'yes' : 'refused', copiedText: text });
+    setStatus({ copied: isCopied ? 'copied' : 'blocked', copiedText: text });
   };
-  return { copied: status, copiedText, copy };
+  return { copyStatus: status, copiedText, copy };
 }
 
 function select(field: Field): void {

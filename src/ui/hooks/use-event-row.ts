@@ -9,20 +9,24 @@ import { actions, useStore, type State } from '../store/index.ts';
 export function useEventRow(event: number): EventRow | null | undefined {
   const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
   const listedRow = useStore(select);
-  // The epoch changes whenever another run or branch is shown, where the same id can mean a different event.
-  const epoch = useStore((state) => state.epoch);
-  const [fetchResult, setFetchResult] = useState<{ event: number; epoch: number; row: EventRow | null } | null>(null);
+  // In another run or branch, the same id can mean a different event.
+  const historyVersion = useStore((state) => state.historyVersion);
+  const [fetchResult, setFetchResult] = useState<{
+    event: number;
+    historyVersion: number;
+    row: EventRow | null;
+  } | null>(null);
   const isListed = listedRow !== undefined;
   useEffect(() => {
     if (isListed) return undefined;
     let isCurrent = true;
     void actions.fetchEvent(event).then((row) => {
-      if (isCurrent) setFetchResult({ event, epoch, row });
+      if (isCurrent) setFetchResult({ event, historyVersion, row });
     });
     return () => {
       isCurrent = false;
     };
-  }, [event, epoch, isListed]);
+  }, [event, historyVersion, isListed]);
   if (listedRow) return listedRow;
-  return fetchResult?.event === event && fetchResult.epoch === epoch ? fetchResult.row : undefined;
+  return fetchResult?.event === event && fetchResult.historyVersion === historyVersion ? fetchResult.row : undefined;
 }

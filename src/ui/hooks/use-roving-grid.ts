@@ -59,8 +59,8 @@ export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => 
   };
   return {
     /** The cell that has, or last had, the focus. */
-    at: activeCell,
-    focused: hasFocus,
+    activeCell: activeCell,
+    hasFocus,
     gridProps: { ref, onKeyDown, onFocus, onBlur },
     cellProps: (row: number, column: number) => ({
       'data-cell': nameOf({ row, column }),

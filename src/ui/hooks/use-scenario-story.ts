@@ -3,7 +3,7 @@ import {
   type StoryStep,
   hasLeftScenario,
   isStepOnBranch,
-  getCurrentStep,
+  getCurrentStoryStepIndex,
   countEventsSharedWithScenario,
   type State,
   getScenarioBranch,
@@ -13,7 +13,7 @@ import {
 const NO_STEPS: readonly StoryStep[] = [];
 
 /** Whether the playhead is past the events that this branch shares with the scenario's branch. */
-const isReplayed = (state: State) => state.events > countEventsSharedWithScenario(state);
+const isPastSharedEvents = (state: State) => state.eventCount > countEventsSharedWithScenario(state);
 
 export interface ScenarioStoryPosition {
   readonly steps: readonly StoryStep[];
@@ -32,24 +32,24 @@ export interface ScenarioStoryPosition {
 /** Returns the narrated steps of the open scenario, and the playhead's position among them. */
 export function useScenarioStory(): ScenarioStoryPosition {
   const steps = useStore((state) => state.scenario?.story ?? NO_STEPS);
-  const stepIndex = useStore(getCurrentStep);
+  const stepIndex = useStore(getCurrentStoryStepIndex);
   const isOffScenario = useStore(hasLeftScenario);
-  const isWhatIfReplay = useStore(isReplayed);
+  const isWhatIfReplay = useStore(isPastSharedEvents);
   return { steps, stepIndex, step: steps[stepIndex] ?? null, isOffScenario, isWhatIfReplay };
 }
 
 /** Seeks to a step. If the current branch doesn't contain the step, this first switches to the scenario's branch. */
 export function goToStoryStep(step: StoryStep): void {
   const state = useStore.getState();
-  const { end } = state;
+  const { recordedEnd } = state;
   const { events, now } = step.moment;
   const isOnOtherBranch = !isStepOnBranch(state, step);
   if (isOnOtherBranch) actions.showBranch(getScenarioBranch(state));
-  if (isOnOtherBranch || events <= Math.min(end.events, countEventsSharedWithScenario(state)))
+  if (isOnOtherBranch || events <= Math.min(recordedEnd.events, countEventsSharedWithScenario(state)))
     actions.seekMoment(step.moment);
   // A what-if replay has the same command times but different event numbers, so seek by time.
-  else if (now <= end.now) actions.seek(now);
-  else actions.runTo(now);
+  else if (now <= recordedEnd.now) actions.seek(now);
+  else actions.runToTime(now);
 }
 
 /** Returns to the given step on the scenario's branch, so that playback continues the story from there. */

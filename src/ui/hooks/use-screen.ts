@@ -16,21 +16,21 @@ function subscribe(onChange: () => void): () => void {
 
 const isNarrow = (): boolean => window.innerWidth < 600;
 
-const selectUnfolded = (state: State): boolean => state.timelineUnfolded;
+const selectIsTimelineExpanded = (state: State): boolean => state.isTimelineExpanded;
 
 /** Whether the timeline is collapsed to a strip that the user can expand. The size class 'low' is a small laptop. */
-export const isTimelineFolded = (): boolean =>
+export const isTimelineCollapsed = (): boolean =>
   !useStore.getState().presenting &&
-  screenClassOf(window.innerWidth, window.innerHeight, selectUnfolded(useStore.getState())) === 'low';
+  screenClassOf(window.innerWidth, window.innerHeight, selectIsTimelineExpanded(useStore.getState())) === 'low';
 /** Whether the user has expanded the timeline on a small laptop, and can therefore collapse it again. */
-export const useCanFoldTimeline = (): boolean => {
-  const isUnfolded = useStore(selectUnfolded);
+export const useCanCollapseTimeline = (): boolean => {
+  const isUnfolded = useStore(selectIsTimelineExpanded);
   return useWindowValue(() => isUnfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
 };
 
 /** Returns the window's size class, ignoring presentation mode. */
 export function useBreakpoint(): ScreenClass {
-  const isUnfolded = useStore(selectUnfolded);
+  const isUnfolded = useStore(selectIsTimelineExpanded);
   return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, isUnfolded), 'desktop');
 }
 
@@ -39,21 +39,21 @@ export const useTimelineHeight = (): number =>
   useWindowValue(() => availableTimelineHeight(window.innerHeight), Infinity);
 
 /** Whether the window is so narrow that a page shows either its cards or the selected card's details, but not both. */
-export const useNarrow = (): boolean => useWindowValue(isNarrow, false);
+export const useIsNarrowWindow = (): boolean => useWindowValue(isNarrow, false);
 
 /** Returns the window's size class, or 'presentation' while presenting. */
-export function useScreen(): ScreenClass {
+export function useScreenClass(): ScreenClass {
   const screen = useBreakpoint();
   return useStore((state) => state.presenting) ? 'presentation' : screen;
 }
 
 /**
  * Returns where the logs go if they can't be next to the timeline: on their own page on a small screen, or at the
- * bottom of the side panel ('foot') on a small laptop. Otherwise returns null.
+ * bottom of the side panel on a small laptop. Otherwise returns null.
  */
-export function useLogsPlacement(): 'page' | 'foot' | null {
-  const screen = useScreen();
-  const isNarrowWindow = useNarrow();
+export function useLogsPlacement(): 'ownPage' | 'panelFooter' | null {
+  const screen = useScreenClass();
+  const isNarrowWindow = useIsNarrowWindow();
   if (screen === 'presentation') return null;
-  return screen === 'low' ? 'foot' : isNarrowWindow || /tablet|short/.test(screen) ? 'page' : null;
+  return screen === 'low' ? 'panelFooter' : isNarrowWindow || /tablet|short/.test(screen) ? 'ownPage' : null;
 }

@@ -3,12 +3,11 @@ import { useEffect, useReducer, useState } from 'react';
 import { actions, type LinkStart, type ShareLink, type State, useStore } from '../store/index.ts';
 
 /**
- * Selects a key for the paused position, or '' during playback. `epoch` changes with the run or branch, and
- * `eventsAtNow` counts the events at exactly `clock`.
- * The key can still change until the worker's last frame arrives.
+ * Selects a key for the paused position, or '' during playback. The key can still change until the worker's last frame
+ * arrives.
  */
-const selectMoment = ({ playing, epoch, clock, events, eventsAtNow }: State) =>
-  playing ? '' : `${epoch} ${clock} ${events} ${eventsAtNow}`;
+const selectMoment = ({ playing, historyVersion, clock, eventCount, eventsAtNow }: State) =>
+  playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtNow}`;
 
 /**
  * Pauses playback, so that the shared position is fixed. Returns a key for that position, or '' until playback has

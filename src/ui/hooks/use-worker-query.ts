@@ -12,8 +12,8 @@ interface CachedResult<Query, T> {
   readonly result: T | null;
 }
 
-/** Returns a key for the current position. `epoch` changes whenever another run or branch is shown. */
-const momentOf = ({ epoch, branch, events, end }: State): string => `${epoch} ${branch} ${events} ${end.events}`;
+const positionKeyOf = ({ historyVersion, branch, eventCount, recordedEnd }: State): string =>
+  `${historyVersion} ${branch} ${eventCount} ${recordedEnd.events}`;
 
 /**
  * Returns the result of a query: undefined while the first result loads, and null if there is no result. The previous
@@ -36,7 +36,7 @@ export function useWorkerQuery<Query, T>(
     let timer = 0;
     const refresh = async () => {
       timer = 0;
-      const moment = momentOf(useStore.getState());
+      const moment = positionKeyOf(useStore.getState());
       if (!isCurrent || isFetching || moment === fetchedMoment) return;
       isFetching = true;
       const result = await fetch(query).catch(() => null);
@@ -45,13 +45,13 @@ export function useWorkerQuery<Query, T>(
       fetchedMoment = moment;
       hasResult = result !== null;
       // Ignore an empty result for an outdated position, because another request follows.
-      if (result !== null || momentOf(useStore.getState()) === moment) setCacheEntry({ query, result });
+      if (result !== null || positionKeyOf(useStore.getState()) === moment) setCacheEntry({ query, result });
       scheduleRefresh();
     };
     // Only one request runs at a time. Changes in the meantime trigger another request afterward.
     const scheduleRefresh = () => {
       const state = useStore.getState();
-      if (isFetching || timer !== 0 || momentOf(state) === fetchedMoment) return;
+      if (isFetching || timer !== 0 || positionKeyOf(state) === fetchedMoment) return;
       // Only a real result gets the minimum display time. An empty result is refreshed immediately.
       if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_TIME);
       else void refresh();

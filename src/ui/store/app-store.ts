@@ -24,7 +24,7 @@ import { createNotices, type NoticeActions } from './notices/notices.ts';
 import { createPages, type PageActions } from './playback/pages.ts';
 import { createPlayback, type PlaybackActions } from './playback/playback.ts';
 import { createPlayer, type Player } from './playback/player.ts';
-import { createSearch, type SearchActions } from './playback/time-search.ts';
+import { createTimeSearch, type TimeSearchActions } from './playback/time-search.ts';
 import { createSeek, type SeekActions } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
 import { createHandCount, type HandCountActions } from './presentation/hand-count.ts';
@@ -52,7 +52,7 @@ export interface Actions
     ViewActions,
     SettingsNavigationActions,
     QueryActions,
-    SearchActions,
+    TimeSearchActions,
     PlaybackActions,
     SeekActions,
     PageActions,
@@ -107,7 +107,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
 
   // Playback
   const player = createPlayer({ store, environment, live, view, session, frames, policy });
-  const search = createSearch({ store, notices, player });
+  const search = createTimeSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search });
   const seek = createSeek({ store, notices, player, search });
   const pages = createPages({ store, player });
@@ -195,16 +195,16 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   };
 
   function start(): void {
-    store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.embedded() });
+    store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.isEmbeddedPage() });
     persistPreferences(store, storage);
     loadCompletedScenarios({ store, storage });
     progress.load();
     previousRun.load();
-    environment.onLeave(autosave.save);
+    environment.onPageHide(autosave.save);
     environment.onVisibilityChange(() => {
       progress.load();
-      if (environment.hidden()) autosave.save();
-      else player.wake();
+      if (environment.isPageHidden()) autosave.save();
+      else player.resumeAfterHidden();
     });
     presentation.restore();
     urlSync.start();

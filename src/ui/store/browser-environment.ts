@@ -6,14 +6,14 @@ export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
   onAnimationFrame: (callback) => void requestAnimationFrame(callback),
-  after(milliseconds, callback) {
+  setTimer(milliseconds, callback) {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);
   },
   realTime: () => performance.now(),
-  hidden: () => document.hidden,
+  isPageHidden: () => document.hidden,
   onVisibilityChange: (callback) => document.addEventListener('visibilitychange', callback),
-  onLeave: (callback) => window.addEventListener('pagehide', callback),
+  onPageHide: (callback) => window.addEventListener('pagehide', callback),
   prefersReducedMotion: () => window.matchMedia('(prefers-reduced-motion: reduce)').matches,
   randomSeed: () => crypto.getRandomValues(new Uint32Array(1))[0]!,
   getHash: () => window.location.hash.slice(1),
@@ -32,8 +32,8 @@ export const browserEnvironment: StoreEnvironment = {
   getPageUrl: () => window.location.href.replace(/[?#].*$/s, ''),
   getFullUrl: () => window.location.href,
   getDefaultBaseUrl: () => (import.meta.env['VITE_ADDRESS'] as string | undefined) ?? '',
-  embedded: () => /[?&]embed\b/.test(window.location.search),
-  copy,
+  isEmbeddedPage: () => /[?&]embed\b/.test(window.location.search),
+  copyToClipboard: copy,
 };
 
 /** Copies text to the clipboard. Returns false if the browser blocks that. */

@@ -14,12 +14,12 @@ export interface StoreEnvironment {
   /** Calls back before the next paint, with the real time in milliseconds. */
   onAnimationFrame(callback: (realTime: number) => void): void;
   /** Calls back after a delay in real time. Returns a function that cancels the timer. */
-  after(milliseconds: number, callback: () => void): () => void;
+  setTimer(milliseconds: number, callback: () => void): () => void;
   /** The real time, as opposed to simulated time, in milliseconds since an arbitrary origin. */
   realTime(): number;
-  hidden(): boolean;
+  isPageHidden(): boolean;
   onVisibilityChange(callback: () => void): void;
-  onLeave(callback: () => void): void;
+  onPageHide(callback: () => void): void;
   prefersReducedMotion(): boolean;
   /** Returns a random unsigned 32-bit integer. */
   randomSeed(): number;
@@ -35,7 +35,7 @@ export interface StoreEnvironment {
   /** Returns the public URL of the site that was set at build time, or '' if none was set. */
   getDefaultBaseUrl(): string;
   /** Whether the app is embedded in another page. */
-  embedded(): boolean;
+  isEmbeddedPage(): boolean;
   /** Copies text to the clipboard. Resolves with false if the browser blocks that. */
-  copy(text: string): Promise<boolean>;
+  copyToClipboard(text: string): Promise<boolean>;
 }

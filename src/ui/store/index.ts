@@ -1,7 +1,7 @@
 /** The store's entry point for views: the state, the actions, selectors, and the types that they use. */
 import { appStore } from './instance.ts';
 
-export { whyNoCommand } from './lessons/restrictions.ts';
+export { whyCommandsBlocked } from './lessons/restrictions.ts';
 export type * from './lessons/state.ts';
 export type { DueQuizItem } from '../../content/quiz/review-schedule.ts';
 export type { Syllabus } from './lessons/syllabus.ts';
@@ -15,7 +15,7 @@ export {
   hasLeftScenario,
   isStepOnBranch,
   countUserCommands,
-  getCurrentStep,
+  getCurrentStoryStepIndex,
   countEventsSharedWithScenario,
   getScenarioBranch,
 } from './run/story.ts';

@@ -4,8 +4,25 @@ import type { SliceStore } from './slice.ts';
 import type { State } from './state.ts';
 import type { DeviceStorage } from './storage/device-storage.ts';
 
-type Preferences = Pick<State, 'theme' | 'reducedMotion' | 'singleKeys' | 'verbosity' | 'interests' | 'dock'>;
+type Preferences = Pick<
+  State,
+  'theme' | 'reducedMotion' | 'characterShortcutsEnabled' | 'announcementLevel' | 'keyEventKinds' | 'historyView'
+>;
 const KEY = 'preferences';
+
+/** The released name of each preference in storage, and the check for a stored value. */
+const STORED_FIELDS: Readonly<Record<keyof Preferences, readonly [string, (value: unknown) => boolean]>> = {
+  theme: ['theme', (value) => value === 'system' || value === 'light' || value === 'dark'],
+  reducedMotion: ['reducedMotion', (value) => typeof value === 'boolean'],
+  characterShortcutsEnabled: ['singleKeys', (value) => typeof value === 'boolean'],
+  announcementLevel: ['verbosity', (value) => value === 'all' || value === 'key' || value === 'off'],
+  keyEventKinds: [
+    'interests',
+    (value) => Array.isArray(value) && value.every((kind) => (KEY_EVENT_KINDS as readonly unknown[]).includes(kind)),
+  ],
+  historyView: ['dock', (value) => value === 'timeline' || value === 'spaceTime'],
+};
+const NAMES = Object.keys(STORED_FIELDS) as (keyof Preferences)[];
 
 /**
  * Loads the stored preferences into the state, and saves every later change. Reduced motion is saved only if it differs
@@ -14,45 +31,21 @@ const KEY = 'preferences';
 export function persistPreferences(store: SliceStore<Preferences>, storage: DeviceStorage): void {
   const { reducedMotion: systemReducedMotion } = store.getState();
   store.setState(storage.load(KEY, readPreferences) ?? {});
-  let savedPreferences = pickPreferences(store.getState());
-  store.subscribe((state) => {
-    const currentPreferences = pickPreferences(state);
-    if (keys.every((key) => currentPreferences[key] === savedPreferences[key])) return;
-    savedPreferences = currentPreferences;
-    const { reducedMotion, ...withoutReducedMotion } = currentPreferences;
-    storage.save(KEY, reducedMotion === systemReducedMotion ? withoutReducedMotion : currentPreferences);
+  store.subscribe((state, previousState) => {
+    if (NAMES.every((name) => state[name] === previousState[name])) return;
+    const names = NAMES.filter((name) => name !== 'reducedMotion' || state.reducedMotion !== systemReducedMotion);
+    storage.save(KEY, Object.fromEntries(names.map((name) => [STORED_FIELDS[name][0], state[name]])));
   });
-}
-
-/**
- * `singleKeys` enables single-character shortcuts, `verbosity` controls screen reader announcements, `interests` lists
- * the kinds of key events, and `dock` chooses the view of the run's history.
- */
-const validators: { readonly [K in keyof Preferences]: (value: unknown) => boolean } = {
-  theme: (value) => value === 'system' || value === 'light' || value === 'dark',
-  reducedMotion: (value) => typeof value === 'boolean',
-  singleKeys: (value) => typeof value === 'boolean',
-  verbosity: (value) => value === 'all' || value === 'key' || value === 'off',
-  interests: (value) =>
-    Array.isArray(value) && value.every((kind) => (KEY_EVENT_KINDS as readonly unknown[]).includes(kind)),
-  dock: (value) => value === 'timeline' || value === 'spaceTime',
-};
-const keys = Object.keys(validators) as (keyof Preferences)[];
-
-function pickPreferences(state: Preferences): Preferences {
-  return {
-    theme: state.theme,
-    reducedMotion: state.reducedMotion,
-    singleKeys: state.singleKeys,
-    verbosity: state.verbosity,
-    interests: state.interests,
-    dock: state.dock,
-  };
 }
 
 /** Missing or invalid fields keep their defaults. Returns null only if the value is not an object. */
 function readPreferences(value: unknown): Partial<Preferences> | null {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
   const fields = value as Record<string, unknown>;
-  return Object.fromEntries(keys.filter((key) => validators[key](fields[key])).map((key) => [key, fields[key]]));
+  return Object.fromEntries(
+    NAMES.flatMap((name) => {
+      const [storedName, isValid] = STORED_FIELDS[name];
+      return isValid(fields[storedName]) ? [[name, fields[storedName]]] : [];
+    }),
+  );
 }

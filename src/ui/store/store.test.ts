@@ -6,10 +6,10 @@ import { FakeStorage, flushPromises } from './testing/environment.ts';
 
 describe('the first ten seconds', () => {
   test('the run plays at Auto speed, with a candidate after about two seconds and a leader after about four', async () => {
-    const { state, until } = await startTestStore();
-    expect(state()).toMatchObject({ phase: 'ready', playing: true, speedMode: { kind: 'auto' }, size: 5 });
-    const candidateAt = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
-    const leaderAt = candidateAt + (await until((currentState) => findLeader(currentState) !== null));
+    const { state, advanceUntil } = await startTestStore();
+    expect(state()).toMatchObject({ phase: 'ready', playing: true, speedMode: { kind: 'auto' }, serverCount: 5 });
+    const candidateAt = await advanceUntil(({ servers }) => servers.some((server) => server?.role === 'candidate'));
+    const leaderAt = candidateAt + (await advanceUntil((currentState) => findLeader(currentState) !== null));
     expect(candidateAt).toBeGreaterThan(1000);
     expect(candidateAt).toBeLessThan(3000);
     expect(leaderAt).toBeGreaterThan(2500);
@@ -18,17 +18,17 @@ describe('the first ten seconds', () => {
 
   test('the hint appears after eight seconds, and never again once it is dismissed', async () => {
     const storage = new FakeStorage();
-    const { state, until, environment, actions } = await startTestStore(
-      (fakeEnvironment) => (fakeEnvironment.store = storage),
+    const { state, advanceUntil, environment, actions } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.localStorage = storage),
     );
-    await until(({ hint }) => hint === 'crashLeader');
+    await advanceUntil(({ firstVisitHint }) => firstVisitHint === 'crashLeader');
     expect(environment.now).toBeGreaterThanOrEqual(8000);
     actions.dismissHint();
     await environment.advance(2000);
-    expect(state().hint).toBe('none');
-    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    expect(state().firstVisitHint).toBe('none');
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await secondVisit.environment.advance(12_000);
-    expect(secondVisit.state().hint).toBe('none');
+    expect(secondVisit.state().firstVisitHint).toBe('none');
   });
 
   test('with reduced motion it starts paused, and playing steps at most twice a second', async () => {
@@ -48,12 +48,12 @@ describe('the first ten seconds', () => {
 
 describe('playback speed', () => {
   test('at 100x no slice of the state changes more than about twelve times a second', async () => {
-    const { store, actions, environment, until } = await startTestStore();
-    await until((currentState) => findLeader(currentState) !== null);
+    const { store, actions, environment, advanceUntil } = await startTestStore();
+    await advanceUntil((currentState) => findLeader(currentState) !== null);
     actions.setSpeed(100);
-    const changes = { servers: 0, messages: 0, logs: 0, clock: 0 };
+    const changes = { servers: 0, messagesInFlight: 0, logs: 0, clock: 0 };
     store.subscribe((currentState, previousState) => {
-      for (const key of ['servers', 'messages', 'logs', 'clock'] as const)
+      for (const key of ['servers', 'messagesInFlight', 'logs', 'clock'] as const)
         changes[key] += Number(currentState[key] !== previousState[key]);
     });
     await environment.advance(2000);
@@ -67,14 +67,14 @@ describe('playback speed', () => {
     const clockBefore = state().clock;
     await environment.advance(1000);
     expect((state().clock - clockBefore) / 1_000_000).toBeCloseTo(1, 0);
-    actions.faster();
+    actions.increaseSpeed();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 2 });
-    actions.slower();
-    actions.slower();
+    actions.decreaseSpeed();
+    actions.decreaseSpeed();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 0.5 });
     actions.setSpeed(1e9);
     expect(state().speed).toBe(100);
-    actions.faster();
+    actions.increaseSpeed();
     expect(state().speed).toBe(100);
     actions.setAutoSpeed();
     expect(state().speedMode).toEqual({ kind: 'auto' });
@@ -92,21 +92,21 @@ describe('playback speed', () => {
       );
     };
     await environment.advance(3000);
-    expect(state().tooSlow).toBe(true);
+    expect(state().isTooSlow).toBe(true);
     expect(state().speed).toBeLessThan(50);
-    actions.slower();
+    actions.decreaseSpeed();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 50 });
-    actions.faster();
+    actions.increaseSpeed();
     environment.worker.serve = serve;
     await environment.advance(3000);
-    expect(state()).toMatchObject({ tooSlow: false, speed: 100 });
+    expect(state()).toMatchObject({ isTooSlow: false, speed: 100 });
   });
 });
 
 describe('commands', () => {
   test('a command can be undone and redone, and the button labels name it', async () => {
-    const { state, actions, until } = await startTestStore();
-    await until((currentState) => findLeader(currentState) !== null);
+    const { state, actions, advanceUntil } = await startTestStore();
+    await advanceUntil((currentState) => findLeader(currentState) !== null);
     const { id } = findLeader(state())!;
     expect(await actions.command('crash', { server: id })).toBe('');
     actions.pause();
@@ -126,9 +126,9 @@ describe('commands', () => {
   });
 
   test('selecting a server fetches its snapshot details, even while paused', async () => {
-    const { state, until, actions } = await startTestStore();
+    const { state, advanceUntil, actions } = await startTestStore();
     // The new leader's no-op is the only entry to compact.
-    await until(({ servers }) => servers.some((server) => (server?.lastApplied ?? 0) > 0));
+    await advanceUntil(({ servers }) => servers.some((server) => (server?.lastApplied ?? 0) > 0));
     const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id, upTo: 1 })).toBe('');
     actions.pause();
@@ -137,7 +137,7 @@ describe('commands', () => {
     expect(state().servers[id]!.snapshot).toBeUndefined();
     actions.select({ kind: 'server', server: id });
     await flushPromises();
-    expect(state().servers[id]!.snapshot).toMatchObject({ members: { voters: [1, 2, 3, 4, 5] }, keys: 0 });
+    expect(state().servers[id]!.snapshot).toMatchObject({ configuration: { voters: [1, 2, 3, 4, 5] }, keys: 0 });
   });
 
   test('an invalid command returns an error message and leaves the run unchanged', async () => {
@@ -157,20 +157,19 @@ describe('commands', () => {
 
   test('changing a setting to its current value adds no command', async () => {
     const { state, actions } = await startTestStore();
-    // `dials` holds the run's current settings.
-    expect(await actions.changeSetting('latency', state().network.dials.latency)).toBe('');
+    expect(await actions.changeSetting('latency', state().network.settings.latency)).toBe('');
     expect(state().run!.commands).toHaveLength(0);
     expect(await actions.changeSetting('latency', 20_000)).toBe('');
     actions.pause();
-    expect(state().network.dials.latency).toBe(20_000);
+    expect(state().network.settings.latency).toBe(20_000);
   });
 
   test('a step advances by one event and announces it', async () => {
     const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.reducedMotion = true));
-    const { events } = state();
+    const { eventCount } = state();
     actions.step();
     await flushPromises();
-    expect(state().events).toBe(events + 1);
+    expect(state().eventCount).toBe(eventCount + 1);
     await vi.waitFor(() => expect(state().announcements.polite).not.toBe(''));
   });
 });
@@ -183,7 +182,7 @@ describe('runs', () => {
     const { clock } = state();
     actions.newRun({ servers: 3 });
     await flushPromises();
-    expect(state()).toMatchObject({ size: 3, playing: true });
+    expect(state()).toMatchObject({ serverCount: 3, playing: true });
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
     expect(
       state()
@@ -194,7 +193,7 @@ describe('runs', () => {
     expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ size: 5, playing: false, clock });
+    expect(state()).toMatchObject({ serverCount: 5, playing: false, clock });
     expect(state().run!.seed).toBe(seed);
   });
 
@@ -202,8 +201,8 @@ describe('runs', () => {
     const { state, actions } = await startTestStore();
     actions.newRun({ servers });
     await flushPromises();
-    expect(state().size).toBe(5);
-    expect(state().notices.at(-1)).toMatchObject({ tone: 'problem', place: 'newRun' });
+    expect(state().serverCount).toBe(5);
+    expect(state().notices.at(-1)).toMatchObject({ severity: 'problem', topic: 'newRun' });
   });
 
   test('a new seed keeps the settings and options, and restarting keeps the seed', async () => {
@@ -212,16 +211,16 @@ describe('runs', () => {
     await actions.changeSetting('latency', 20_000);
     await actions.command('setOption', { option: 'preVote', state: 'on' });
     await environment.advance(500);
-    actions.newSeed();
+    actions.restartWithNewSeed();
     await flushPromises();
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
     expect(state().network).toMatchObject({
-      dials: { latency: 20_000 },
+      settings: { latency: 20_000 },
       options: { preVote: true, stickiness: false },
     });
     // Options that are off are omitted, which keeps links short.
     expect(state().run!.options).not.toHaveProperty('stickiness');
-    actions.sameSeedAgain();
+    actions.restartWithSameSeed();
     await flushPromises();
     expect(state().run!.seed).toBe(4242);
     expect(state().run!.seed).not.toBe(seed);
@@ -233,29 +232,29 @@ describe('runs', () => {
     'the invalid link %s shows an error and opens the default run',
     async (hash) => {
       const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = hash.slice(1)));
-      expect(state().notices[0]).toMatchObject({ tone: 'problem' });
-      expect(state()).toMatchObject({ phase: 'ready', size: 5 });
+      expect(state().notices[0]).toMatchObject({ severity: 'problem' });
+      expect(state()).toMatchObject({ phase: 'ready', serverCount: 5 });
     },
   );
 
   test('a link that is entered while the page is open either opens or shows an error', async () => {
     const { state, actions, environment } = await startTestStore();
     const { seed } = state().run!;
-    environment.visit('servers=none');
-    await vi.waitFor(() => expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' }));
+    environment.navigateToHash('servers=none');
+    await vi.waitFor(() => expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' }));
     expect(state().notices.at(-1)!.text).toContain('Your current run is unchanged.');
-    expect(state()).toMatchObject({ size: 5, playing: true });
+    expect(state()).toMatchObject({ serverCount: 5, playing: true });
 
-    environment.visit('cluster?seed=7&servers=3');
-    await vi.waitFor(() => expect(state()).toMatchObject({ size: 3, run: { seed: 7 } }));
+    environment.navigateToHash('cluster?seed=7&servers=3');
+    await vi.waitFor(() => expect(state()).toMatchObject({ serverCount: 3, run: { seed: 7 } }));
     await environment.advance(500);
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ size: 5, run: { seed } });
+    expect(state()).toMatchObject({ serverCount: 5, run: { seed } });
   });
 
   test('a link can specify the seed and the cluster size', async () => {
     const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=7&servers=9'));
-    expect(state()).toMatchObject({ size: 9, run: { seed: 7 }, notices: [] });
+    expect(state()).toMatchObject({ serverCount: 9, run: { seed: 7 }, notices: [] });
   });
 });

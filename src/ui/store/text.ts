@@ -1,7 +1,7 @@
 /** The text of the store: its notices and the label of the undo button. */
 export const storeText = {
   storageFails: 'Browser storage is unavailable, so this run will be lost when you close the page.',
-  storedStateBroken: (key: string) =>
+  storedDataUnreadable: (key: string) =>
     `Some saved data could not be read and was ignored. A copy is in browser storage under “${key}”.`,
   sizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
   seedOutOfRange: (seed: number) => `${seed} is not a valid seed. Choose a whole number from 0 to 4294967295.`,
@@ -10,23 +10,23 @@ export const storeText = {
   runRejected: (problem: string) => `This run cannot be opened. ${problem} Your current run is unchanged.`,
   waitsForAnswer: 'The run is paused until you answer the question.',
   waitsForLesson: 'The run is paused until you continue the lesson.',
-  nothingHappensNext: 'No server is running. Restart or resume a server to continue.',
+  noServerRunning: 'No server is running. Restart or resume a server to continue.',
   manualClockIdle:
     'With the manual clock, nothing happens until you choose the next event. Choose an event, or turn off the manual clock.',
-  nothingBefore: 'You are already at the start of the run.',
+  alreadyAtStart: 'You are already at the start of the run.',
   runningUntil: (clock: string) => `Running until ${clock} s`,
-  lookingForKey: 'Searching for a key event',
-  noKeyAhead: 'No key events occur in the next 60 s of simulated time.',
-  noKeyBefore: 'There are no earlier key events.',
-  lookingForMessage: 'Searching for a message',
+  searchingForKeyEvent: 'Searching for a key event',
+  noKeyEventAhead: 'No key events occur in the next 60 s of simulated time.',
+  noKeyEventBefore: 'There are no earlier key events.',
+  searchingForMessage: 'Searching for a message',
   noMessageAhead: 'No messages arrive in the next 60 s of simulated time.',
   noMessageBefore: 'There are no earlier messages.',
   loadFailed: 'Part of this page failed to load. Check your connection and try again.',
   urlHasCredentials: 'Remove the username and password from the URL, because they would appear in every link.',
   urlHasQueryOrHash: 'The base URL must not contain ? or #. Remove that character and everything after it.',
-  noChecker: 'The linearizability check failed to run. Reload the page to try again.',
+  linearizabilityCheckFailed: 'The linearizability check failed to run. Reload the page to try again.',
   invalidUrl: 'The URL must start with http:// or https://, as in https://example.org/raft/.',
-  workerGone: 'The simulation has stopped. Restart it to continue.',
+  workerStopped: 'The simulation has stopped. Restart it to continue.',
   restarted: (time: string, hasAllBranches: boolean) =>
     `The simulation stopped unexpectedly and was restarted at ${time} s. ${hasAllBranches ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
   branchesLost: (problems: readonly string[]) => `Some saved branches could not be restored. ${problems.join(' ')}`,

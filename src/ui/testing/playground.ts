@@ -15,7 +15,7 @@ export async function openCluster({
   ...options
 }: { readonly seed?: number; readonly servers?: number } & AppOptions = {}): Promise<void> {
   await renderApp(`#cluster?seed=${seed}&servers=${servers}`, options);
-  expect(within(transport()).getByRole('button', { name: 'Play' })).toBeVisible();
+  expect(within(playbackControls()).getByRole('button', { name: 'Play' })).toBeVisible();
   expect(clock()).toBe('0.000 s');
 }
 
@@ -28,11 +28,11 @@ export const tab = (name: Name): HTMLElement => screen.getByRole('tab', { name }
 export const panel = (name: Name): HTMLElement => screen.getByRole('tabpanel', { name });
 
 /** The playback controls. */
-export const transport = (): HTMLElement => screen.getByLabelText('Playback controls');
+export const playbackControls = (): HTMLElement => screen.getByLabelText('Playback controls');
 /** The cluster view. */
-export const stage = (): HTMLElement => screen.getByLabelText('Cluster');
+export const clusterView = (): HTMLElement => screen.getByLabelText('Cluster');
 export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
-export const clock = (): string => within(transport()).getByText(/^\d+\.\d{3} s$/).textContent;
+export const clock = (): string => within(playbackControls()).getByText(/^\d+\.\d{3} s$/).textContent;
 
 /** The number of events so far, according to the safety strip. */
 export const eventCount = (): number =>
@@ -61,7 +61,7 @@ export function leaderId(): number {
 /** Clicks "Step forward one event" `count` times. */
 export async function stepEvents(count = 1): Promise<void> {
   const countBefore = eventCount();
-  const step = button('Step forward one event', transport());
+  const step = button('Step forward one event', playbackControls());
   for (let steps = 1; steps <= count; steps++) {
     await user.click(step);
     expect(eventCount()).toBe(countBefore + steps);

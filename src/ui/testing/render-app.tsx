@@ -16,7 +16,7 @@ export interface AppOptions {
   readonly reducedMotion?: boolean;
   /** Whether to forget what an earlier page in the same test has stored. */
   readonly emptyStorage?: boolean;
-  /** Passed to the simulation worker, for example to break a rule. */
+  /** Passed to the simulation worker, for example to disable a rule. */
   readonly simulation?: HistoryOptions;
 }
 

@@ -2,12 +2,12 @@
 import { cleanup, render } from '@testing-library/react';
 import type { ReactElement } from 'react';
 import type { State } from '../store/index.ts';
-import { showScene } from './show-scene.ts';
+import { loadSampleState } from './show-scene.ts';
 
-/** Replaces the view that was rendered before. `changes` are the differences from the default scene. */
+/** Replaces the view that was rendered before. `changes` are the differences from `sampleState`. */
 export function renderView(view: ReactElement, changes: Partial<State> = {}): HTMLElement {
   cleanup();
-  showScene(changes);
+  loadSampleState(changes);
   return render(view).container;
 }
 

@@ -9,9 +9,9 @@ import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
 
-const SCENE_NOW = 1288 * MS;
+const SAMPLE_TIME = 1288 * MS;
 
-export const sceneSettings: Settings = {
+export const sampleSettings: Settings = {
   ...DEFAULT_SETTINGS,
   latency: 13 * MS,
   jitter: 11 * MS,
@@ -33,8 +33,7 @@ export function makeServer(id: number, overrides: Partial<ServerState> = {}): Se
     id,
     revision: 1,
     status: 'up',
-    // The time at which the status last changed.
-    since: 0,
+    statusChangedAt: 0,
     role: 'follower',
     currentTerm,
     votedFor,
@@ -47,11 +46,9 @@ export function makeServer(id: number, overrides: Partial<ServerState> = {}): Se
     nextIndex: [],
     matchIndex: [],
     snapshotIndex: 0,
-    // The state on disk. It matches the log in memory up to the index `sameTo`.
-    durable: { currentTerm, votedFor, lastIndex, sameTo: lastIndex },
-    writesUnderWay: 0,
-    // The number of messages that are queued while the server is paused.
-    inbox: 0,
+    durable: { currentTerm, votedFor, lastIndex, lastIndexMatchingMemory: lastIndex },
+    pendingWriteCount: 0,
+    queuedInputCount: 0,
     store: [
       ['x', '2'],
       ['y', '9'],
@@ -70,8 +67,8 @@ export function makeMessage(id: number, overrides: Partial<MessageInFlight> = {}
     to: 2,
     kind: 'heartbeat',
     term: 3,
-    sentAt: SCENE_NOW - 12 * MS,
-    deliverAt: SCENE_NOW + 8 * MS,
+    sentAt: SAMPLE_TIME - 12 * MS,
+    deliverAt: SAMPLE_TIME + 8 * MS,
     count: 0,
     fate: 'arrive',
     duplicate: false,
@@ -81,7 +78,7 @@ export function makeMessage(id: number, overrides: Partial<MessageInFlight> = {}
 
 /** Arrays are indexed by server id, so index 0 is unused. */
 const unusedSlot = undefined as unknown as ServerState;
-export const sceneServers: readonly ServerState[] = [
+export const sampleServers: readonly ServerState[] = [
   unusedSlot,
   makeServer(1, {
     role: 'leader',
@@ -95,18 +92,18 @@ export const sceneServers: readonly ServerState[] = [
   makeServer(5, { lastIndex: 4, commitIndex: 4, lastApplied: 4 }),
 ];
 
-export const sceneMessages: readonly MessageInFlight[] = [
+export const sampleMessages: readonly MessageInFlight[] = [
   makeMessage(71, { from: 1, to: 2 }),
-  makeMessage(72, { from: 1, to: 5, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
-  makeMessage(73, { from: 1, to: 3, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
+  makeMessage(72, { from: 1, to: 5, fate: 'lose', sentAt: SAMPLE_TIME - 10 * MS, deliverAt: SAMPLE_TIME + 12 * MS }),
+  makeMessage(73, { from: 1, to: 3, fate: 'lose', sentAt: SAMPLE_TIME - 10 * MS, deliverAt: SAMPLE_TIME + 12 * MS }),
   makeMessage(74, {
     from: 4,
     to: 1,
     kind: 'voteRequest',
     term: 4,
     fate: 'lose',
-    sentAt: SCENE_NOW - 18 * MS,
-    deliverAt: SCENE_NOW + 4 * MS,
+    sentAt: SAMPLE_TIME - 18 * MS,
+    deliverAt: SAMPLE_TIME + 4 * MS,
   }),
   makeMessage(75, {
     from: 4,
@@ -114,24 +111,24 @@ export const sceneMessages: readonly MessageInFlight[] = [
     kind: 'voteRequest',
     term: 4,
     fate: 'lose',
-    sentAt: SCENE_NOW - 18 * MS,
-    deliverAt: SCENE_NOW + 3 * MS,
+    sentAt: SAMPLE_TIME - 18 * MS,
+    deliverAt: SAMPLE_TIME + 3 * MS,
   }),
   makeMessage(76, {
     from: 4,
     to: 5,
     kind: 'voteRequest',
     term: 4,
-    sentAt: SCENE_NOW - 18 * MS,
-    deliverAt: SCENE_NOW + 5 * MS,
+    sentAt: SAMPLE_TIME - 18 * MS,
+    deliverAt: SAMPLE_TIME + 5 * MS,
   }),
   makeMessage(77, {
     from: 3,
     to: 4,
     kind: 'voteGranted',
     term: 4,
-    sentAt: SCENE_NOW - 5 * MS,
-    deliverAt: SCENE_NOW + 10 * MS,
+    sentAt: SAMPLE_TIME - 5 * MS,
+    deliverAt: SAMPLE_TIME + 10 * MS,
   }),
 ];
 
@@ -141,15 +138,14 @@ const logCell = (index: number, term: number, command: string, committed = true)
   command,
   kind: 'command',
   committed,
-  majority: committed,
-  // Whether the entry will be overwritten.
-  doomed: false,
+  isOnMajority: committed,
+  willBeOverwritten: false,
 });
-export const sceneLogs: LogWindow = {
+export const sampleLogs: LogWindow = {
   revision: 1,
   first: 1,
   last: 7,
-  longest: 7,
+  longestLogLength: 7,
   entries: [
     logCell(1, 1, 'x=3'),
     logCell(2, 1, 'y=1'),
@@ -174,12 +170,11 @@ const clients: readonly ClientOperationState[] = [
   {
     client: 1,
     request: 7,
-    // The client is waiting for a response.
-    state: 'asks',
+    state: 'requestSent',
     command: 'q=1',
     target: 1,
     invokedAt: 1250 * MS,
-    since: 1250 * MS,
+    stateChangedAt: 1250 * MS,
     returnedAt: Number.NaN,
     outcome: 'pending',
     result: '',
@@ -194,13 +189,13 @@ const eventRows: readonly EventRow[] = [
     kind: 'deliver',
     server: 3,
     cause: 133,
-    previous: 120,
+    previousEventAtServer: 120,
     message: 78,
     // A bit set of `EventMark` values.
     marks: 4,
-    happenings: [{ what: 'votes', candidate: 4, term: 4, again: false }],
+    outcomes: [{ what: 'votes', candidate: 4, term: 4, isRepeat: false }],
     // The rules that were evaluated in the event. 'acted' means that the rule allowed or did something.
-    fired: [{ rule: 'RV-3', verdict: 'acted', facts: {} }],
+    firedRules: [{ rule: 'RV-3', verdict: 'acted', facts: {} }],
   },
   {
     id: 133,
@@ -208,22 +203,22 @@ const eventRows: readonly EventRow[] = [
     kind: 'timeout',
     server: 4,
     cause: 90,
-    previous: 91,
+    previousEventAtServer: 91,
     message: 0,
     marks: 3,
-    happenings: [{ what: 'startsElection', term: 4, waited: 176 * MS, again: false }],
-    fired: [{ rule: 'EL-1', verdict: 'acted', facts: {} }],
+    outcomes: [{ what: 'startsElection', term: 4, waited: 176 * MS, isRepeat: false }],
+    firedRules: [{ rule: 'EL-1', verdict: 'acted', facts: {} }],
   },
 ];
 
-export const scene: State = {
+export const sampleState: State = {
   ...initialState,
   phase: 'ready',
   run: {
     simulatorVersion: 1,
     seed: 4711,
     // `dials` holds the simulation settings.
-    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials: sceneSettings },
+    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials: sampleSettings },
     clock: 'auto',
     commands: [
       {
@@ -240,18 +235,16 @@ export const scene: State = {
       },
     ],
   },
-  // The epoch changes whenever another run or branch is shown.
-  epoch: 1,
-  // Counts the jumps to another moment, branch or run.
-  jumps: 1,
-  servers: sceneServers,
-  size: 5,
-  messages: sceneMessages,
-  messagesLeftOut: 0,
+  historyVersion: 1,
+  jumpCount: 1,
+  servers: sampleServers,
+  serverCount: 5,
+  messagesInFlight: sampleMessages,
+  omittedMessageCount: 0,
   network: {
     revision: 1,
     degradedLinks: [],
-    reads: 'readIndex',
+    defaultReadMode: 'readIndex',
     clients: [{}],
     cuts: [1, 2].flatMap((a) =>
       [3, 4, 5].flatMap(
@@ -266,68 +259,64 @@ export const scene: State = {
       [1, 2],
       [3, 4, 5],
     ],
-    dials: sceneSettings,
+    settings: sampleSettings,
     options: DEFAULT_OPTIONS,
   },
-  members: {
-    // `now` is the current configuration. `configurationByServer` maps each server id to an index in `known`.
-    now: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
+  membership: {
+    // `configurationByServer` maps each server id to an index in `configurationsInUse`.
+    current: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
     configurationByServer: [-1, 0, 0, 0, 0, 0],
-    known: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
+    configurationsInUse: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
     change: null,
     step: null,
   },
-  logs: sceneLogs,
-  clients,
+  logs: sampleLogs,
+  clientOperations: clients,
   violations: [],
-  // The Raft rules that are turned off.
-  unsafe: [],
-  events: 141,
-  end: { events: 141, now: SCENE_NOW },
-  // The number of events at exactly the current time.
+  disabledRules: [],
+  eventCount: 141,
+  recordedEnd: { events: 141, now: SAMPLE_TIME },
   eventsAtNow: 1,
-  manual: false,
+  isManualClock: false,
   branch: 1,
   branches: [],
   manualSpeed: 1,
   comparedBranch: 0,
   bookmarks: [],
-  // The kinds of event that count as key events.
-  interests: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
-  search: null,
-  viewAs: 0,
-  dock: 'timeline',
+  keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
+  timeSearch: null,
+  viewAsServer: 0,
+  historyView: 'timeline',
   selectedRule: '',
   explanationQuery: null,
-  clock: SCENE_NOW,
+  clock: SAMPLE_TIME,
   playing: false,
   speedMode: { kind: 'fixed', speed: 0.05 },
   speed: 0.05,
-  tooSlow: false,
+  isTooSlow: false,
   headline: {
     term: 4,
     text: 'Election: S4 needs 2 more votes',
-    // The headline's second line.
-    support: 'The network is cut. S1 still leads term 3 on the other side.',
-    broken: false,
+    detail: 'The network is cut. S1 still leads term 3 on the other side.',
+    isViolation: false,
   },
   announcements: { polite: '', alert: '' },
   selection: { kind: 'none' },
-  tool: 'select',
+  pointerTool: 'select',
   panelTab: 'events',
   panelOpen: true,
   phoneView: 'stage',
   theme: 'system',
   reducedMotion: false,
-  singleKeys: true,
-  verbosity: 'key',
+  characterShortcutsEnabled: true,
+  announcementLevel: 'key',
   dialog: 'none',
   notices: [],
   undoLabel: 'partition',
   redoLabel: '',
   previousRun: null,
-  hint: 'none',
-  eventList: { filter: 'key', server: 0, rows: eventRows, matching: 2, total: 141, waiting: 0 },
+  firstVisitHint: 'none',
+  eventList: { filter: 'key', server: 0, rows: eventRows, matchCount: 2, totalCount: 141, pendingRowCount: 0 },
   page: 'run',
   scenario: null,
   completedScenarios: [],

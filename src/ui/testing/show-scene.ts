@@ -1,15 +1,15 @@
 import { onTestFinished } from 'vitest';
 import { type State, useStore } from '../store/index.ts';
-import { scene } from './scene.ts';
+import { sampleState } from './scene.ts';
 
 const originalState: State = { ...useStore.getInitialState() };
 
 /**
- * Puts the scene, with the given overrides, into the store until the test ends. This also changes the store's initial
- * state, because that is what rendering to a string reads.
+ * Puts `sampleState`, with the given overrides, into the store until the test ends. This also changes the store's
+ * initial state, because that is what rendering to a string reads.
  */
-export function showScene(changes: Partial<State> = {}): void {
-  setState({ ...scene, ...changes });
+export function loadSampleState(changes: Partial<State> = {}): void {
+  setState({ ...sampleState, ...changes });
   // Restore the state, because test files share the store module.
   onTestFinished(() => setState(originalState));
 }

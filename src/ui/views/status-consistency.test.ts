@@ -18,56 +18,60 @@ import { type Diagnosis, eventsFrom, type Explanation, type History } from '../.
 import { messagesInFlight, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
-import * as plainly from '../../history/testing/explanation-oracle.ts';
-import { cases } from '../../dev/testing/cases.ts';
+import * as oracle from '../../history/testing/explanation-oracle.ts';
+import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
 import { serverStatusLines, partitionSideLine } from './stage/servers/status-lines.ts';
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
-/** Checks which servers are shown as storing each entry. `plainly` is the naive reference implementation. */
-function expectCopies({ logs, ...view }: PageView, world: World): void {
+/** Checks which servers are shown as storing each entry. */
+function expectReplicas({ logs, ...view }: PageView, world: World): void {
   for (const { id, status, durable, server } of world.nodes) {
     const { entries, length } = (status === 'down' ? durable : server.persistent).log;
     for (const entry of entries.slice(0, length)) {
       const entryPosition = logs.rows[id]![entry.index - logs.first]!;
-      const holders = plainly.serversStoring(world, entry);
+      const holders = oracle.serversStoring(world, entry);
       expect(serversStoringEntry({ ...view, logs }, entryPosition)).toEqual(holders);
-      expect(logs.entries[entryPosition]!.majority).toBe(
-        plainly.isMajority(plainly.clusterConfiguration(world), holders),
+      expect(logs.entries[entryPosition]!.isOnMajority).toBe(
+        oracle.isMajority(oracle.clusterConfiguration(world), holders),
       );
     }
   }
 }
 
 /**
- * Checks the logs. An entry is `doomed` (will be overwritten) exactly if it is at or after a conflict with a committed
+ * Checks the logs. An entry will be overwritten exactly if it is at or after a conflict with a committed
  * entry.
  */
 function expectLogs(view: PageView, world: World): void {
-  expectCopies(view, world);
+  expectReplicas(view, world);
   const { logs } = view;
   for (const { id } of world.nodes) {
     const ownEntries = Array.from(logs.rows[id]!, (entryPosition) => logs.entries[entryPosition]).filter(
       (entry) => entry !== undefined,
     );
-    const conflict = ownEntries.find(({ index, term }) => ![0, term].includes(plainly.committedAt(world, index)));
-    for (const entry of ownEntries) expect(entry.doomed).toBe(conflict !== undefined && entry.index >= conflict.index);
+    const conflict = ownEntries.find(({ index, term }) => ![0, term].includes(oracle.committedAt(world, index)));
+    for (const entry of ownEntries)
+      expect(entry.willBeOverwritten).toBe(conflict !== undefined && entry.index >= conflict.index);
   }
 }
 
 /** Whether no message, disk write or other work is pending anywhere in the cluster. */
-const isQuiet = (world: World): boolean =>
+const isIdle = (world: World): boolean =>
   messagesInFlight(world).length === 0 &&
-  world.nodes.every(({ inbox, writes, held }) => inbox.length + writes.length + held.length === 0);
+  world.nodes.every(
+    ({ inbox, pendingWrites, sendsAwaitingDisk }) =>
+      inbox.length + pendingWrites.length + sendsAwaitingDisk.length === 0,
+  );
 
-function expectReach(view: PageView, world: World): void {
+function expectReachability(view: PageView, world: World): void {
   const runningIds = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
-    const reached = runningIds.filter((other) => plainly.isLinkOpen(world, id, other));
+    const reached = runningIds.filter((other) => oracle.isLinkOpen(world, id, other));
     expect(serverReachability(view, id)).toEqual({
       reached,
-      responding: reached.filter((other) => plainly.isLinkOpen(world, other, id)),
+      responding: reached.filter((other) => oracle.isLinkOpen(world, other, id)),
     });
   }
 }
@@ -77,8 +81,8 @@ function expectSides(view: PageView, world: World): void {
   for (const side of sides.length > 1 ? sides : []) {
     const text = partitionSideLine(side, view);
     const capableServers = side.filter((id) => {
-      const connectedIds = plainly.connectedServers(world, id).map((node) => node.id);
-      return plainly.isMajority(plainly.configurationAt(world, world.nodes[id - 1]!), connectedIds);
+      const connectedIds = oracle.connectedServers(world, id).map((node) => node.id);
+      return oracle.isMajority(oracle.configurationAt(world, world.nodes[id - 1]!), connectedIds);
     });
     if (/^can |and can commit$/.test(text)) expect(capableServers, text).not.toEqual([]);
   }
@@ -95,8 +99,8 @@ function statedNeed(text: string): string {
 
 function expectLeaders(view: PageView, history: History): void {
   const { world } = history;
-  const leaders = plainly.runningLeaders(world);
-  const capableServers = leaders.filter((leader) => plainly.canCommit(world, leader));
+  const leaders = oracle.runningLeaders(world);
+  const capableServers = leaders.filter((leader) => oracle.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
   expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([
     capableServers.length > 0,
@@ -108,37 +112,34 @@ function expectLeaders(view: PageView, history: History): void {
   if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNoLeader);
   for (const leader of leaders.filter(({ status }) => status === 'up')) {
     const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
-    const { needs, own: ownTermIndex, copies, needed } = plainly.commitRequirement(world, leader);
+    const { needs, own: ownTermIndex, copies, needed } = oracle.commitRequirement(world, leader);
     expect(/no new commits/.test(label), label).toBe(!capableServers.includes(leader));
     if (!capableServers.includes(leader)) continue;
     expect(statedNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
     if (needs === 'copies') expect(label).toBe(`entry ${ownTermIndex}: ${copies} of ${needed} replicas`);
     // The manual clock changes the headline's wording, but must not change its meaning.
-    for (const manual of [false, true]) expectHeadline({ ...view, manual }, world, leader, needs);
+    for (const isManualClock of [false, true]) expectHeadline({ ...view, isManualClock }, world, leader, needs);
   }
 }
 
 function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
-  const { text, support: subtitle } = headlineOf(view);
+  const { text, detail: subtitle } = headlineOf(view);
   const headline = `${text}. ${subtitle}`;
-  if (
-    !headline.includes(`S${leader.id} is the leader of term ${plainly.termOf(leader)}`) ||
-    statedNeed(headline) === ''
-  )
+  if (!headline.includes(`S${leader.id} is the leader of term ${oracle.termOf(leader)}`) || statedNeed(headline) === '')
     return;
   expect(statedNeed(headline), headline).toBe(needs);
   for (const [, index, , holderCount] of headline.matchAll(/Entry (\d+)( from term \d+)? is stored on (\d+) of/g)) {
-    const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
-    const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
+    const entry = oracle.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
+    const { agreed } = oracle.countVoters(oracle.configurationAt(world, leader), oracle.serversStoring(world, entry));
     expect(agreed, headline).toBe(Number(holderCount));
   }
 }
 
 /** Checks the headline's claims about which followers are up to date. */
 function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
-  const { text, support: subtitle } = headlineOf(view);
-  if (text !== `S${leader.id} is the leader of term ${plainly.termOf(leader)}`) return;
-  const progress = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
+  const { text, detail: subtitle } = headlineOf(view);
+  if (text !== `S${leader.id} is the leader of term ${oracle.termOf(leader)}`) return;
+  const progress = world.nodes.map((node) => oracle.compareWithLeader(world, leader, node));
   if (/Every server has stored/.test(subtitle)) expect(new Set(progress)).toEqual(new Set(['stored']));
   const match = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(subtitle);
   if (match === null) return;
@@ -153,61 +154,61 @@ function expectFollowers(view: PageView, world: World, leader: World['nodes'][nu
 function expectCommitDiagnosis(
   diagnosis: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   world: World,
-  sentAppends: readonly plainly.SentAppend[],
+  sentAppends: readonly oracle.EndedMessage[],
   knownCommits: ReadonlySet<string>,
 ): void {
-  // `blocked` is the obstacle, or '' if there is none. `missing` lists the servers that are waited for, with a reason
+  // `obstacle` is '' if there is none. `missing` lists the servers that are waited for, with a reason
   // each.
-  const { index, term, leader: id, blocked, ownTermIndex, missing } = diagnosis;
-  const entry = plainly.entryOf(world, index, term);
-  expect([0, term]).toContain(plainly.committedAt(world, index));
-  const leader = plainly.runningLeaders(world).find((node) => node.id === id);
+  const { index, term, leader: id, obstacle, ownTermIndex, missing } = diagnosis;
+  const entry = oracle.entryOf(world, index, term);
+  expect([0, term]).toContain(oracle.committedAt(world, index));
+  const leader = oracle.runningLeaders(world).find((node) => node.id === id);
   const leaderHasEntry =
-    leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
+    leader !== undefined && oracle.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
   if (diagnosis.kind === 'notCommitted') {
-    const holders = plainly.serversStoring(world, entry).length;
+    const holders = oracle.serversStoring(world, entry).length;
     expect(diagnosis.copies).toBe(
-      plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
+      oracle.countVoters(oracle.clusterConfiguration(world), oracle.serversStoring(world, entry)).agreed,
     );
     // A message in flight could still overwrite the entry, so the flag must be exact only when the cluster is idle.
     const { isOnEveryServer } = diagnosis;
-    if (isOnEveryServer || isQuiet(world)) expect(isOnEveryServer).toBe(holders === world.nodes.length);
+    if (isOnEveryServer || isIdle(world)) expect(isOnEveryServer).toBe(holders === world.nodes.length);
   }
   if (diagnosis.kind === 'commitUnknown') {
-    const informedLeaders = plainly.leadersKnowingCommit(world, diagnosis.server, index);
-    expect(blocked === '' ? informedLeaders : []).toEqual(informedLeaders);
+    const informedLeaders = oracle.leadersKnowingCommit(world, diagnosis.server, index);
+    expect(obstacle === '' ? informedLeaders : []).toEqual(informedLeaders);
     // Only the link from the leader must be open, because the news arrives even if the reply can't.
-    if (blocked === '') expect(plainly.isLinkOpen(world, id, diagnosis.server)).toBe(true);
+    if (obstacle === '') expect(oracle.isLinkOpen(world, id, diagnosis.server)).toBe(true);
   }
-  expect(blocked === 'noLeader').toBe(leader === undefined);
-  expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !leaderHasEntry);
+  expect(obstacle === 'noLeader').toBe(leader === undefined);
+  expect(obstacle === 'leaderLacksEntry').toBe(leader !== undefined && !leaderHasEntry);
   const isAwaitingCommit = leader !== undefined && leaderHasEntry && leader.server.volatile.commitIndex < index;
-  if (isAwaitingCommit && plainly.canCommit(world, leader)) {
-    expect(blocked === 'olderTerm', JSON.stringify(diagnosis)).toBe(term < plainly.termOf(leader));
-    if (blocked === 'olderTerm') expect(ownTermIndex).toBe(plainly.commitRequirement(world, leader).own);
+  if (isAwaitingCommit && oracle.canCommit(world, leader)) {
+    expect(obstacle === 'olderTerm', JSON.stringify(diagnosis)).toBe(term < oracle.termOf(leader));
+    if (obstacle === 'olderTerm') expect(ownTermIndex).toBe(oracle.commitRequirement(world, leader).own);
   }
   for (const { server, because: reason } of missing) {
     const pendingMessages = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
     const appends = [...sentAppends, ...pendingMessages].filter(
-      (item) => item.envelope.to === server && plainly.carries(item, index, term),
+      (item) => item.envelope.to === server && oracle.carriesEntry(item, index, term),
     );
     const context = `S${server} ${reason} ${JSON.stringify(diagnosis)}`;
     if (leader !== undefined && leaderHasEntry)
-      expect(plainly.reasonHolds(world, reason, server, id), context).toBe(true);
+      expect(oracle.reasonHolds(world, reason, server, id), context).toBe(true);
     else if (reason === 'notSent') expect(appends, context).toEqual([]);
-    else if (['lost', 'refused', 'gone'].includes(reason)) expect(appends, context).not.toEqual([]);
+    else if (['lost', 'refused', 'noLongerStored'].includes(reason)) expect(appends, context).not.toEqual([]);
     // For these reasons, the server stores the entry but was never told of its commit, missed the message, or
     // restarted.
-    if (!['untold', 'newsLost', 'forgotten'].includes(reason)) continue;
-    expect(plainly.serversStoring(world, entry), context).toContain(server);
-    expect(reason === 'forgotten', context).toBe(knownCommits.has(`${server} ${index} ${term}`));
+    if (!['commitIndexNotSent', 'commitIndexMessageLost', 'commitIndexLostInCrash'].includes(reason)) continue;
+    expect(oracle.serversStoring(world, entry), context).toContain(server);
+    expect(reason === 'commitIndexLostInCrash', context).toBe(knownCommits.has(`${server} ${index} ${term}`));
   }
 }
 
 function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
-  // `next` is the server whose election timer expires next, or 0 if there is none or the clock is manual.
-  const { candidates, next, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
-  const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
+  // `nextToTimeOut` is 0 if no election timer is running or the clock is manual.
+  const { candidates, nextToTimeOut, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
+  const { diskLatency, latency, jitter, electionTimeoutMin } = world.settings;
   // An election needs two disk writes and two message delays.
   const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
   expect(slowVoteRound !== null).toBe(isSlow && candidates.length > 0);
@@ -220,11 +221,11 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
         .map(({ id }) => serverReachability(view, id).responding.length),
     ),
   );
-  if (manual) expect(next).toBe(0);
-  if (next !== 0) expect(plainly.hearsLeader(world, next)).toBe(false);
+  if (manual) expect(nextToTimeOut).toBe(0);
+  if (nextToTimeOut !== 0) expect(oracle.hearsLeader(world, nextToTimeOut)).toBe(false);
   for (const { server: candidate, missing } of candidates)
     for (const { server, because: reason, votedFor } of missing) {
-      expect(plainly.reasonHolds(world, reason, server, candidate), `S${server} ${reason}, S${candidate} asks`).toBe(
+      expect(oracle.reasonHolds(world, reason, server, candidate), `S${server} ${reason}, S${candidate} asks`).toBe(
         true,
       );
       if (reason === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
@@ -235,7 +236,7 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
 function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>): void {
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
-  const { text, support: subtitle } = headlineOf({ ...view, manual: false });
+  const { text, detail: subtitle } = headlineOf({ ...view, isManualClock: false });
   // The Why? panel's explanation of why there is no leader.
   const whyText = diagnosisText(diagnosis, 0).reasons.map(plainText).join(' ');
   const context = `${text}. ${subtitle} ${whyText}`;
@@ -258,18 +259,18 @@ test(
   { tags: ['slow'] },
   () => {
     const coveredKinds = new Set<string>();
-    for (let seed = 1; seed <= cases(12); seed++) {
+    for (let seed = 1; seed <= scaledCaseCount(12); seed++) {
       let nextEventId = 0;
-      const sentAppends: plainly.SentAppend[] = [];
+      const sentAppends: oracle.EndedMessage[] = [];
       const knownCommits = new Set<string>();
       simulateLeaderChurn(seed, (history) => {
         const { world } = history;
-        sentAppends.push(...plainly.endedAppends(eventsFrom(history, nextEventId)));
-        for (const entry of plainly.knownCommits(eventsFrom(history, nextEventId))) knownCommits.add(entry);
+        sentAppends.push(...oracle.endedMessagesIn(eventsFrom(history, nextEventId)));
+        for (const entry of oracle.knownCommits(eventsFrom(history, nextEventId))) knownCommits.add(entry);
         nextEventId = world.events;
         const view = pageViewOf(world);
         expectLogs(view, world);
-        expectReach(view, world);
+        expectReachability(view, world);
         expectSides(view, world);
         expectLeaders(view, history);
         const leader = explain(history, { about: 'leader' });
@@ -289,13 +290,13 @@ test(
           if (lastEntry === undefined) continue;
           const answer = explain(history, { about: 'entry', server: id, index: lastEntry.index, term: lastEntry.term });
           expectWellFormedText(answer, world);
-          const isDoomed = view.logs.entries.some(
-            (item) => item.doomed && item.index === lastEntry.index && item.term === lastEntry.term,
+          const willBeOverwritten = view.logs.entries.some(
+            (item) => item.willBeOverwritten && item.index === lastEntry.index && item.term === lastEntry.term,
           );
-          expect(answer.diagnosis?.kind === 'superseded').toBe(isDoomed);
-          if (answer.diagnosis === null || !('blocked' in answer.diagnosis)) continue;
+          expect(answer.diagnosis?.kind === 'superseded').toBe(willBeOverwritten);
+          if (answer.diagnosis === null || !('obstacle' in answer.diagnosis)) continue;
           expectCommitDiagnosis(answer.diagnosis, world, sentAppends, knownCommits);
-          coveredKinds.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
+          coveredKinds.add(`${answer.diagnosis.kind} ${answer.diagnosis.obstacle}`);
           for (const { because: reason } of answer.diagnosis.missing) coveredKinds.add(reason);
         }
       });
@@ -307,15 +308,15 @@ test(
       'commitUnknown noLeader',
       'commitUnknown unreached',
       'commitUnknown ',
-      'untold',
+      'commitIndexNotSent',
       'lost',
-      'votedUnheard',
+      'voteBlockedByCut',
       'votedFor',
       'leader without a quorum',
       'manual clock',
       'slow',
-      'snapshotFirst',
-      'sticky',
+      'needsSnapshotFirst',
+      'leaderStickiness',
       'unanswered',
     ])
       expect(coveredKinds).toContain(diagnosisKind);
@@ -327,13 +328,13 @@ test(
   { tags: ['slow'] },
   () => {
     let duplicates = 0;
-    for (let seed = 1; seed <= cases(20); seed++)
+    for (let seed = 1; seed <= scaledCaseCount(20); seed++)
       simulateFaultRun(seed, {
         servers: 3,
-        unsafe: ['votesTwice'],
-        watch: (world) => {
+        extraDisabledRules: ['votesTwice'],
+        onStep: (world) => {
           const view = pageViewOf(world);
-          expectCopies(view, world);
+          expectReplicas(view, world);
           duplicates +=
             view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
         },
@@ -343,13 +344,13 @@ test(
 );
 
 test("the headline and the logs match the simulator's state in runs with many commits", { tags: ['slow'] }, () => {
-  for (let seed = 1; seed <= cases(30); seed++)
+  for (let seed = 1; seed <= scaledCaseCount(30); seed++)
     simulateFaultRun(seed, {
-      watch: (world) => {
+      onStep: (world) => {
         const view = pageViewOf(world);
         expectLogs(view, world);
-        for (const leader of plainly.runningLeaders(world).filter((item) => plainly.canCommit(world, item))) {
-          expectHeadline(view, world, leader, plainly.commitRequirement(world, leader).needs);
+        for (const leader of oracle.runningLeaders(world).filter((item) => oracle.canCommit(world, item))) {
+          expectHeadline(view, world, leader, oracle.commitRequirement(world, leader).needs);
           for (const pageView of [view, pageViewOf(world, 8)]) expectFollowers(pageView, world, leader);
         }
       },

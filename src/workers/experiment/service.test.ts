@@ -10,7 +10,7 @@ const stoppedClock = () => 0;
 test('runs consecutive seeds, with the same results as running each one separately', async () => {
   const reply = await createExperimentService(stoppedClock)({ ...params, type: 'runTrials', firstSeed: 11, count: 3 });
   const trials = [11, 12, 13].map((seed) => ({
-    setting: '150-300',
+    settingId: '150-300',
     seed,
     elapsed: measureTrial(TIMEOUT_RANGES[5]!, seed),
   }));
@@ -31,20 +31,20 @@ test('returns as many trials as fit into one time slice, but at least one', asyn
 test('returns the scenario of a trial', async () => {
   const reply = await createExperimentService(stoppedClock)({ ...params, type: 'getTrialScenario', seed: 5 });
   // `from` is the moment just before the measurement starts.
-  expect(reply).toMatchObject({ value: { from: { events: expect.any(Number) } } });
+  expect(reply).toMatchObject({ value: { measurementStart: { events: expect.any(Number) } } });
 });
 
 test.each(EXPERIMENTS)(
   '$id: settings have unique ids, and their published curves are strictly increasing',
   ({ settings }) => {
     expect(new Set(settings.map(({ id }) => id)).size).toBe(settings.length);
-    for (const { published: publishedCurve } of settings) {
+    for (const { publishedCurve } of settings) {
       for (const [i, point] of publishedCurve.entries()) {
         const previousPoint = publishedCurve[i - 1];
         if (previousPoint === undefined) continue;
         // A point gives the fraction of trials (`share`) that had finished by the time `at`.
-        expect(point.at).toBeGreaterThan(previousPoint.at);
-        expect(point.share).toBeGreaterThan(previousPoint.share);
+        expect(point.time).toBeGreaterThan(previousPoint.time);
+        expect(point.fraction).toBeGreaterThan(previousPoint.fraction);
       }
     }
   },

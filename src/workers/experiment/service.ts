@@ -11,15 +11,15 @@ const SLICE_MS = 60;
 /** `wallClock` returns wall time in milliseconds. It only limits how many trials one reply holds. */
 export function createExperimentService(wallClock: () => number): RpcCall<ExperimentApi> {
   return createRpcHandler<ExperimentApi>({
-    runTrials({ experiment, setting, firstSeed, count }) {
+    runTrials({ experiment, setting: settingId, firstSeed, count }) {
       const deadline = wallClock() + SLICE_MS;
       const trials: Trial[] = [];
       do {
         const seed = firstSeed + trials.length;
-        trials.push({ setting, seed, elapsed: TRIAL_RUNNERS[experiment].measure(setting, seed) });
+        trials.push({ settingId, seed, elapsed: TRIAL_RUNNERS[experiment].measure(settingId, seed) });
       } while (trials.length < count && wallClock() < deadline);
       return trials;
     },
-    getTrialScenario: ({ experiment, setting, seed }) => TRIAL_RUNNERS[experiment].open(setting, seed),
+    getTrialScenario: ({ experiment, setting, seed }) => TRIAL_RUNNERS[experiment].buildScenario(setting, seed),
   });
 }

@@ -4,8 +4,8 @@ import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import type { LinearizabilityVerdict, RegisterValue } from '../../linearizability/types.ts';
 
 export interface HistoryCheckApi {
-  // `initial` is the value of every key before the first operation.
-  checkHistory(params: { readonly bytes: Uint8Array; readonly initial: RegisterValue }): HistoryCheckOutcome;
+  // `initialValue` is the value of every key before the first operation.
+  checkHistory(params: { readonly bytes: Uint8Array; readonly initialValue: RegisterValue }): HistoryCheckOutcome;
   /** Returns another part of the history that was last checked. */
   getExcerpt(params: { readonly query: ExcerptQuery }): HistoryExcerpt;
 }
@@ -17,7 +17,7 @@ export type HistoryCheckOutcome =
 export interface HistoryCheckSummary {
   readonly verdict: LinearizabilityVerdict['kind'];
   /** For example, "4 operations on 1 key". */
-  readonly size: string;
+  readonly sizeText: string;
   /** Sentences about the conflict, or about where the search stopped. */
   readonly explanation: readonly string[];
   readonly conflictSize: number;

@@ -10,7 +10,7 @@ async function check(operations: readonly HistoryOperation[]) {
     type: 'checkHistory',
     bytes: Buffer.from(serializeHistory(operations)),
     // The value of every key before the first operation. Null means that the keys start without a value.
-    initial: null,
+    initialValue: null,
   });
   if (value?.type !== 'checked') throw new Error('The history was rejected.');
   const getExcerpt = async (query: ExcerptQuery) => (await handle({ type: 'getExcerpt', query })).value!;
@@ -30,16 +30,16 @@ test('pages through a linearizable history in linearization order', async () => 
   const operations = Array.from({ length: 250 }, (_, i) => put(`k${i % 2}`, String(i), 1000 - 2 * i));
   const { excerpt: firstExcerpt, getExcerpt } = await check(operations);
   const excerpts = [firstExcerpt];
-  for (let start = firstExcerpt.next; start !== null; start = excerpts.at(-1)!.next) {
+  for (let start = firstExcerpt.nextPageStart; start !== null; start = excerpts.at(-1)!.nextPageStart) {
     excerpts.push(await getExcerpt({ scope: 'all', key: null, start }));
   }
-  expect(excerpts.map(({ previous, start, end }) => [previous, start, end])).toEqual([
+  expect(excerpts.map(({ previousPageStart, start, end }) => [previousPageStart, start, end])).toEqual([
     [null, 0, 100],
     [0, 100, 200],
     [100, 200, 250],
   ]);
   expect(
-    excerpts.flatMap((part) => part.operations.map(({ orderNumber, position }) => [orderNumber, position])),
+    excerpts.flatMap((part) => part.operations.map(({ orderNumber, sourcePosition }) => [orderNumber, sourcePosition])),
   ).toEqual(operations.map((_, i) => [i + 1, String(250 - i)]));
 });
 
@@ -64,7 +64,7 @@ test('first shows only the conflict, and can then locate it among all operations
   expect(excerpt.operations).toMatchObject([
     { label: 'put x = old', conflictNumber: 0 },
     { label: 'put x = new', conflictNumber: 1 },
-    { label: 'get x: old', conflictNumber: 2, position: '304' },
+    { label: 'get x: old', conflictNumber: 2, sourcePosition: '304' },
   ]);
   const fullExcerpt = await getExcerpt({ scope: 'all', key: 'x', start: null });
   expect(fullExcerpt).toMatchObject({ total: 303, operations: { length: 100 } });
@@ -73,7 +73,8 @@ test('first shows only the conflict, and can then locate it among all operations
 
 test('reports the line number of bytes that are not valid UTF-8', async () =>
   expect(
-    (await createHistoryCheckService()({ type: 'checkHistory', bytes: Uint8Array.of(10, 0xc3), initial: null })).value,
+    (await createHistoryCheckService()({ type: 'checkHistory', bytes: Uint8Array.of(10, 0xc3), initialValue: null }))
+      .value,
   ).toMatchObject({
     type: 'rejected',
     problem: { line: 2, problem: expect.stringContaining('UTF-8') },

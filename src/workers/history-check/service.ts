@@ -2,9 +2,14 @@
 import { checkHistory } from '../../linearizability/check.ts';
 import type { RegisterValue, LinearizabilityVerdict } from '../../linearizability/types.ts';
 import { decodeText } from '../../formats/scenario/file/encoding.ts';
-import { createExcerpts, type HistoryExcerpt, type ExcerptQuery } from '../../formats/history-file/excerpt.ts';
+import { createExcerptReader, type HistoryExcerpt, type ExcerptQuery } from '../../formats/history-file/excerpt.ts';
 import { readHistory } from '../../formats/history-file/reader.ts';
-import { describeSize, explainConflict, positionOf, suggestInitial } from '../../formats/history-file/report.ts';
+import {
+  describeSize,
+  explainConflict,
+  sourcePositionOf,
+  suggestInitialValue,
+} from '../../formats/history-file/report.ts';
 import type { HistoryFile } from '../../formats/history-file/types.ts';
 import { createRpcHandler } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
@@ -15,13 +20,13 @@ const MAX_KEYS = 200;
 export function createHistoryCheckService(): RpcCall<HistoryCheckApi> {
   let getExcerpt: ((query: ExcerptQuery) => HistoryExcerpt) | null = null;
   return createRpcHandler<HistoryCheckApi>({
-    checkHistory({ bytes, initial: initialValue }) {
+    checkHistory({ bytes, initialValue }) {
       const decoded = decodeText(bytes);
       if (!decoded.ok) return { type: 'rejected', problem: { ...decoded.problem, source: '' } };
       const file = readHistory(decoded.text, initialValue);
       if (!file.ok) return { type: 'rejected', problem: file };
       const verdict = checkHistory(file.operations, { initial: initialValue });
-      getExcerpt = createExcerpts(file, verdict);
+      getExcerpt = createExcerptReader(file, verdict);
       const summary = summarize(file, verdict, initialValue);
       const scope = verdict.kind === 'notLinearizable' ? 'conflict' : 'all';
       return { type: 'checked', summary, excerpt: getExcerpt({ scope, key: summary.failedKey, start: null }) };
@@ -50,14 +55,15 @@ function summarize(
   if (failedKey !== null) keys.add(failedKey);
   const explanation = conflict === null ? [] : explainConflict(file, conflict);
   // `at` identifies the operation at which the search gave up.
-  if (verdict.kind === 'undecided') explanation.push(`The search stopped at line ${positionOf(file, verdict.at)}.`);
+  if (verdict.kind === 'undecided')
+    explanation.push(`The search stopped at line ${sourcePositionOf(file, verdict.stuckOperationIndex)}.`);
   return {
     verdict: verdict.kind,
-    size: describeSize(file),
+    sizeText: describeSize(file),
     explanation,
     conflictSize: conflict?.operations.length ?? 0,
     failedKey: keys.size > 1 ? failedKey : null,
-    suggestedInitial: conflict !== null && initialValue === null ? suggestInitial(file, conflict) : null,
+    suggestedInitial: conflict !== null && initialValue === null ? suggestInitialValue(file, conflict) : null,
     warnings: [...file.warnings],
     keys: [...keys],
   };

@@ -15,13 +15,13 @@ import type {
   DescribedStep,
 } from '../../model-checker/types.ts';
 
-/** The state in which a search begins. `off` is a rule to turn off for this search only. */
-export type ModelCheckStart = { readonly off?: MutantId | undefined } & (
+/** The state in which a search begins. `disabledRule` applies to this search only. */
+export type ModelCheckStart = { readonly disabledRule?: MutantId | undefined } & (
   | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
   // The default small cluster.
-  | { readonly kind: 'small' }
-  /** A cluster in which turning off `rule` leads to a violation. With `on`, the same cluster has all rules on. */
-  | { readonly kind: 'rule'; readonly rule: MutantId; readonly on?: boolean }
+  | { readonly kind: 'smallCluster' }
+  /** A cluster in which disabling `rule` leads to a violation, unless `keepsRuleEnabled` is set. */
+  | { readonly kind: 'rule'; readonly rule: MutantId; readonly keepsRuleEnabled?: boolean }
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
   // The cluster that belongs to one of the predefined claims about Raft.
   | { readonly kind: 'claim'; readonly claim: ClaimId }
@@ -32,7 +32,7 @@ export interface ModelCheckRequest {
   readonly question: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
   /** Steps that are taken before the search begins. */
-  readonly after?: readonly ModelChoice[];
+  readonly priorSteps?: readonly ModelChoice[];
 }
 
 export interface ModelCheckerApi {
@@ -49,14 +49,13 @@ export interface ModelCheckerApi {
   getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
   playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;
   getGameLevels(): readonly GameLevel[];
-  /** Returns the position in the "Break it" game after the player has taken the steps in `after`. */
+  /** Returns the position in the "Break it" game after the player has taken `priorSteps`. */
   getGamePosition(params: ModelCheckRequest): GamePosition;
 }
 
 export interface ModelCheckProposal {
   readonly cluster: RunDiagramCluster;
-  /** The rules that are off. */
-  readonly unsafe: readonly MutantId[];
+  readonly disabledRules: readonly MutantId[];
   readonly question: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
 }
@@ -64,34 +63,33 @@ export interface ModelCheckProposal {
 export interface ModelCheckUpdate {
   readonly progress: ModelCheckProgress;
   /** The wall time spent searching so far, in milliseconds. */
-  readonly took: number;
+  readonly elapsedMs: number;
   // The run that the search has found, or null if it has found none.
-  readonly found: RunDiagram | null;
+  readonly foundRun: RunDiagram | null;
 }
 
 export interface GameLevel {
   readonly rule: MutantId;
   readonly property: string;
   /** The number of steps in a shortest run that violates the property. */
-  readonly par: number;
+  readonly shortestStepCount: number;
   readonly question: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
 }
 
 export interface GamePosition {
   readonly run: RunDiagram;
-  // Whether the steps so far violate the level's property. `next` lists the steps that the player can take.
-  readonly isBroken: boolean;
-  readonly next: readonly DescribedStep[];
+  readonly violatesProperty: boolean;
+  readonly nextSteps: readonly DescribedStep[];
 }
 
 /** The steps of a run that the model checker found, with everything needed to draw them. */
-export interface RunDiagram extends Pick<WitnessRun, 'run' | 'start' | 'decisive'> {
+export interface RunDiagram extends Pick<WitnessRun, 'run' | 'start' | 'decisiveEvent'> {
   /** The commands that the steps add to the run that the search started from. */
-  readonly added: readonly RunCommand[];
+  readonly addedCommands: readonly RunCommand[];
   /** A sentence that says how the steps violate a safety property, or '' if they don't. */
-  readonly broken: string;
-  readonly before: RunDiagramCluster;
+  readonly violationText: string;
+  readonly clusterBefore: RunDiagramCluster;
   readonly steps: readonly RunDiagramStep[];
 }
 
@@ -101,14 +99,14 @@ export interface RunDiagramStep extends DescribedStep {
   readonly rows: readonly EventRow[];
   /** The messages delivered between servers in this step: a request, and possibly its reply. */
   readonly messages: readonly (MessageSummary & { readonly term: Term })[];
-  readonly after: RunDiagramCluster;
+  readonly clusterAfter: RunDiagramCluster;
 }
 
 export interface RunDiagramCluster {
   /** In order of id, starting with S1. */
   readonly servers: readonly RunDiagramServer[];
   /** The length of the longest log. */
-  readonly longest: Index;
+  readonly longestLogLength: Index;
 }
 
 /** A diagram shows at most this many entries from the end of the logs. */

@@ -29,7 +29,7 @@ import {
 
 export function buildRunDiagram(
   startWorld: World,
-  { run, start, steps, decisive: decisiveStep }: WitnessRun,
+  { run, start, steps, decisiveEvent: decisiveStep }: WitnessRun,
 ): RunDiagram {
   const world = forkWorld(startWorld);
   world.run = run;
@@ -45,14 +45,14 @@ export function buildRunDiagram(
           violations.filter((violation) => violation.event === event.id),
         ),
       )
-      .filter(({ fired }) => fired.length > 0);
+      .filter(({ firedRules }) => firedRules.length > 0);
     return {
       choice,
       description,
       end,
       rows,
       messages: events.flatMap(deliveredMessagesIn),
-      after: buildDiagramCluster(world),
+      clusterAfter: buildDiagramCluster(world),
     };
   });
   const violation = mainViolation(
@@ -64,11 +64,11 @@ export function buildRunDiagram(
   return {
     run,
     start,
-    decisive: decisiveStep,
-    broken: violationText,
+    decisiveEvent: decisiveStep,
+    violationText,
     // The commands that the found steps add to the original run.
-    added: run.commands.slice(startWorld.nextCommand),
-    before: clusterBefore,
+    addedCommands: run.commands.slice(startWorld.nextCommandIndex),
+    clusterBefore,
     steps: diagramSteps,
   };
 }
@@ -77,9 +77,9 @@ function takeUntil(world: World, end: Moment): readonly SimEvent[] {
   return Array.from({ length: end.events - world.events }, () => takeEvent(world)!);
 }
 
-function deliveredMessagesIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
+function deliveredMessagesIn({ envelope, lossReason, after }: SimEvent): RunDiagramStep['messages'] {
   // Skip lost messages and client messages. `after` is null if no server took part in the event.
-  if (envelope === null || lost !== null || after === null || envelope.from === CLIENT) return [];
+  if (envelope === null || lossReason !== null || after === null || envelope.from === CLIENT) return [];
   return [{ ...summarizeMessage(envelope), term: messageTerm(envelope) }];
 }
 
@@ -95,7 +95,7 @@ export function buildDiagramCluster(world: World): RunDiagramCluster {
       .map((entry) => logCell(entry, log, world));
     return { id, status, role: status === 'down' ? 'follower' : server.volatile.role.name, term: currentTerm, entries };
   });
-  return { servers, longest: longestLogLength };
+  return { servers, longestLogLength };
 }
 
 const persistentOf = ({ status, durable, server }: SimNode) => (status === 'down' ? durable : server.persistent);

@@ -24,7 +24,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
     readonly search: ModelCheck;
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery;
-    took: number;
+    elapsedMs: number;
   } | null = null;
 
   /**
@@ -40,20 +40,20 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
   return createRpcHandler<ModelCheckerApi>({
     proposeCheck({ start, question: requestedQuestion }) {
       const { searchWorld, problem } = startStateFor(start);
-      const question = requestedQuestion ?? problem?.query ?? { kind: 'committedLost' };
+      const question = requestedQuestion ?? problem?.query ?? { kind: 'committedEntryLost' };
       const isDefaultQuery = problem !== null && JSON.stringify(question) === JSON.stringify(problem.query);
       const bounds = isDefaultQuery ? problem.bounds : defaultBoundsFor(searchWorld, question);
-      return { cluster: buildDiagramCluster(searchWorld), unsafe: searchWorld.unsafe, question, bounds };
+      return { cluster: buildDiagramCluster(searchWorld), disabledRules: searchWorld.disabledRules, question, bounds };
     },
     getRuleNecessity: ({ rule }) => getRuleNecessity(rule),
-    startCheck({ start, question, bounds, after: priorSteps = [] }) {
+    startCheck({ start, question, bounds, priorSteps = [] }) {
       const { search } = unwrap(
-        startModelCheck(startStateFor(start).searchWorld, question, bounds, { after: priorSteps }),
+        startModelCheck(startStateFor(start).searchWorld, question, bounds, { takenSteps: priorSteps }),
       );
-      activeCheck = { search, start, question, took: 0 };
+      activeCheck = { search, start, question, elapsedMs: 0 };
       // Only some rules can be shown to be necessary by a search. For those, `from` describes the start state.
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
-      const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.from}.`] : [];
+      const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.startDescription}.`] : [];
       return [...startNotes, ...search.notes, ...search.assumptions];
     },
     continueCheck({ budgetMs }) {
@@ -62,14 +62,14 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
       let progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
       while (progress.result === null && wallClock() - startedAt < budgetMs)
         progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
-      // `took` is the total wall time of the search, in milliseconds.
-      activeCheck.took += wallClock() - startedAt;
+      activeCheck.elapsedMs += wallClock() - startedAt;
       const { result } = progress;
       const foundRun =
         result?.kind === 'found' ? buildRunDiagram(startStateFor(activeCheck.start).world, result.witness) : null;
       // When the goal is to reach given logs, no single step is the decisive one.
-      const diagram = foundRun && activeCheck.question.kind === 'logs' ? { ...foundRun, decisive: null } : foundRun;
-      return { progress, took: activeCheck.took, found: diagram };
+      const diagram =
+        foundRun && activeCheck.question.kind === 'logs' ? { ...foundRun, decisiveEvent: null } : foundRun;
+      return { progress, elapsedMs: activeCheck.elapsedMs, foundRun: diagram };
     },
     getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searchWorld)).outcomes,
     playChoices({ start, choices }) {
@@ -81,17 +81,16 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         const necessity = getRuleNecessity(rule);
         if (necessity.kind !== 'search') return [];
         const { query, bounds } = necessity.problem;
-        // As in golf, `par` is the number of steps to match: that of a shortest violating run.
-        return [{ rule, property: necessity.property, par: necessity.steps, question: query, bounds }];
+        return [{ rule, property: necessity.property, shortestStepCount: necessity.steps, question: query, bounds }];
       }),
-    getGamePosition({ start, question, bounds, after: priorSteps = [] }) {
+    getGamePosition({ start, question, bounds, priorSteps = [] }) {
       const { world, searchWorld } = startStateFor(start);
       const {
         witness,
         reachesGoal,
-        next: nextSteps,
+        possibleSteps: nextSteps,
       } = unwrap(walkSteps(searchWorld, question, bounds, priorSteps)).walk;
-      return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next: nextSteps };
+      return { run: buildRunDiagram(world, witness), violatesProperty: reachesGoal, nextSteps };
     },
   });
 }

@@ -14,7 +14,7 @@ import type { ModelCheckStart } from './protocol.ts';
 
 export interface StartState {
   readonly world: World;
-  /** A copy of `world` without its future commands, and with the start's `off` rule turned off. */
+  /** A copy of `world` without its future commands, and with the start's `disabledRule` applied. */
   readonly searchWorld: World;
   /** The start's default query and bounds, or null if the start is a moment in a run. */
   readonly problem: ModelCheckProblem | null;
@@ -23,9 +23,9 @@ export interface StartState {
 export function createStartState(start: ModelCheckStart): StartState {
   const { world, problem } = worldOf(start);
   const searchWorld = forkWorld(world);
-  searchWorld.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
-  if (start.off && !world.unsafe.includes(start.off))
-    executeCommand(searchWorld, 'setRule', { rule: start.off, state: 'off' });
+  searchWorld.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommandIndex) };
+  if (start.disabledRule && !world.disabledRules.includes(start.disabledRule))
+    executeCommand(searchWorld, 'setRule', { rule: start.disabledRule, state: 'off' });
   return { world, searchWorld, problem };
 }
 
@@ -43,7 +43,7 @@ function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
 
 function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCheckProblem {
   switch (start.kind) {
-    case 'small':
+    case 'smallCluster':
       return SMALL_CLUSTER_PROBLEM;
     case 'logs':
       return problemForLogs(start.logs);
@@ -52,9 +52,8 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
     case 'rule': {
       const necessity = getRuleNecessity(start.rule);
       // No search can show that this rule is necessary, and `why` gives the reason.
-      if (necessity.kind !== 'search') throw new Error(necessity.why);
-      // With `on`, the same cluster is searched with the rule turned on.
-      return start.on ? withAllRules(necessity.problem) : necessity.problem;
+      if (necessity.kind !== 'search') throw new Error(necessity.reason);
+      return start.keepsRuleEnabled ? withAllRules(necessity.problem) : necessity.problem;
     }
   }
 }

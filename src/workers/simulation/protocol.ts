@@ -43,8 +43,8 @@ export type SimulationErrorKind =
   | 'badRequest'
   | 'nothingToUndo'
   | 'nothingToRedo'
-  | 'nothingHappensNext'
-  | 'nothingBefore'
+  | 'noNextEvent'
+  | 'noEarlierEvent'
   | 'tooManyBranches';
 
 export type SimulationRequest<Type extends keyof SimulationApi = keyof SimulationApi> = RpcRequest<SimulationApi, Type>;
@@ -72,13 +72,13 @@ export interface MoveApi {
       readonly to: Micros;
       readonly budgetMs: number;
       /** Stop after the first event that sends a message other than a heartbeat or its reply. */
-      readonly stopOnKey: boolean;
+      readonly stopOnNonRoutineMessage: boolean;
       /** Stop after one event. */
       readonly singleEvent?: boolean;
       /** Stop after the first event with one of these marks. */
       readonly stopOnMarks?: number;
       /** Stop at this moment at the latest. */
-      readonly stop?: Moment;
+      readonly stopAt?: Moment;
     },
   ): Frame;
   /** Takes exactly one event. */
@@ -98,7 +98,7 @@ export interface MoveApi {
   redo(params: WithViewport): Frame;
   changeBranch(params: WithViewport & { readonly change: BranchChange }): Frame;
   /** Adds a branch that replays the shown one from the start with this rule, option or read mode turned on. */
-  replayWith(params: WithViewport & { readonly on: WhatIfSwitch }): Frame;
+  replayWith(params: WithViewport & { readonly switchId: WhatIfSwitch }): Frame;
   /** Adds a named branch that has these commands after the current moment. */
   addBranch(
     params: WithViewport & { readonly name: string; readonly commands: readonly RunCommand[]; readonly end: Moment },
@@ -128,7 +128,7 @@ export interface QueryApi {
   getNextEventChoices(): readonly NextEventChoice[];
   getServerKnowledge(params: { readonly server: ServerId }): ServerKnowledge;
   /** Compares the shown branch with another. Null if there is no such branch. */
-  compareBranches(params: { readonly with: BranchId }): BranchComparisonResult | null;
+  compareBranches(params: { readonly otherBranch: BranchId }): BranchComparisonResult | null;
   getStateHash(): number;
   /** All branches in their stored form, regardless of a hold. The reply grows with the number of commands. */
   exportBranches(): StoredBranches;
@@ -156,15 +156,15 @@ export interface QueryApi {
 /** Reads the clients' history up to the current moment. */
 export interface ClientHistoryApi {
   /** Loads the linearizability checker and returns its verdict. From then on, frames carry the verdict. */
-  startLinearizabilityCheck(): Frame['verdict'];
+  startLinearizabilityCheck(): Frame['clientVerdict'];
   /** `bars` is null if there are too many operations to draw. */
   getOperationBars(params: { readonly range: CheckedTimeRange; readonly clients: readonly number[] }): {
     readonly bars: readonly OperationBar[] | null;
   };
   getLinearizationTail(): LinearizationTail;
   getLinearizabilityResult(params: { readonly range: CheckedTimeRange }): LinearizabilityResult;
-  /** Replays the run with each read mode. `compared` is null if that would take too long. */
-  compareReadModes(): { readonly compared: ReadModeComparison | null };
+  /** Replays the run with each read mode. `comparison` is null if that would take too long. */
+  compareReadModes(): { readonly comparison: ReadModeComparison | null };
   /** The text that `raftarium history` reads. The reply grows with the history. */
   exportClientHistory(): string;
 }
@@ -196,9 +196,9 @@ export interface NameAndArgs {
  */
 export interface EventSearchSlice extends WithViewport {
   /** True for the first slice. */
-  readonly begins: boolean;
+  readonly isFirstSlice: boolean;
   /** The simulated time at which the search gives up. */
-  readonly until: Micros;
+  readonly giveUpAt: Micros;
   readonly budgetMs: number;
 }
 
@@ -227,7 +227,7 @@ export type EventSearchGoal =
   | { readonly kind: 'marks'; readonly marks: number }
   /** An event in which a message is delivered or lost, whether by the network or by a command. */
   | { readonly kind: 'message' }
-  /** The time `until` itself, rather than an event. */
+  /** The time `giveUpAt` itself, rather than an event. */
   | { readonly kind: 'time' };
 
 export type BranchChange =
@@ -260,7 +260,7 @@ export interface EventsQuery {
 export interface PlayedScenario extends ScenarioMetadata {
   readonly result: ScenarioResult;
   /** The failed expectations, with their positions in the text. */
-  readonly unmet: readonly TextProblem[];
+  readonly failedExpectations: readonly TextProblem[];
 }
 
 export interface InvalidScenario {
@@ -269,7 +269,7 @@ export interface InvalidScenario {
 
 /** The final state of a scenario, for its thumbnail. `end` is the time at which its timeline ends. */
 export interface ScenarioPreview {
-  readonly size: number;
+  readonly serverCount: number;
   readonly end: Micros;
   readonly timeline: TimelineData;
   readonly logs: LogWindow;
@@ -285,7 +285,7 @@ export interface EventDetail {
   readonly timerBefore: Micros;
   readonly timerAfter: Micros;
   /** The index at which `logBefore` and `logAfter` start. They list the terms of the log's last entries. */
-  readonly logFirst: Index;
+  readonly firstLogIndex: Index;
   readonly logBefore: readonly Term[];
   readonly logAfter: readonly Term[];
 }

@@ -49,11 +49,10 @@ describe.each(cases)(
         await command('setReads', { way: 'follower' });
       }
       let now = 0;
-      const view = { ...TEST_VIEWPORT, inspected: 1 };
+      const view = { ...TEST_VIEWPORT, inspectedServer: 1 };
       for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
         now += Math.floor((speed * 1_000_000) / 60);
-        // `stopOnKey` would stop at each event that sends a non-routine message.
-        const frame = await handle({ type: 'advance', to: now, budgetMs: 1, stopOnKey: false, view });
+        const frame = await handle({ type: 'advance', to: now, budgetMs: 1, stopOnNonRoutineMessage: false, view });
         measure('frame', frame);
         for (const write of [1, 2])
           await command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });

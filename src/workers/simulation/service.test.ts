@@ -12,9 +12,8 @@ beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
 const openRun = (servers = 5, at = 0) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at });
-// `budgetMs` limits the wall time of one request.
 const advanceTo = (to: number, changes = {}) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT, ...changes });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const leaderIn = (frame: Frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0;
 
@@ -37,34 +36,32 @@ describe('over a real channel', () => {
 
   test('a frame contains only what has changed', async () => {
     const firstFrame = await openRun();
-    // A keyframe has the whole state.
-    expect(firstFrame).toMatchObject({ keyframe: true, now: 0 });
+    expect(firstFrame).toMatchObject({ isFullState: true, now: 0 });
     expect(firstFrame.run).toEqual(defaultRun(1, 5));
     expect(firstFrame.servers).toHaveLength(5);
     await advanceTo(SECOND);
     const unchangedFrame = await advanceTo(SECOND);
     expect(unchangedFrame).toMatchObject({
-      keyframe: false,
+      isFullState: false,
       run: null,
       commands: null,
       network: null,
       logs: null,
-      clients: null,
+      clientOperations: null,
       violations: null,
-      unsafe: null,
+      disabledRules: null,
       recentEvents: [],
     });
     expect(unchangedFrame.servers).toEqual([]);
     const afterCrash = await command('crash', { server: 2 });
     expect(afterCrash.servers.map(({ id, status }) => [id, status])).toEqual([[2, 'down']]);
-    // The page keeps its first `keep` commands and appends `added`.
-    expect(afterCrash.commands).toMatchObject({ keep: 0, added: [{ name: 'crash', args: { server: 2 } }] });
+    expect(afterCrash.commands).toMatchObject({ keptCount: 0, added: [{ name: 'crash', args: { server: 2 } }] });
     const afterCut = await command('cut', { a: 1, b: 3 });
     expect(afterCut.network!.cuts).toEqual([
       [1, 3],
       [3, 1],
     ]);
-    expect(afterCut.commands).toMatchObject({ keep: 1, added: [{ name: 'cut' }] });
+    expect(afterCut.commands).toMatchObject({ keptCount: 1, added: [{ name: 'cut' }] });
     expect(afterCut.servers).toEqual([]);
   });
 
@@ -88,11 +85,11 @@ describe('over a real channel', () => {
     expect(secondFrame.now).toBeGreaterThan(firstFrame.now);
   });
 
-  test('stopOnKey stops at each event that sends a message other than a heartbeat or acknowledgment', async () => {
+  test('stopOnNonRoutineMessage stops at each event that sends a message other than a heartbeat or acknowledgment', async () => {
     await openRun();
     const stopTimes = [];
-    let frame = await advanceTo(SECOND, { stopOnKey: true });
-    for (; frame.now < SECOND; frame = await advanceTo(SECOND, { stopOnKey: true })) {
+    let frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true });
+    for (; frame.now < SECOND; frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true })) {
       const sentMessages = frame.messages.filter(({ sentAt }) => sentAt === frame.now);
       expect(sentMessages.some(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')).toBe(true);
       stopTimes.push(frame.now);
@@ -104,7 +101,7 @@ describe('over a real channel', () => {
     await openRun();
     const leaderAtEachStop = [];
     for (let now = 0; now < SECOND;) {
-      const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.role });
+      const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.roleChange });
       if (frame.stoppedOnMarks !== 0)
         leaderAtEachStop.push(frame.recentEvents[0]!.marks === frame.stoppedOnMarks && leaderIn(frame));
       ({ now } = frame);
@@ -115,22 +112,21 @@ describe('over a real channel', () => {
     expect((await advanceTo(2 * SECOND)).stoppedOnMarks).toBe(0);
   });
 
-  test('opening, undo and redo start a new epoch with a keyframe, and advancing does not', async () => {
-    // The epoch increases whenever a different sequence of events is shown.
-    expect(await openRun()).toMatchObject({ epoch: 1, keyframe: true });
-    expect(await advanceTo(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
+  test('opening, undo and redo start a new history version with a full-state frame, and advancing does not', async () => {
+    expect(await openRun()).toMatchObject({ historyVersion: 1, isFullState: true });
+    expect(await advanceTo(SECOND)).toMatchObject({ historyVersion: 1, isFullState: false });
     await command('crash', { server: 1 });
     expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
-      epoch: 2,
-      keyframe: true,
+      historyVersion: 2,
+      isFullState: true,
       now: SECOND,
     });
     expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
-      epoch: 3,
-      keyframe: true,
+      historyVersion: 3,
+      isFullState: true,
       now: SECOND,
     });
-    expect(await openRun()).toMatchObject({ epoch: 4, keyframe: true });
+    expect(await openRun()).toMatchObject({ historyVersion: 4, isFullState: true });
   });
 });
 
@@ -146,7 +142,7 @@ describe('undo and redo', () => {
     await advanceTo(2 * SECOND);
     const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(afterUndo).toMatchObject({ now: SECOND, canUndo: null, canRedo: undoable });
-    expect(afterUndo.commands).toMatchObject({ keep: 0, added: [] });
+    expect(afterUndo.commands).toMatchObject({ keptCount: 0, added: [] });
     expect(leaderIn(afterUndo)).toBe(leader);
     const afterRedo = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
     expect(afterRedo).toMatchObject({ now: SECOND, canUndo: undoable, canRedo: null });
@@ -212,7 +208,7 @@ describe('bad input', () => {
     }
     expect(await advanceTo(SECOND)).toMatchObject({
       now: frameBefore.now,
-      epoch: frameBefore.epoch,
+      historyVersion: frameBefore.historyVersion,
       events: frameBefore.events,
     });
   });
@@ -260,6 +256,6 @@ describe('bad input', () => {
     await command('crash', { server: 1 });
     let reply = await client.request({ type: 'step', view: TEST_VIEWPORT });
     for (let i = 0; i < 20 && reply.ok; i++) reply = await client.request({ type: 'step', view: TEST_VIEWPORT });
-    expect(reply).toMatchObject({ error: { kind: 'nothingHappensNext' } });
+    expect(reply).toMatchObject({ error: { kind: 'noNextEvent' } });
   });
 });

@@ -4,27 +4,26 @@ import { writeRunLink } from '../../../formats/link/index.ts';
 import { advance, createHistory, endMoment, issueCommand, currentMoment } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { traceLines } from '../../../formats/trace/index.ts';
-import { callCli, createTempFolder, scenario } from '../../testing/session.ts';
+import { callCli, createTempFolder, scenarioText } from '../../testing/session.ts';
 
 const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });
 
-/** Creates a run in which the first leader crashes. `link` opens after the crash, and `early` opens before it. */
+/** Creates a run in which the first leader crashes. `link` opens after the crash. */
 async function createSubmission(seed: number) {
   const history = createHistory(defaultRun(seed));
   advance(history, 1_000_000);
   const momentBeforeCrash = currentMoment(history);
   const leader = history.world.nodes.find(({ server }) => server.volatile.role.name === 'leader')!.id;
   issueCommand(history, 'crash', { server: leader });
-  // `look` is the view state of the link.
-  const sharedRun = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
+  const sharedRun = { run: history.end.run, branches: null, end: endMoment(history), viewState: {}, title: '' };
   return {
     history,
     leader,
     link: `https://example.org/raft/${await writeRunLink({ ...sharedRun, moment: endMoment(history) })}`,
-    early: await writeRunLink({ ...sharedRun, moment: momentBeforeCrash }),
+    linkBeforeCrash: await writeRunLink({ ...sharedRun, moment: momentBeforeCrash }),
   };
 }
 
@@ -35,26 +34,26 @@ let submission: Awaited<ReturnType<typeof createSubmission>>;
 let task = '';
 beforeAll(async () => {
   submission = await createSubmission(7);
-  task = files.file('task.json', anyClusterTask({ role: { [`S${submission.leader}`]: 'down' } }));
+  task = files.writeFile('task.json', anyClusterTask({ role: { [`S${submission.leader}`]: 'down' } }));
 });
 
 describe('--expect', () => {
   test('grades a link at the point in the run where it opens', async () => {
     expect(await callCli('check', submission.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
-    const { code, out, err } = await callCli('check', submission.early, '--expect', task);
+    const { code, out, err } = await callCli('check', submission.linkBeforeCrash, '--expect', task);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^FAILED #1/);
     expect(err).toMatch(/task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: S\d’s role: expected down, got leader\./);
   });
 
   test('grades a directory of HTML pages, CSV files, UTF-16 text files and traces, and skips hidden files', async () => {
-    const { link, early, history } = submission;
+    const { link, linkBeforeCrash, history } = submission;
     mkdirSync(files.path('in/anna'), { recursive: true });
-    files.file('in/anna/page.html', `<p>\n<a href="${link}">${link}</a></p>`);
-    files.file('in/list.csv', `name;link\r\nBen;${link}\r\nCleo;"${early}"\r\n`);
+    files.writeFile('in/anna/page.html', `<p>\n<a href="${link}">${link}</a></p>`);
+    files.writeFile('in/list.csv', `name;link\r\nBen;${link}\r\nCleo;"${linkBeforeCrash}"\r\n`);
     writeFileSync(files.path('in/note.txt'), Buffer.from(`\ufeffMine: ${link}.`, 'utf16le'));
-    files.file('in/trace.ndjson', [...traceLines(history)].join('\n'));
-    files.file('in/.hidden', 'no link');
+    files.writeFile('in/trace.ndjson', [...traceLines(history)].join('\n'));
+    files.writeFile('in/.hidden', 'no link');
     const { code, out, err } = await callCli('check', files.path('in'), '--expect', task);
     expect(code).toBe(1);
     expect(out.match(/(?<=^ok .*in.)\w.*(?= \()/gm)).toEqual([
@@ -67,7 +66,7 @@ describe('--expect', () => {
   });
 
   test('reports a submission that contains no run, and still grades the others', async () => {
-    const fileWithoutLink = files.file('empty.txt', 'I am number #1.');
+    const fileWithoutLink = files.writeFile('empty.txt', 'I am number #1.');
     const { code, out, err } = await callCli(
       'check',
       fileWithoutLink,
@@ -82,8 +81,8 @@ describe('--expect', () => {
   });
 
   test('allows a safety violation only if the task expects it', async () => {
-    const taskWithoutViolation = files.file('bare.json', anyClusterTask({ leader: 'S5' }));
-    const taskWithViolation = files.file(
+    const taskWithoutViolation = files.writeFile('bare.json', anyClusterTask({ leader: 'S5' }));
+    const taskWithViolation = files.writeFile(
       'breaks.json',
       anyClusterTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }),
     );
@@ -94,18 +93,18 @@ describe('--expect', () => {
   });
 
   test.each([
-    ['a scenario that expects nothing', scenario({}), 'has no final expectations'],
+    ['a scenario that expects nothing', scenarioText({}), 'has no final expectations'],
     ['a run', JSON.stringify(defaultRun(1)), 'requires a scenario file'],
     ['invalid JSON', '{', 'task-2.json:1'],
   ])('rejects %s as a task', async (_, text, message) => {
-    const { code, err } = await callCli('check', submission.link, '--expect', files.file('task-2.json', text));
+    const { code, err } = await callCli('check', submission.link, '--expect', files.writeFile('task-2.json', text));
     expect(code).toBe(2);
     expect(err).toContain(message);
   });
 });
 
 test('does not print "ok" for a run that has no expectations', async () => {
-  const noExpectations = files.file('silent.json', scenario({}));
+  const noExpectations = files.writeFile('silent.json', scenarioText({}));
   const { code, out } = await callCli('check', submission.link, noExpectations, 'figure-8');
   expect(code).toBe(0);
   expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['no', 'no', 'ok']);

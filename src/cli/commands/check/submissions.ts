@@ -56,6 +56,6 @@ function readTextOrEmpty(name: string): string {
 export async function readSubmittedLink(link: string): Promise<CliInput> {
   const parsed = await readLink(link);
   if (parsed.kind !== 'run') return readSource(link);
-  const { run, title, moment } = parsed.shared;
+  const { run, title, moment } = parsed.sharedRun;
   return { kind: 'run', title, run, end: moment };
 }

@@ -24,7 +24,7 @@ import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
-  const taskWorld = task.openingWorld ?? createWorld(task.scenario.start);
+  const taskWorld = task.openingWorld ?? createWorld(task.scenario.initialRun);
   const firstTimeByChange = new Map<string, string>();
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
@@ -32,7 +32,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   for (const rule of history.end.run.options.unsafe ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'At the start');
   }
-  for (const { command, refusal: rejection, at } of eventsFrom(history, taskWorld.events)) {
+  for (const { command, rejection, at } of eventsFrom(history, taskWorld.events)) {
     if (command !== null && rejection === null)
       recordChange(describeChange(command, task, taskWorld), `At ${timeText(at)}`);
   }
@@ -56,7 +56,7 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
     case 'setOption':
       return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, taskWorld);
     case 'setPreset':
-      return optionChange(presetNamed(args['preset'] as PresetId).switches, task, taskWorld);
+      return optionChange(presetNamed(args['preset'] as PresetId).optionValues, task, taskWorld);
     // The argument `way` is the read mode.
     case 'setReads':
       return (
@@ -77,25 +77,24 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
 
 /** A task that expects a safety violation with every rule on can be solved only with an unsafe action. */
 const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolean =>
-  taskWorld.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
+  taskWorld.disabledRules.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
 function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld: World): string | null {
-  // `unsafe` lists the rules that are turned off.
-  const matchesTask = taskWorld.unsafe.includes(rule) === (state === 'off');
+  const matchesTask = taskWorld.disabledRules.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, taskWorld);
   return matchesTask || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
 }
 
 function readChange(readMode: ReadModeId, { statedFields }: HomeworkTask, { run, clients }: World): string | null {
   const isFixed = statedFields.has('reads') || run.commands.some(({ name }) => name === 'setReads');
-  return isFixed && readMode !== clients.reads
-    ? `uses the read mode “${readMode}” instead of “${clients.reads}”`
+  return isFixed && readMode !== clients.readMode
+    ? `uses the read mode “${readMode}” instead of “${clients.readMode}”`
     : null;
 }
 
 /** A student may switch the options that the task's cluster and opening steps don't set. */
 function optionChange(
-  switches: Partial<OptionValues>,
+  optionValues: Partial<OptionValues>,
   { statedFields, scenario }: HomeworkTask,
   { run, options }: World,
 ): string | null {
@@ -104,18 +103,18 @@ function optionChange(
     statedFields.has(id) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
-    options[id] !== optionValuesOf(scenario.start)[id];
-  const changedOption = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
+    options[id] !== optionValuesOf(scenario.initialRun)[id];
+  const changedOption = OPTIONS.find(({ id }) => id in optionValues && optionValues[id] !== options[id] && isFixed(id));
   return changedOption === undefined
     ? null
-    : `turns ${switches[changedOption.id] === true ? 'on' : 'off'} the option “${changedOption.label}”`;
+    : `turns ${optionValues[changedOption.id] === true ? 'on' : 'off'} the option “${changedOption.label}”`;
 }
 
 function settingChange(
   id: string,
   value: number,
   { statedFields }: HomeworkTask,
-  { run, dials: settings }: World,
+  { run, settings }: World,
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.

@@ -20,13 +20,13 @@ export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] 
 
 function clusterDifferences(
   run: Run,
-  { scenario: { start }, statedFields, openingWorld }: HomeworkTask,
+  { scenario: { initialRun }, statedFields, openingWorld }: HomeworkTask,
 ): TaskFailure[] {
-  const servers = Math.min(start.options.servers, run.options.servers);
+  const servers = Math.min(initialRun.options.servers, run.options.servers);
   const submittedSettings = settingsOf(run, servers);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
   const fixesSeed = statedFields.has('seed') || openingWorld !== null;
-  return settingsOf(start, servers).flatMap(({ path, label, value }, i) => {
+  return settingsOf(initialRun, servers).flatMap(({ path, label, value }, i) => {
     const actual = submittedSettings[i]!.value;
     if (actual === value || (path[0] === 'seed' && !fixesSeed)) return [];
     const problem = `The starting state differs from the task in ${label}: expected ${value}, got ${actual}.`;
@@ -92,7 +92,7 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
 function openingDifference(end: World, openingWorld: World): string | null {
   const expectedCommands = openingWorld.run.commands;
   // A link also contains the commands after the point where it opens, and those don't count.
-  const executedCommands = end.run.commands.slice(0, end.nextCommand);
+  const executedCommands = end.run.commands.slice(0, end.nextCommandIndex);
   const index = expectedCommands.findIndex((command, i) => !isDeepStrictEqual(command, executedCommands[i]));
   const actual = executedCommands[index < 0 ? expectedCommands.length : index];
   if (index >= 0) {

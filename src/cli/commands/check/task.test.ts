@@ -19,13 +19,12 @@ function linkTo(scenarioFields: object, moment?: Moment): Promise<string> {
   if (!parsed.ok) throw new Error(parsed.problems[0]!.problem);
   const { history } = runScenarioWithHistory(parsed.scenario);
   const end = endMoment(history);
-  // `look` is the view state of the link.
-  return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
+  return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, viewState: {}, title: '' });
 }
 
 /** Grades a submission. By default, the task has an expectation that every run in this file meets. */
 function check(task: object, submission: string): ReturnType<typeof callCli> {
-  const path = files.file('task.json', textOf({ expect: { holds: ['electionSafety'] }, ...task }));
+  const path = files.writeFile('task.json', textOf({ expect: { holds: ['electionSafety'] }, ...task }));
   return callCli('check', submission, '--expect', path);
 }
 
@@ -109,7 +108,7 @@ describe('the opening steps', () => {
   test('pass when the student continues after them, as a link or a scenario file', async () => {
     const submission = { cluster, steps: [...task.steps, timeout] };
     await expectPass(task, submission);
-    expect((await check(task, files.file('submission.json', textOf(submission)))).code).toBe(0);
+    expect((await check(task, files.writeFile('submission.json', textOf(submission)))).code).toBe(0);
   });
 
   test.each([

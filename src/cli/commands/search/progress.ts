@@ -32,7 +32,7 @@ export function searchToEnd(
   const { advance, ...details } = startResult.search;
   let progress = advance(STATES_PER_PROGRESS_REPORT);
   for (; progress.result === null; progress = advance(STATES_PER_PROGRESS_REPORT)) {
-    terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.states)}`);
+    terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.stateCount)}`);
   }
   terminal.progress('');
   return { ...details, progress, seconds: process.cpuUsage(cpuAtStart).user / 1e6 };

@@ -7,8 +7,11 @@ import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
 import { searchToEnd } from './progress.ts';
 import type { Terminal } from '../../terminal.ts';
 
-export const describeEvidence = ({ scenario, file }: Exclude<RuleNecessity, { kind: 'search' }>): string =>
-  scenario === null ? `\`src/${file}\`` : `the scenario \`${scenario}\``;
+export const describeEvidence = ({
+  exampleScenario,
+  exampleFile,
+}: Exclude<RuleNecessity, { kind: 'search' }>): string =>
+  exampleScenario === null ? `\`src/${exampleFile}\`` : `the scenario \`${exampleScenario}\``;
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
 const tableHeader = (title: string, ...cells: readonly string[]): string[] => [
@@ -20,14 +23,14 @@ const tableHeader = (title: string, ...cells: readonly string[]): string[] => [
 
 /** The headings for the two kinds of rule whose necessity the model checker cannot show. */
 const TITLES = {
-  beyond: 'Needed for safety in runs that the model checker does not cover',
-  progress: 'Not needed for the five safety properties',
+  outsideModel: 'Needed for safety in runs that the model checker does not cover',
+  livenessOnly: 'Not needed for the five safety properties',
 } as const;
 
 export function* printRuleTables(terminal: Terminal): Generator<string> {
   const necessities = MUTANT_IDS.map((id) => ({
     rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``,
-    need: getRuleNecessity(id),
+    necessity: getRuleNecessity(id),
   }));
   yield* tableHeader(
     'Violations found by the model checker',
@@ -39,28 +42,28 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     'Starting state',
     'Bounds',
   );
-  for (const { rule, need: necessity } of necessities) {
+  for (const { rule, necessity } of necessities) {
     if (necessity.kind !== 'search') continue;
     const { run, query, bounds } = necessity.problem;
     const {
-      progress: { result, states },
+      progress: { result, stateCount },
       seconds,
     } = searchToEnd(worldAfter(run), query, bounds, terminal);
-    // The witness is the shortest run that violates the property. `necessity.from` describes its starting state.
+    // The witness is the shortest run that violates the property.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(
       rule,
       necessity.property,
       steps,
-      states.toLocaleString('en-US'),
+      stateCount.toLocaleString('en-US'),
       seconds.toFixed(1),
-      necessity.from,
+      necessity.startDescription,
       boundsText(bounds),
     );
   }
-  for (const kind of ['beyond', 'progress'] as const) {
+  for (const kind of ['outsideModel', 'livenessOnly'] as const) {
     yield* ['', ...tableHeader(TITLES[kind], 'Disabled rule', 'Effect', 'Example')];
-    for (const { rule, need: necessity } of necessities)
-      if (necessity.kind === kind) yield row(rule, necessity.why, describeEvidence(necessity));
+    for (const { rule, necessity } of necessities)
+      if (necessity.kind === kind) yield row(rule, necessity.reason, describeEvidence(necessity));
   }
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../model-checker/index.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
-import { brokenRuleText } from '../../../narration/rules/broken-rule-text.ts';
+import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
 import { namedViolationSentence, toArray, type World } from '../../../sim/index.ts';
 import { plural } from '../../../sim/util/english.ts';
 import {
@@ -112,8 +112,7 @@ Exit codes:
   2   Invalid input
   3   Inconclusive: the search reached its limit on states or memory`;
 
-/** The bound `flights` is the number of messages that may stay in flight between steps. */
-const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'flights' ? 'in-flight' : bound);
+const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'messagesInFlight' ? 'in-flight' : bound);
 
 /** `--flights` is the former name of `--in-flight`. */
 const withStandardFlag = (arg: string): string => arg.replace(/^--flights(?==|$)/, '--in-flight');
@@ -169,13 +168,13 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
   const [rule, ...extraRules] = readRules('--rule', name);
   if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const necessity = getRuleNecessity(rule);
-  const { short: shortName, rule: id, label } = brokenRuleText(rule);
+  const { requirementName: shortName, rule: id, label } = disabledRuleText(rule);
   terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
   if (necessity.kind !== 'search') {
-    terminal.out(`${necessity.why} For an example, see ${describeEvidence(necessity)}.`);
+    terminal.out(`${necessity.reason} For an example, see ${describeEvidence(necessity)}.`);
     return 0;
   }
-  terminal.out(`Starting state: ${necessity.from}.`);
+  terminal.out(`Starting state: ${necessity.startDescription}.`);
   const { run, query, bounds } = necessity.problem;
   return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
 }
@@ -222,7 +221,7 @@ async function runModelCheck(
     terminal,
     maxStates,
   );
-  const { result, states } = progress;
+  const { result, stateCount } = progress;
   printStartingLogs(world, terminal);
   terminal.out(queryText(query));
   for (const note of [definitionFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
@@ -230,10 +229,10 @@ async function runModelCheck(
   if (result?.kind === 'found') await printResult(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumptions) terminal.out(sentence);
-    if (bounds.flights === 0)
+    if (bounds.messagesInFlight === 0)
       terminal.out('This search delivered one message at a time. To include delayed messages, add --in-flight 1.');
   }
-  terminal.out(`Explored ${statesText(states)} in ${seconds.toFixed(1)} s.`);
+  terminal.out(`Explored ${statesText(stateCount)} in ${seconds.toFixed(1)} s.`);
   if (result?.kind === 'unfinished') return 3;
   return (result?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
 }
@@ -260,6 +259,5 @@ async function printResult(
   for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);
-  // `look` is the view state of the link.
-  terminal.out(`${pageUrl}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
+  terminal.out(`${pageUrl}${await writeRunLink({ run, branches: null, moment: end, end, viewState: {}, title })}`);
 }

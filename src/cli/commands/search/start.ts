@@ -8,7 +8,7 @@ import {
 } from '../../../narration/safety/impossible-logs.ts';
 import { worldAfter } from '../../../model-checker/index.ts';
 import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
-import { runFrom } from '../../../model-checker/problems.ts';
+import { buildRun } from '../../../model-checker/problems.ts';
 import type { Term } from '../../../raft/index.ts';
 import { seekTime } from '../../../history/index.ts';
 import { commandRejectionText, executeCommand, forkWorld, parseRun, type World } from '../../../sim/index.ts';
@@ -32,9 +32,9 @@ export async function readSearchStart(
     throw new UsageError('--at can be used only with a file, a link or a scenario name.');
   const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
-    const rejection = world.unsafe.includes(rule)
+    const rejection = world.disabledRules.includes(rule)
       ? null
-      : executeCommand(world, 'setRule', { rule, state: 'off' }).refusal;
+      : executeCommand(world, 'setRule', { rule, state: 'off' }).rejection;
     if (rejection !== null) throw new UsageError(`--unsafe: ${commandRejectionText(rejection)}`);
   }
   return world;
@@ -59,9 +59,9 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
 
 function worldFromLogs(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
   if (text === undefined)
-    return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
+    return worldAfter(buildRun({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
   const logs = readLogs(text, terminal);
-  const parsed = parseRun(runFrom({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
+  const parsed = parseRun(buildRun({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
   // The simulator can't start from decreasing terms or a Log Matching violation. Other problems only cause a warning.
   if (!parsed.ok) throw logsError(impossibleReasons(logs));
   warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);

@@ -9,7 +9,7 @@ import type { PublishedPoint, ExperimentSetting } from '../types.ts';
 const QUANTILES = [0, 0.05, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1];
 
 const curve = (...milliseconds: readonly number[]): readonly PublishedPoint[] =>
-  milliseconds.map((at, i) => ({ at: at * MS, share: QUANTILES[i]! }));
+  milliseconds.map((at, i) => ({ time: at * MS, fraction: QUANTILES[i]! }));
 
 /** Creates the setting for timeouts from 150 ms to `maxMs`. The mean is in milliseconds too. */
 function setting(maxMs: number, publishedCurve: readonly PublishedPoint[], meanMs: number): TimeoutRangeSetting {
@@ -18,10 +18,10 @@ function setting(maxMs: number, publishedCurve: readonly PublishedPoint[], meanM
     id: `150-${maxMs}`,
     label: `150–${maxMs} ms`,
     maxTimeout: maxMs * MS,
-    trials: hasEqualTimeouts ? 100 : 1000,
+    maxTrials: hasEqualTimeouts ? 100 : 1000,
     timeLimit: 200_000 * MS,
     timerJitter: hasEqualTimeouts ? 50 : 0,
-    published: publishedCurve,
+    publishedCurve,
     publishedMean: meanMs * MS,
     meanIsLowerBound: hasEqualTimeouts,
   };

@@ -16,14 +16,13 @@ function medianOf(id: string, trials: number): number {
 describe('elections take as long as the paper has measured (Figure 16)', () => {
   // `docs/performance.md` has the full comparison, with more trials.
   test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
-    // A published point gives the fraction of trials (`share`) that finished by the time `at`.
-    const publishedMedianMs = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
+    const publishedMedianMs = settingOf(id).publishedCurve.find(({ fraction }) => fraction === 0.5)!.time / MS;
     const median = medianOf(id, 400);
     expect(median).toBeGreaterThan(0.9 * publishedMedianMs);
     expect(median).toBeLessThan(1.1 * publishedMedianMs);
   });
   test.each(['150-151', '150-155'])('%s ms: the median is within a factor of 1.5 of the published one', (id) => {
-    const publishedMedianMs = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
+    const publishedMedianMs = settingOf(id).publishedCurve.find(({ fraction }) => fraction === 0.5)!.time / MS;
     const median = medianOf(id, 200);
     expect(median).toBeGreaterThan(publishedMedianMs / 1.5);
     expect(median).toBeLessThan(publishedMedianMs * 1.5);
@@ -45,8 +44,8 @@ test.each(TIMEOUT_RANGES)('a trial of $id is a valid run', (setting) => {
 
 test('a trial opens just before its crash, and lasts as long as it was measured to last', () => {
   const setting = settingOf('150-200');
-  const { text, from: measurementStart } = buildTrialScenario(setting, 7);
-  const parseResult = readScenario(text);
+  const { scenarioJson, measurementStart } = buildTrialScenario(setting, 7);
+  const parseResult = readScenario(scenarioJson);
   if (!parseResult.ok) throw new Error(JSON.stringify(parseResult.problems));
   const { result } = runScenarioWithHistory(parseResult.scenario, {});
   expect(result.failures).toEqual([]);
@@ -61,8 +60,8 @@ test('a trial opens just before its crash, and lasts as long as it was measured 
 
 test('only S4 or S5, which have the longest logs, can win', () => {
   for (let seed = 1; seed <= 30; seed++) {
-    const { text } = buildTrialScenario(settingOf('150-155'), seed);
-    const parseResult = readScenario(text);
+    const { scenarioJson } = buildTrialScenario(settingOf('150-155'), seed);
+    const parseResult = readScenario(scenarioJson);
     if (!parseResult.ok) throw new Error(JSON.stringify(parseResult.problems));
     const { history } = runScenarioWithHistory(parseResult.scenario, {});
     const leaders = history.world.nodes.filter(

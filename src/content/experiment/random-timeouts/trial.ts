@@ -77,25 +77,28 @@ export function measureTrial(setting: TimeoutRangeSetting, seed: number): Micros
 /** Returns the same trial as a scenario file, with notes at the start and the end of the measurement. */
 export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): TrialScenario {
   const world = worldBeforeCrash(setting, seed);
-  const from = { events: world.events, now: world.now };
+  const measurementStart = { events: world.events, now: world.now };
   executeCommand(world, 'crash', { server: FIRST_LEADER });
   // A position is a time and the number of events that have already run at that time.
   const crashPosition = { at: world.now, after: world.eventsAtNow };
-  const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.timeLimit);
+  const hasLeader = runUntilLeaderIsKnown(world, measurementStart.now + setting.timeLimit);
   const end = { at: world.now, after: world.eventsAtNow };
   const notes = [
     { ...crashPosition, note: trialText.crash },
-    { ...end, note: hasLeader ? trialText.leaderKnown(world.now - from.now) : trialText.timedOut(setting.timeLimit) },
+    {
+      ...end,
+      note: hasLeader ? trialText.leaderKnown(world.now - measurementStart.now) : trialText.timedOut(setting.timeLimit),
+    },
   ];
   const title = trialText.title(setting.label, seed);
-  return { text: writeScenario(recordScenario({ run: world.run, end, title, notes })), from };
+  return { scenarioJson: writeScenario(recordScenario({ run: world.run, end, title, notes })), measurementStart };
 }
 
 /**
  * Returns the world just before the crash. S1 is the leader, and its last heartbeat went to all followers together.
  */
 function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
-  const world = createWorld(createTrialRun(setting, seed), { checks: false });
+  const world = createWorld(createTrialRun(setting, seed), { runsSafetyChecks: false });
   while (takeEvent(world)!.timer !== 'heartbeat');
   advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT_INTERVAL - 1));
   return world;

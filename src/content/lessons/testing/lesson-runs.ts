@@ -13,7 +13,7 @@ import type { Lesson, RunMarker, LessonRunSource } from '../types.ts';
 
 export interface LessonRun {
   readonly problems: readonly string[];
-  readonly servers: number;
+  readonly serverCount: number;
   readonly markers: ReadonlyMap<RunMarker, Moment>;
   worldAt(marker: RunMarker): World;
 }
@@ -27,14 +27,14 @@ export function playLessonRun(source: LessonRunSource): LessonRun {
 }
 
 function toLessonRun({ result, history }: ScenarioWithHistory): LessonRun {
-  const servers = history.world.nodes.length;
+  const serverCount = history.world.nodes.length;
   const markers = new Map(Object.entries(result.markers));
   // A run starts after one boot event per server.
   markers.set('start', { events: result.run.options.servers, now: 0 });
   markers.set('end', endMoment(history));
   return {
     problems: result.failures.map(({ problem }) => problem),
-    servers,
+    serverCount,
     markers,
     worldAt(marker) {
       const moment = markers.get(marker);
@@ -59,14 +59,14 @@ export function playLessonRuns(lesson: Lesson): ReadonlyMap<string, LessonRun> {
 }
 
 /** Returns the terms in a server's log, such as "1 1 4". For a server that is down, it reads the log on disk. */
-export function logAt(world: World, server: number): string {
+export function logTermsOf(world: World, server: number): string {
   const node = world.nodes[server - 1]!;
   const log = node.status === 'down' ? node.durable.log : node.server.persistent.log;
   return Array.from({ length: lastIndex(log) }, (_, i) => termAt(log, i + 1)).join(' ');
 }
 
-export const entriesAt = (world: World, server: number): number =>
-  logAt(world, server).split(' ').filter(Boolean).length;
+export const logLengthOf = (world: World, server: number): number =>
+  logTermsOf(world, server).split(' ').filter(Boolean).length;
 
 /** Returns how many servers have an entry as far as the leader knows, including the leader. */
 export function countAcknowledgedCopies(world: World, leader: number, index: number): number {

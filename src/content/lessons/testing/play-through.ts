@@ -3,17 +3,17 @@ import { startLesson, reduceLesson, type LessonPosition, playbackTargetFor } fro
 import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
 
-export interface ScriptedReader {
+export interface ScriptedStudent {
   answer(question: LessonQuestion, clusterSize: number): LessonAnswer;
   /** Returns the option to choose for the observation question. `attempt` counts from 0. */
-  observe(question: LessonQuestion, attempt: number): number;
+  answerObservation(question: LessonQuestion, attempt: number): number;
 }
 
 /**
  * Returns every position that the student passes through. Throws if the lesson gets stuck or a playback target is
  * invalid.
  */
-export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly LessonPosition[] {
+export function playThrough(lesson: Lesson, student: ScriptedStudent): readonly LessonPosition[] {
   const runs = playLessonRuns(lesson);
   const path: LessonPosition[] = [];
   let position = startLesson(lesson);
@@ -24,24 +24,26 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
     if (path.length > 50 * lesson.steps.length)
       throw new Error(`${describePosition(lesson, position)}: the lesson does not end.`);
     const target = playbackTargetFor(lesson, position);
-    const lessonRun = runs.get(target.run)!;
+    const lessonRun = runs.get(target.runName)!;
     const eventsAt = (marker: string) => lessonRun.worldAt(marker).events;
-    const limit = target.limit === null ? Infinity : eventsAt(target.limit);
-    const previousEvent = target.run === runName ? currentEvent : -1;
-    runName = target.run;
-    if (target.from !== null) currentEvent = eventsAt(target.from);
-    if (target.to !== null) {
-      const targetEvent = eventsAt(target.to);
-      if (target.mode !== 'jump' && target.from === null && targetEvent < previousEvent) {
+    const limit = target.lastVisibleMarker === null ? Infinity : eventsAt(target.lastVisibleMarker);
+    const previousEvent = target.runName === runName ? currentEvent : -1;
+    runName = target.runName;
+    if (target.fromMarker !== null) currentEvent = eventsAt(target.fromMarker);
+    if (target.toMarker !== null) {
+      const targetEvent = eventsAt(target.toMarker);
+      if (target.mode !== 'jump' && target.fromMarker === null && targetEvent < previousEvent) {
         throw new Error(
-          `${describePosition(lesson, position)}: “${target.to}” is before the current event, so the step needs a jump.`,
+          `${describePosition(lesson, position)}: “${target.toMarker}” is before the current event, so the step needs a jump.`,
         );
       }
       currentEvent = targetEvent;
     }
     if (currentEvent > limit)
-      throw new Error(`${describePosition(lesson, position)}: the run is past the playback limit “${target.limit}”.`);
-    const next = nextPosition(lesson, position, reader, lessonRun.servers);
+      throw new Error(
+        `${describePosition(lesson, position)}: the run is past the playback limit “${target.lastVisibleMarker}”.`,
+      );
+    const next = nextPosition(lesson, position, student, lessonRun.serverCount);
     if (next.phase === position.phase && next.step === position.step) {
       throw new Error(`${describePosition(lesson, position)}: the lesson does not advance.`);
     }
@@ -56,23 +58,25 @@ const describePosition = ({ id, steps }: Lesson, { step, phase }: LessonPosition
 function nextPosition(
   lesson: Lesson,
   position: LessonPosition,
-  reader: ScriptedReader,
+  student: ScriptedStudent,
   clusterSize: number,
 ): LessonPosition {
   const { question } = lesson.steps[position.step]!;
-  const { observed } = position;
+  const { observationAnswers } = position;
   switch (position.phase) {
-    case 'going':
+    case 'movingToStep':
     case 'watching':
     case 'replaying':
-      return reduceLesson(lesson, position, { kind: 'arrived' });
-    case 'doing':
-      return reduceLesson(lesson, position, { kind: 'done' });
+      return reduceLesson(lesson, position, { kind: 'playbackArrived' });
+    case 'doingTask':
+      return reduceLesson(lesson, position, { kind: 'taskDone' });
     case 'asking':
-      // `lock` submits the answer.
-      return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, clusterSize) });
+      return reduceLesson(lesson, position, { kind: 'submitAnswer', answer: student.answer(question!, clusterSize) });
     case 'observing':
-      return reduceLesson(lesson, position, { kind: 'observe', option: reader.observe(question!, observed.length) });
+      return reduceLesson(lesson, position, {
+        kind: 'answerObservation',
+        option: student.answerObservation(question!, observationAnswers.length),
+      });
     default:
       return reduceLesson(lesson, position, { kind: 'continue' });
   }

@@ -1,10 +1,10 @@
 /** Runs the engine benchmark in a Web Worker, which is where the app runs the simulator. */
-import { compareEngines, measureEndurance } from './throughput.ts';
+import { compareEngines, measureSlowdownOverTime } from './throughput.ts';
 import { ENGINE_WORKLOADS } from '../harness/workloads.ts';
 
 self.onmessage = () => {
   const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
     compareEngines(servers, simulatedSeconds, rounds),
   );
-  self.postMessage({ comparisons, endurance: measureEndurance(5) });
+  self.postMessage({ comparisons, slowdown: measureSlowdownOverTime(5) });
 };

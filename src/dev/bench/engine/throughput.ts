@@ -11,8 +11,8 @@ import { MinimalLoop } from './minimal-loop.ts';
 
 const COMMAND_INTERVAL_MICROS = 100_000;
 
-/** The reference loop, the simulator without history and checks (`bare`), or the simulator with both (`full`). */
-export type EngineVariant = 'reference' | 'bare' | 'full';
+/** The reference loop, or the simulator without or with its history and safety checks. */
+export type EngineVariant = 'reference' | 'withoutHistory' | 'withHistory';
 
 /** One measurement: the simulated time covered, the messages delivered between servers, and the real time taken. */
 export interface EngineTiming {
@@ -49,12 +49,12 @@ function workload(servers: number, simulatedSeconds: number): Run {
 function createEngine(variant: EngineVariant, servers: number, simulatedSeconds: number): Engine {
   if (variant === 'reference') return referenceEngine(servers);
   const run = workload(servers, simulatedSeconds);
-  if (variant === 'bare') {
-    const world = createWorld(run, { checks: false });
-    return { run: (until) => void advanceTo(world, until), deliveries: () => world.deliveries };
+  if (variant === 'withoutHistory') {
+    const world = createWorld(run, { runsSafetyChecks: false });
+    return { run: (until) => void advanceTo(world, until), deliveries: () => world.deliveryCount };
   }
   const history = createHistory(run);
-  return { run: (until) => void advance(history, until), deliveries: () => history.world.deliveries };
+  return { run: (until) => void advance(history, until), deliveries: () => history.world.deliveryCount };
 }
 
 function referenceEngine(servers: number): Engine {
@@ -84,38 +84,38 @@ export function timeEngine(engine: Engine, to: number, from: number): EngineTimi
 export interface EngineComparison {
   readonly servers: number;
   /** Median deliveries per second: of the reference loop, and of the simulator without and with history and checks. */
-  readonly reference: number;
-  readonly bare: number;
-  readonly full: number;
+  readonly referenceRate: number;
+  readonly rateWithoutHistory: number;
+  readonly rateWithHistory: number;
   /** The median ratio to the reference loop. Ratios are computed per round, so changes in machine load cancel out. */
-  readonly bareRatio: number;
-  readonly fullRatio: number;
+  readonly ratioWithoutHistory: number;
+  readonly ratioWithHistory: number;
   /** Simulated seconds per real second on one core, with history and checks. */
-  readonly fullPace: number;
+  readonly simulatedSecondsPerSecond: number;
 }
 
 /** Times each variant `rounds` times, alternating between them, after one warm-up round. */
 export function compareEngines(servers: number, simulatedSeconds: number, rounds: number): EngineComparison {
-  const variants = ['reference', 'bare', 'full'] as const;
-  const rates: Record<EngineVariant, number[]> = { reference: [], bare: [], full: [] };
+  const variants = ['reference', 'withoutHistory', 'withHistory'] as const;
+  const rates: Record<EngineVariant, number[]> = { reference: [], withoutHistory: [], withHistory: [] };
   const paces: number[] = [];
   for (let round = -1; round < rounds; round++) {
     for (const variant of variants) {
       const timing = timeEngine(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
       if (round < 0) continue;
       rates[variant].push(rateOf(timing));
-      if (variant === 'full') paces.push((timing.simulatedSeconds / timing.milliseconds) * 1000);
+      if (variant === 'withHistory') paces.push((timing.simulatedSeconds / timing.milliseconds) * 1000);
     }
   }
   const ratio = (variant: EngineVariant) => median(rates[variant].map((rate, round) => rate / rates.reference[round]!));
   return {
     servers,
-    reference: median(rates.reference),
-    bare: median(rates.bare),
-    full: median(rates.full),
-    bareRatio: ratio('bare'),
-    fullRatio: ratio('full'),
-    fullPace: median(paces),
+    referenceRate: median(rates.reference),
+    rateWithoutHistory: median(rates.withoutHistory),
+    rateWithHistory: median(rates.withHistory),
+    ratioWithoutHistory: ratio('withoutHistory'),
+    ratioWithHistory: ratio('withHistory'),
+    simulatedSecondsPerSecond: median(paces),
   };
 }
 
@@ -124,14 +124,14 @@ export function compareEngines(servers: number, simulatedSeconds: number, rounds
  * medians of several repetitions, because a simulated minute takes only about 10 ms and one garbage collection would
  * skew it.
  */
-export function measureEndurance(
+export function measureSlowdownOverTime(
   servers: number,
   repetitions = 9,
 ): { readonly minute5: number; readonly minute60: number } {
   const minute5Rates: number[] = [];
   const minute60Rates: number[] = [];
   for (let i = 0; i < repetitions; i++) {
-    const engine = createEngine('full', servers, 3600);
+    const engine = createEngine('withHistory', servers, 3600);
     engine.run(240 * SECOND);
     minute5Rates.push(rateOf(timeEngine(engine, 300, 240)));
     engine.run(3540 * SECOND);

@@ -1,6 +1,6 @@
 // Runs one measurement in a fresh browser, with a time limit.
 import { buildApp } from '../../build/app.mjs';
-import { root } from '../../setup/install.mjs';
+import { repositoryRoot } from '../../setup/install.mjs';
 import { withPage } from '../../browser/with-page.mjs';
 import { buildBench } from './page-build.mjs';
 import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
@@ -18,7 +18,7 @@ import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
 export async function measureApp(name, viewport, use) {
   await withTimeout(LONG_WAIT_MS, 'the app to build', buildApp());
   console.error(`  Measuring: ${name}`);
-  return withPage(`${root}/dist`, viewport, (page, url) => {
+  return withPage(`${repositoryRoot}/dist`, viewport, (page, url) => {
     page.setDefaultTimeout(SHORT_WAIT_MS);
     return withTimeout(3 * SHORT_WAIT_MS, `the measurement “${name}”`, use(page, url));
   });

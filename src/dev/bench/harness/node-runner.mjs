@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { root } from '../../setup/install.mjs';
+import { repositoryRoot } from '../../setup/install.mjs';
 import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
 
 /**
@@ -13,7 +13,7 @@ import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
  */
 export async function runInNode(path) {
   const name = basename(path);
-  const outDir = `${root}/node_modules/.cache/bench/${name}`;
+  const outDir = `${repositoryRoot}/node_modules/.cache/bench/${name}`;
   const pendingBuild = build({
     configFile: false,
     logLevel: 'warn',

@@ -1,11 +1,11 @@
 // Builds the benchmark page and its workers for the same target as the app.
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { root } from '../../setup/install.mjs';
+import { repositoryRoot } from '../../setup/install.mjs';
 
 /** @returns {Promise<string>} the output folder */
 export async function buildBench() {
-  const outDir = `${root}/node_modules/.cache/bench/browser`;
+  const outDir = `${repositoryRoot}/node_modules/.cache/bench/browser`;
   await build({
     configFile: false,
     root: fileURLToPath(new URL('..', import.meta.url)),

@@ -1,11 +1,8 @@
-/**
- * One row of the results table. `figure` names the metric, `bound` is its target, and `met` says whether it was
- * reached.
- */
+/** One row of the results table. */
 export interface BenchRow {
-  figure: string;
+  metric: string;
   value: string;
   reference?: string;
-  bound?: string;
-  met?: boolean;
+  target?: string;
+  isTargetMet?: boolean;
 }

@@ -8,10 +8,10 @@ export const ENGINE_WORKLOADS = [
   { servers: 51, simulatedSeconds: 120, rounds: 5 },
 ] as const;
 
-/** Each kind of navigation (seek, drag, step back) is repeated `times` times in a run of `events` events. */
+/** Each kind of navigation (seek, drag, step back) is repeated `repetitions` times in a run of `events` events. */
 export const NAVIGATION_WORKLOADS = [
-  { servers: 5, events: 1_000_000, times: 10_000 },
-  { servers: 51, events: 1_000_000, times: 2_000 },
+  { servers: 5, events: 1_000_000, repetitions: 10_000 },
+  { servers: 51, events: 1_000_000, repetitions: 2_000 },
 ] as const;
 
 /** The number of simulated hours after which the heap size is measured. */
@@ -21,9 +21,9 @@ export const MEMORY_RUN_HOURS = 8;
 export const MEMORY_SEEK_COUNT = 1000;
 
 /** The navigation workloads for requests that the page sends to the real simulation worker. */
-export const CHANNEL_WORKLOADS = [
-  { servers: 5, events: 1_000_000, times: 3_000 },
-  { servers: 51, events: 1_000_000, times: 1_000 },
+export const PAGE_TO_WORKER_WORKLOADS = [
+  { servers: 5, events: 1_000_000, repetitions: 3_000 },
+  { servers: 51, events: 1_000_000, repetitions: 1_000 },
 ] as const;
 
 /** Random navigation continues until it has returned to a previously seen position `comparisons` times. */

@@ -2,13 +2,14 @@
  * Checks that returning to a moment of a run always shows the same state. It simulates a long run with crashes and
  * partitions, and records the keyframes of many short samples. It then seeks, steps, issues commands in the past,
  * undoes, redoes and switches branches at random, and compares each keyframe with the first one seen at that position.
+ * A keyframe is a frame with the full state.
  */
 import type { BranchId, Moment } from '../../../history/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { MoveRequest } from '../../../workers/simulation/protocol.ts';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
-import { frameOf, UNLIMITED_BUDGET_MS, BENCH_VIEWPORT } from './requests.ts';
+import { unwrapFrame, UNLIMITED_BUDGET_MS, BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
@@ -53,7 +54,7 @@ export async function checkConsistency(
   };
   /** Returns a keyframe for the position of `frame`. Seeking away and back forces the worker to send one. */
   const toKeyframe = async (frame: Frame): Promise<Frame> => {
-    if (frame.keyframe) return frame;
+    if (frame.isFullState) return frame;
     const { events, now } = frame;
     await request({ type: 'seek', to: events === 0 ? { kind: 'end' } : { kind: 'start' } });
     return (await request({ type: 'seek', to: { kind: 'moment', moment: { events, now } } }))!;
@@ -70,17 +71,16 @@ export async function checkConsistency(
     }
   };
 
-  track(frameOf(await handle({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 })));
+  track(unwrapFrame(await handle({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 })));
   const eventRate = await eventsPerSecond(request);
   let frame = (await request({ type: 'seek', to: { kind: 'end' } }))!;
   for (let sample = 1; frame.events < events; sample++) {
-    // With `stopOnKey` off, the request doesn't stop when a message other than a heartbeat is sent.
     const to = Math.round(((sample * events) / SAMPLE_COUNT / eventRate) * SECOND);
     frame = (await request({
       type: 'advance',
       to: Math.max(to, frame.now),
       budgetMs: UNLIMITED_BUDGET_MS,
-      stopOnKey: false,
+      stopOnNonRoutineMessage: false,
     }))!;
     for (let i = 0; i < SAMPLE_LENGTH; i++) {
       frame = (await request({ type: 'step' }))!;
@@ -146,7 +146,7 @@ async function eventsPerSecond(request: (move: MoveRequest) => Promise<Frame | n
     type: 'advance',
     to: 100 * SECOND,
     budgetMs: UNLIMITED_BUDGET_MS,
-    stopOnKey: false,
+    stopOnNonRoutineMessage: false,
   }))!;
   return frame.events / 100;
 }

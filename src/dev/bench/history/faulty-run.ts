@@ -12,8 +12,8 @@ import { SECOND } from '../../../sim/util/time.ts';
 /** The duration of one round of faults: a crash, a restart, a partition and its healing. */
 const ROUND_DURATION = 20 * SECOND;
 
-/** Creates a run in which a client writes every 100 ms, and one in every `faultsEvery` rounds has faults. */
-export function createFaultyRun(servers: number, duration: Micros, faultsEvery = 1): Run {
+/** Creates a run in which a client writes every 100 ms, and one in every `roundsPerFaultyRound` rounds has faults. */
+export function createFaultyRun(servers: number, duration: Micros, roundsPerFaultyRound = 1): Run {
   const commands: RunCommand[] = [];
   // `after` counts the earlier events at the same time.
   const addCommand = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
@@ -22,8 +22,8 @@ export function createFaultyRun(servers: number, duration: Micros, faultsEvery =
     // A `target` of 0 lets the client choose the server.
     addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
     const round = Math.floor(at / ROUND_DURATION);
-    if (round % faultsEvery !== 0) continue;
-    const victim = 1 + ((round / faultsEvery) % servers);
+    if (round % roundsPerFaultyRound !== 0) continue;
+    const victim = 1 + ((round / roundsPerFaultyRound) % servers);
     switch (at % ROUND_DURATION) {
       case 5 * SECOND:
         addCommand(at, 'crash', { server: victim });

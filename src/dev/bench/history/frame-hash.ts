@@ -1,4 +1,7 @@
-/** Hashes keyframes and identifies their positions, to check that a position looks the same however it was reached. */
+/**
+ * Hashes keyframes (frames with the full state) and identifies their positions, to check that a position looks the same
+ * however it was reached.
+ */
 import type { RunCommand } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
@@ -7,18 +10,18 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
  * the known length of the branch, its later commands, and the undo state.
  */
 export function hashKeyframe(frame: Frame): number {
-  if (!frame.keyframe || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
-  const { now, events, eventsAtNow, manual, servers, timers, messages, messagesLeftOut, logs, network } = frame;
+  if (!frame.isFullState || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
+  const { now, events, eventsAtNow, manual, servers, timers, messages, omittedMessageCount, logs, network } = frame;
   return hash(
     JSON.stringify(
       [
-        [now, events, eventsAtNow, manual, messagesLeftOut],
+        [now, events, eventsAtNow, manual, omittedMessageCount],
         servers,
         timers,
         messages,
         logs,
         network,
-        [frame.clients, frame.violations],
+        [frame.clientOperations, frame.violations],
       ],
       jsonReplacer,
     ),
@@ -39,9 +42,8 @@ export class CommandTracker {
   private hashes: number[] = [0];
 
   track({ run, commands }: Frame): void {
-    // A frame has either the whole run, or an update that keeps the first `keep` commands and appends others.
     if (run !== null) this.replaceAfter(0, run.commands);
-    else if (commands !== null) this.replaceAfter(commands.keep, commands.added);
+    else if (commands !== null) this.replaceAfter(commands.keptCount, commands.added);
   }
 
   /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */

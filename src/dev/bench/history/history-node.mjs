@@ -1,5 +1,5 @@
 // Measures the navigation speed and memory use of a long run in Node, and checks that its history is consistent.
-import { heapRow, navigationRows, consistencyRows, reachRows, memoryRows } from './rows.mjs';
+import { heapRow, navigationRows, consistencyRows, reachabilityRows, memoryRows } from './rows.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 
 export const title = 'History, Node';
@@ -12,7 +12,7 @@ export async function measure() {
     ...navigationRows(navigation, 'in the request handler'),
     heapRow(memory.hours, memory.heap),
     ...memoryRows(memory),
-    ...reachRows(memory),
+    ...reachabilityRows(memory),
     ...consistencyRows(consistency),
   ];
 }

@@ -16,14 +16,13 @@ const heap = usedBytes();
 const cachedEvents = loadRecentEvents(longSession);
 const bytesPerCachedEvent = (usedBytes() - heap) / cachedEvents;
 const reachability = checkReachability(longSession, MEMORY_SEEK_COUNT);
-// `recent` is the number of bytes per event in the cache, and `old` is the number of bytes per event of the whole run.
 console.log(
   JSON.stringify({
     hours: MEMORY_RUN_HOURS,
     events,
     heap,
-    recent: bytesPerCachedEvent,
-    old: (heap - baselineBytes) / events,
-    reached: reachability,
+    bytesPerCachedEvent,
+    bytesPerEvent: (heap - baselineBytes) / events,
+    reachability,
   }),
 );

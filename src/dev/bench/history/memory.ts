@@ -19,8 +19,8 @@ import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 /** The worker's state after a long run. It is built directly, because `openRun` would reject this many commands. */
 export interface LongSession {
   readonly session: SimulationSession;
-  /** The hash of the first keyframe seen at each position. */
-  readonly seen: ReadonlyMap<string, number>;
+  /** The hash of the first keyframe (a frame with the full state) seen at each position. */
+  readonly hashByPosition: ReadonlyMap<string, number>;
   readonly tracker: CommandTracker;
 }
 
@@ -37,18 +37,19 @@ export function simulateHours(servers: number, hours: number): LongSession {
   const history = createHistory(createFaultyRun(servers, until, ROUNDS_PER_FAULTY_ROUND));
   const session = createSession(createBranches(history));
   const tracker = new CommandTracker();
-  const seen = new Map<string, number>();
+  const hashByPosition = new Map<string, number>();
   const keyframeInterval = until / KEYFRAME_COUNT;
   for (let to = 0, nextKeyframeAt = keyframeInterval; to <= until; to += FRAME_INTERVAL) {
-    // With `stopOnKey` off, playback doesn't stop when a message other than a heartbeat is sent.
-    tracker.track(buildFrame(session, advanceSession(session, { to, stopOnKey: false, exhausted: neverExhausted })));
+    tracker.track(
+      buildFrame(session, advanceSession(session, { to, stopOnNonRoutineMessage: false, isOutOfTime: neverExhausted })),
+    );
     if (to < nextKeyframeAt) continue;
     nextKeyframeAt += keyframeInterval;
     buildFrame(session, seekSession(session, { kind: 'start' }));
     const frame = buildFrame(session, seekSession(session, { kind: 'end' }));
-    seen.set(tracker.positionOf(frame), hashKeyframe(frame));
+    hashByPosition.set(tracker.positionOf(frame), hashKeyframe(frame));
   }
-  return { session, tracker, seen };
+  return { session, tracker, hashByPosition };
 }
 
 export interface ReachabilityResult {
@@ -61,7 +62,10 @@ export interface ReachabilityResult {
   readonly mismatches: number;
 }
 
-export function checkReachability({ session, tracker, seen }: LongSession, events: number): ReachabilityResult {
+export function checkReachability(
+  { session, tracker, hashByPosition }: LongSession,
+  events: number,
+): ReachabilityResult {
   const history = shownHistory(session.branches);
   const random = createBenchRandom();
   let [missing, mismatches] = [0, 0];
@@ -71,17 +75,17 @@ export function checkReachability({ session, tracker, seen }: LongSession, event
     const foundEvent = eventById(history, event);
     if (frame.events !== event + 1 || foundEvent?.id !== event || foundEvent.at !== frame.now) missing++;
   }
-  for (const [position, hash] of seen) {
+  for (const [position, hash] of hashByPosition) {
     const [events, now] = position.split(' ').map(Number) as [number, number];
     const frame = buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
     if (tracker.positionOf(frame) !== position || hashKeyframe(toKeyframe(session, frame)) !== hash) mismatches++;
   }
-  return { events, missing, keyframes: seen.size, mismatches };
+  return { events, missing, keyframes: hashByPosition.size, mismatches };
 }
 
 /** Returns a keyframe for the position of `frame`. A seek that doesn't move returns only the changes. */
 function toKeyframe(session: SimulationSession, frame: Frame): Frame {
-  if (frame.keyframe) return frame;
+  if (frame.isFullState) return frame;
   const { events, now } = frame;
   buildFrame(session, seekSession(session, { kind: 'start' }));
   return buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));

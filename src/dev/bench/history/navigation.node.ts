@@ -4,13 +4,13 @@ import { type NavigationTimes, measureNavigation } from './navigation.ts';
 import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';
 
 const results: NavigationTimes[] = [];
-for (const { servers, events, times } of NAVIGATION_WORKLOADS)
+for (const { servers, events, repetitions } of NAVIGATION_WORKLOADS)
   results.push(
     await measureNavigation(
       createSimulationService(() => performance.now()),
       servers,
       events,
-      times,
+      repetitions,
     ),
   );
 console.log(JSON.stringify(results));

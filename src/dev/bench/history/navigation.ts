@@ -5,7 +5,7 @@
 import { EventMark } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { SimulationCall, SimulationRequest, MoveApi } from '../../../workers/simulation/protocol.ts';
-import { frameOf, BENCH_VIEWPORT } from './requests.ts';
+import { unwrapFrame, BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 
 export interface LatencyPercentiles {
@@ -37,22 +37,21 @@ export async function measureNavigation(
   events: number,
   repetitions: number,
 ): Promise<NavigationTimes> {
-  frameOf(await request({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 }));
+  unwrapFrame(await request({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 }));
   const advanceRequest = {
     type: 'advance',
     to: RUN_DURATION,
     budgetMs: ADVANCE_BUDGET_MS,
-    // Don't stop when a message other than a heartbeat is sent.
-    stopOnKey: false,
+    stopOnNonRoutineMessage: false,
     view: BENCH_VIEWPORT,
   } as const;
-  let frame = frameOf(await request(advanceRequest));
-  while (frame.end.events < events) frame = frameOf(await request(advanceRequest));
+  let frame = unwrapFrame(await request(advanceRequest));
+  while (frame.end.events < events) frame = unwrapFrame(await request(advanceRequest));
   const { end } = frame;
   const random = createBenchRandom();
 
   const navigate = async (move: SimulationRequest<keyof MoveApi>) => {
-    frame = frameOf(await request(move));
+    frame = unwrapFrame(await request(move));
   };
   const seekRandomly = () =>
     navigate({ type: 'seek', to: { kind: 'after', event: random(end.events - 1) }, view: BENCH_VIEWPORT });
@@ -61,14 +60,14 @@ export async function measureNavigation(
     const at = nearbyTime < 0 || nearbyTime > end.now ? random(end.now) : nearbyTime;
     return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
-  // Searches backward for a role change. `begins` starts a new search instead of continuing an earlier one.
+  // Searches backward for a role change.
   const find = () =>
     navigate({
       type: 'findEvent',
-      goal: { kind: 'marks', marks: EventMark.role },
+      goal: { kind: 'marks', marks: EventMark.roleChange },
       direction: -1,
-      begins: true,
-      until: end.now,
+      isFirstSlice: true,
+      giveUpAt: end.now,
       budgetMs: 1000,
       view: BENCH_VIEWPORT,
     });

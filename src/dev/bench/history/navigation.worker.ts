@@ -5,13 +5,13 @@ import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';
 
 self.onmessage = async () => {
   const results: NavigationTimes[] = [];
-  for (const { servers, events, times } of NAVIGATION_WORKLOADS)
+  for (const { servers, events, repetitions } of NAVIGATION_WORKLOADS)
     results.push(
       await measureNavigation(
         createSimulationService(() => performance.now()),
         servers,
         events,
-        times,
+        repetitions,
       ),
     );
   self.postMessage(results);

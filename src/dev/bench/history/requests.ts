@@ -5,13 +5,19 @@ import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 /**
  * The viewport of the page at 1440x900. It shows the end of the logs, all messages, and S1 in the inspector.
  */
-export const BENCH_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
+export const BENCH_VIEWPORT: FrameViewport = {
+  logEnd: 0,
+  logColumns: 40,
+  messageFilterServer: 0,
+  inspectedServer: 1,
+  maxMessages: 100,
+};
 
 /** Far more time than any request takes. */
 export const UNLIMITED_BUDGET_MS = 1e9;
 
 /** Throws if the request failed or the worker crashed. */
-export function frameOf(reply: SimulationReply<Frame> | null): Frame {
+export function unwrapFrame(reply: SimulationReply<Frame> | null): Frame {
   if (!reply?.ok) throw new Error(reply === null ? 'The worker crashed.' : JSON.stringify(reply.error));
   return reply.value;
 }

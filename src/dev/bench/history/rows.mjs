@@ -17,20 +17,20 @@ export function navigationRows(results, where) {
     /** @param {import('./navigation.ts').LatencyPercentiles} times */
     const withTarget = (times) => ({
       value: formatPercentiles(times),
-      bound: servers === 5 ? 'p50 <= 1, p95 <= 5' : 'p95 <= 10',
-      met: times.p50 <= p50 && times.p95 <= p95,
+      target: servers === 5 ? 'p50 <= 1, p95 <= 5' : 'p95 <= 10',
+      isTargetMet: times.p50 <= p50 && times.p95 <= p95,
     });
     const prefix = `${servers} servers, ${(events / 1e6).toFixed(1)} M events, ${where}`;
     return [
-      { figure: `${prefix}, random seek`, ...withTarget(seek) },
-      { figure: `${prefix}, timeline drag`, ...withTarget(drag) },
-      { figure: `${prefix}, step back`, ...withTarget(stepBack) },
-      { figure: `${prefix}, find the previous role change`, value: formatPercentiles(find) },
+      { metric: `${prefix}, random seek`, ...withTarget(seek) },
+      { metric: `${prefix}, timeline drag`, ...withTarget(drag) },
+      { metric: `${prefix}, step back`, ...withTarget(stepBack) },
+      { metric: `${prefix}, find the previous role change`, value: formatPercentiles(find) },
       {
-        figure: `${prefix}, timeline of the whole run`,
+        metric: `${prefix}, timeline of the whole run`,
         value: formatPercentiles(timeline),
-        bound: 'p50 <= 5',
-        met: timeline.p50 <= 5,
+        target: 'p50 <= 5',
+        isTargetMet: timeline.p50 <= 5,
       },
     ];
   });
@@ -42,50 +42,50 @@ export function navigationRows(results, where) {
  * @returns {import('../harness/row.d.ts').BenchRow}
  */
 export function heapRow(hours, bytes) {
-  const figure = `5 servers, heap size after ${hours} simulated hours with faults and 10 writes per second`;
-  return { figure, value: megabytes(bytes), bound: '<= 250 MB', met: bytes <= 250e6 };
+  const metric = `5 servers, heap size after ${hours} simulated hours with faults and 10 writes per second`;
+  return { metric, value: megabytes(bytes), target: '<= 250 MB', isTargetMet: bytes <= 250e6 };
 }
 
 /**
- * @param {{ recent: number, old: number }} memory bytes per event
+ * @param {{ bytesPerCachedEvent: number, bytesPerEvent: number }} memory
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function memoryRows({ recent: bytesPerCachedEvent, old: bytesPerEvent }) {
+export function memoryRows({ bytesPerCachedEvent, bytesPerEvent }) {
   return [
     {
-      figure: 'memory per cached event',
+      metric: 'memory per cached event',
       value: `${bytesPerCachedEvent.toFixed(0)} B`,
-      bound: '<= 700 B',
-      met: bytesPerCachedEvent <= 700,
+      target: '<= 700 B',
+      isTargetMet: bytesPerCachedEvent <= 700,
     },
     {
-      figure: 'memory per event, averaged over the run',
+      metric: 'memory per event, averaged over the run',
       value: `${bytesPerEvent.toFixed(1)} B`,
-      bound: '<= 48 B',
-      met: bytesPerEvent <= 48,
+      target: '<= 48 B',
+      isTargetMet: bytesPerEvent <= 48,
     },
   ];
 }
 
 /**
- * @param {{ hours: number, events: number, reached: import('./memory.ts').ReachabilityResult }} memory
+ * @param {{ hours: number, events: number, reachability: import('./memory.ts').ReachabilityResult }} memory
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function reachRows({ hours, events, reached: reachability }) {
+export function reachabilityRows({ hours, events, reachability }) {
   const prefix = `${(events / 1e6).toFixed(1)} M events in ${hours} hours`;
   const { missing, keyframes, mismatches } = reachability;
   return [
     {
-      figure: `${prefix}: seeks to ${reachability.events} random events`,
+      metric: `${prefix}: seeks to ${reachability.events} random events`,
       value: `${missing} not found`,
-      bound: '0',
-      met: missing === 0,
+      target: '0',
+      isTargetMet: missing === 0,
     },
     {
-      figure: `${prefix}: ${keyframes} revisited keyframes`,
+      metric: `${prefix}: ${keyframes} revisited keyframes`,
       value: `${mismatches} different`,
-      bound: '0',
-      met: mismatches === 0,
+      target: '0',
+      isTargetMet: mismatches === 0,
     },
   ];
 }
@@ -95,13 +95,13 @@ export function reachRows({ hours, events, reached: reachability }) {
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
 export function consistencyRows({ events, moves, compared, mismatches, branches }) {
-  const figure = `${(events / 1e6).toFixed(1)} M events, ${moves} moves, up to ${branches} branches, undo and redo`;
+  const metric = `${(events / 1e6).toFixed(1)} M events, ${moves} moves, up to ${branches} branches, undo and redo`;
   return [
     {
-      figure: `${figure}: revisited keyframes`,
+      metric: `${metric}: revisited keyframes`,
       value: `${mismatches} of ${compared} different`,
-      bound: '0',
-      met: mismatches === 0,
+      target: '0',
+      isTargetMet: mismatches === 0,
     },
   ];
 }

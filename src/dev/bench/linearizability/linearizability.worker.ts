@@ -15,7 +15,7 @@ type Workload = readonly [
   operations: number,
   clients: number,
   keys: number,
-  boundMs?: number,
+  targetMs?: number,
 ];
 
 const WORKLOADS: readonly Workload[] = [
@@ -27,7 +27,7 @@ const WORKLOADS: readonly Workload[] = [
   ['puts', 100_000, 20, 3],
 ];
 
-function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[] {
+function rowsOf([mix, operations, clients, keys, targetMs]: Workload): BenchRow[] {
   const correctHistory = generateHistory(
     { mix: OPERATION_MIXES[mix], operations, clients, keys, unansweredPercent: 2 },
     seededRandomInt(1),
@@ -43,13 +43,12 @@ function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[]
     const start = performance.now();
     const { kind } = checkHistory(history);
     const ms = performance.now() - start;
-    // `figure` names the metric, `bound` is its target, and `met` says whether it was reached.
     return {
-      figure: `${mix}, ${operations} operations by ${clients} clients, ${history === correctHistory ? 'correct' : 'one stale read'}`,
+      metric: `${mix}, ${operations} operations by ${clients} clients, ${history === correctHistory ? 'correct' : 'one stale read'}`,
       value: `${ms.toFixed(0)} ms, ${kind}`,
       reference: expected,
-      ...(boundMs !== undefined && { bound: `<= ${boundMs} ms` }),
-      met: kind === expected && ms <= (boundMs ?? Infinity),
+      ...(targetMs !== undefined && { target: `<= ${targetMs} ms` }),
+      isTargetMet: kind === expected && ms <= (targetMs ?? Infinity),
     };
   };
   return [row(correctHistory, 'linearizable'), row(staleReadHistory, 'notLinearizable')];

@@ -3,29 +3,24 @@ import { runInNode } from '../harness/node-runner.mjs';
 
 export const title = 'Model checker, Node';
 
-/** @param {import('./model-checker.node.ts').ModelCheckerTiming} timed */
+/** @param {import('./model-checker.node.ts').ModelCheckerTiming} timing */
 const formatTiming = ({ states, seconds }) =>
   `${states} states, ${seconds.toFixed(1)} s = ${Math.round(states / seconds / 1000)} k/s`;
 
 /**
- * @param {string} figure
- * @param {import('./model-checker.node.ts').ModelCheckerTiming} timed
+ * @param {string} metric
+ * @param {import('./model-checker.node.ts').ModelCheckerTiming} timing
  */
-const rateRow = (figure, timed) => ({
-  figure,
-  value: formatTiming(timed),
-  bound: '>= 100 k/s',
-  met: timed.states / timed.seconds >= 100_000,
+const rateRow = (metric, timing) => ({
+  metric,
+  value: formatTiming(timing),
+  target: '>= 100 k/s',
+  isTargetMet: timing.states / timing.seconds >= 100_000,
 });
 
 export async function measure() {
-  const {
-    real: smallModelTiming,
-    packed: referenceTiming,
-    five: fiveServerTiming,
-    complete: allChecksTiming,
-    peakBytes,
-  } = await runInNode('model-checker/model-checker');
+  const { smallModelTiming, referenceTiming, fiveServerTiming, allChecksTiming, peakBytes } =
+    await runInNode('model-checker/model-checker');
   return [
     {
       ...rateRow('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', smallModelTiming),
@@ -34,10 +29,10 @@ export async function measure() {
     rateRow('default 5-server cluster, search for a lost committed entry', fiveServerTiming),
     rateRow('3 servers, 3 terms, 2 entries, 2 messages in flight, all checks', allChecksTiming),
     {
-      figure: 'peak memory of the previous search',
+      metric: 'peak memory of the previous search',
       value: `${Math.round(peakBytes / 1e6)} MB`,
-      bound: '<= 1000 MB',
-      met: peakBytes <= 1e9,
+      target: '<= 1000 MB',
+      isTargetMet: peakBytes <= 1e9,
     },
   ];
 }

@@ -29,10 +29,10 @@ function timeSearch(countStates: () => number): ModelCheckerTiming {
 function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): number {
   const startResult = startModelCheck(world, query, bounds);
   if (!startResult.ok) throw new Error(startResult.problem);
-  const { states, result } = startResult.search.advance(Infinity);
+  const { stateCount, result } = startResult.search.advance(Infinity);
   if (result?.kind !== 'none')
     throw new Error(`Expected the search to find nothing, but its result is “${result?.kind}”.`);
-  return states;
+  return stateCount;
 }
 
 const allChecksTiming = timeSearch(() =>
@@ -43,28 +43,27 @@ const peakBytes = process.resourceUsage().maxRSS * 1024;
 const fiveServerTiming = timeSearch(() => {
   const world = createWorld(defaultRun(1));
   advanceTo(world, 1_000_000);
-  const query: ModelCheckQuery = { kind: 'committedLost' };
+  const query: ModelCheckQuery = { kind: 'committedEntryLost' };
   return statesOf(world, query, defaultBoundsFor(world, query));
 });
 
-// `flights` is the number of messages that may stay in flight between steps.
-const bounds = { term: 4, entries: 2, flights: 0 };
+const bounds = { term: 4, maxLogLength: 2, messagesInFlight: 0 };
 const smallModelTiming = timeSearch(() => {
   const exploration = new BreadthFirstSearch(
     new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)),
     {},
   );
   exploration.advance(Infinity);
-  return exploration.states;
+  return exploration.stateCount;
 });
 const referenceTiming = timeSearch(() => referenceStates(bounds).length);
 
 console.log(
   JSON.stringify({
-    real: smallModelTiming,
-    packed: referenceTiming,
-    five: fiveServerTiming,
-    complete: allChecksTiming,
+    smallModelTiming,
+    referenceTiming,
+    fiveServerTiming,
+    allChecksTiming,
     peakBytes,
   }),
 );

@@ -6,9 +6,9 @@ import { measureApp } from '../harness/browser-runner.mjs';
 export const title = 'Page, 1440x900, software rendering';
 
 const cases = [
-  { servers: 5, work: 4, bytes: 32_000 },
-  { servers: 25, work: 8, bytes: 40_000 },
-  { servers: 51, work: 12, bytes: 50_000 },
+  { servers: 5, maxWorkMs: 4, maxBytes: 32_000 },
+  { servers: 25, maxWorkMs: 8, maxBytes: 40_000 },
+  { servers: 51, maxWorkMs: 12, maxBytes: 50_000 },
 ];
 const SEEK_COUNT = 40;
 const VIEWPORT = { width: 1440, height: 900 };
@@ -16,40 +16,41 @@ const VIEWPORT = { width: 1440, height: 900 };
 export async function measure() {
   /** @type {import('../harness/row.d.ts').BenchRow[]} */
   const rows = [];
-  for (const { servers, work, bytes } of cases) {
+  for (const { servers, maxWorkMs, maxBytes } of cases) {
     for (const speed of [1, 100]) {
       const name = `${servers} servers, ${speed}x`;
       const result = await measureApp(name, VIEWPORT, (page, url) => measurePlayback(page, url, servers, speed));
       const droppedPercent = (100 * result.dropped) / (result.frames + result.dropped);
       rows.push(
         {
-          figure: `${name}, frame p95`,
+          metric: `${name}, frame p95`,
           value: `${result.p95.toFixed(1)} ms`,
-          bound: '<= 17.5 ms',
-          met: result.p95 <= 17.5,
+          target: '<= 17.5 ms',
+          isTargetMet: result.p95 <= 17.5,
         },
         {
-          figure: `${name}, dropped frames`,
+          metric: `${name}, dropped frames`,
           value: `${droppedPercent.toFixed(1)}%`,
-          bound: '<= 2%',
-          met: droppedPercent <= 2,
+          target: '<= 2%',
+          isTargetMet: droppedPercent <= 2,
         },
         {
-          figure: `${name}, main-thread work per frame`,
-          value: `${result.work.toFixed(2)} ms`,
-          bound: `<= ${work} ms`,
-          met: result.work <= work,
+          metric: `${name}, main-thread work per frame`,
+          value: `${result.workMsPerFrame.toFixed(2)} ms`,
+          target: `<= ${maxWorkMs} ms`,
+          isTargetMet: result.workMsPerFrame <= maxWorkMs,
         },
         {
-          figure: `${name}, worker messages per frame, largest message`,
+          metric: `${name}, worker messages per frame, largest message`,
           value: `${(result.messages / result.animationFrames).toFixed(2)}, ${(result.largest / 1000).toFixed(1)} kB`,
-          bound: `<= 1, ${bytes / 1000} kB`,
-          met: result.messages <= result.animationFrames + 1 && result.largest <= bytes,
+          target: `<= 1, ${maxBytes / 1000} kB`,
+          isTargetMet: result.messages <= result.animationFrames + 1 && result.largest <= maxBytes,
         },
       );
     }
   }
-  for (const { servers, work } of cases) rows.push(await seekRow(servers), ...(await spaceTimeRows(servers, work)));
+  for (const { servers, maxWorkMs } of cases)
+    rows.push(await seekRow(servers), ...(await spaceTimeRows(servers, maxWorkMs)));
   return rows;
 }
 
@@ -79,24 +80,24 @@ async function seekRow(servers) {
   });
   const p95Delay = frameDelays[Math.floor(frameDelays.length * 0.95)] ?? Infinity;
   return {
-    figure: `${servers} servers, delay from a timeline click to the update, p50 and p95`,
+    metric: `${servers} servers, delay from a timeline click to the update, p50 and p95`,
     value: `${frameDelays[frameDelays.length >> 1]} and ${p95Delay} frames`,
-    bound: '<= 2 frames',
-    met: p95Delay <= 2,
+    target: '<= 2 frames',
+    isTargetMet: p95Delay <= 2,
   };
 }
 
 /**
  * Measures frame times while the space-time diagram is playing.
  * @param {number} servers
- * @param {number} work the target for main-thread work per frame, in milliseconds
+ * @param {number} maxWorkMs the target for main-thread work per frame, in milliseconds
  */
-async function spaceTimeRows(servers, work) {
+async function spaceTimeRows(servers, maxWorkMs) {
   /** @type {import('../harness/row.d.ts').BenchRow[]} */
   const rows = [];
   for (const speed of [1, 100]) {
     const name = `${servers} servers, ${speed}x, space-time`;
-    const { p95, perFrame: workMsPerFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
+    const { p95, workMsPerFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
       await startPlaying(page, url, servers, speed);
       await page.keyboard.press('e');
       await page
@@ -105,13 +106,13 @@ async function spaceTimeRows(servers, work) {
         .waitFor();
       await page.waitForTimeout(WARM_UP_MS);
       const { frames, seconds } = await recordFrameTimes(page);
-      return { p95: p95FrameTime(frames), perFrame: (seconds * 1000) / frames.length };
+      return { p95: p95FrameTime(frames), workMsPerFrame: (seconds * 1000) / frames.length };
     });
     rows.push({
-      figure: `${name}: frame p95, main-thread work per frame`,
+      metric: `${name}: frame p95, main-thread work per frame`,
       value: `${p95.toFixed(1)} ms, ${workMsPerFrame.toFixed(2)} ms`,
-      bound: `<= 17.5 ms, ${work} ms`,
-      met: p95 <= 17.5 && workMsPerFrame <= work,
+      target: `<= 17.5 ms, ${maxWorkMs} ms`,
+      isTargetMet: p95 <= 17.5 && workMsPerFrame <= maxWorkMs,
     });
   }
   return rows;
@@ -135,7 +136,7 @@ async function measurePlayback(page, url, servers, speed) {
     frames: frames.length,
     p95: p95FrameTime(frames),
     dropped: countDroppedFrames(frames),
-    work: (seconds * 1000) / frames.length,
+    workMsPerFrame: (seconds * 1000) / frames.length,
     messages: messageStats.messages,
     animationFrames: messageStats.animationFrames,
     largest: messageStats.largest,
@@ -190,7 +191,7 @@ function installMessageCounter() {
       super(url, options);
       this.addEventListener('message', (event) => {
         if (!isMeasuring) return;
-        if (event.data.reply.value?.keyframe !== undefined) count++;
+        if (event.data.reply.value?.isFullState !== undefined) count++;
         largest = Math.max(largest, sizeOf(event.data));
       });
     }

@@ -25,10 +25,10 @@ export async function measure() {
     );
     const droppedPercent = (100 * countDroppedFrames(frames)) / (frames.length + countDroppedFrames(frames));
     rows.push({
-      figure: `5 servers, ${speed === 'follow' ? 'Auto' : `${speed}x`}, dropped frames; frame p95, main-thread work per frame`,
+      metric: `5 servers, ${speed === 'follow' ? 'Auto' : `${speed}x`}, dropped frames; frame p95, main-thread work per frame`,
       value: `${droppedPercent.toFixed(1)}%; ${p95FrameTime(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
-      bound: `<= ${MAX_DROPPED_PERCENT}%`,
-      met: droppedPercent <= MAX_DROPPED_PERCENT,
+      target: `<= ${MAX_DROPPED_PERCENT}%`,
+      isTargetMet: droppedPercent <= MAX_DROPPED_PERCENT,
     });
   }
   return rows;

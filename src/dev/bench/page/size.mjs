@@ -1,7 +1,7 @@
 // Measures the first download: the compressed size of all files that are requested before the cluster appears.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { root } from '../../setup/install.mjs';
+import { repositoryRoot } from '../../setup/install.mjs';
 import { measureApp } from '../harness/browser-runner.mjs';
 
 export const title = 'First download, compressed size';
@@ -16,19 +16,19 @@ export async function measure() {
   });
   const sizes = { code: 0, fonts: 0 };
   for (const file of files) {
-    const bytes = readFileSync(`${root}/dist/${file}`);
+    const bytes = readFileSync(`${repositoryRoot}/dist/${file}`);
     if (file.endsWith('.woff2')) sizes.fonts += bytes.length;
     else if (/\.(js|css)$/.test(file)) sizes.code += gzipSync(bytes, { level: 9 }).length;
   }
   const kilobytes = (/** @type {number} */ bytes) => `${(bytes / 1000).toFixed(1)} kB`;
   return [
     {
-      figure: 'JavaScript, worker and CSS (gzip)',
+      metric: 'JavaScript, worker and CSS (gzip)',
       value: kilobytes(sizes.code),
-      bound: '<= 300 kB',
-      met: sizes.code <= 300_000,
+      target: '<= 300 kB',
+      isTargetMet: sizes.code <= 300_000,
     },
-    { figure: 'fonts', value: kilobytes(sizes.fonts), bound: '<= 60 kB', met: sizes.fonts <= 60_000 },
+    { metric: 'fonts', value: kilobytes(sizes.fonts), target: '<= 60 kB', isTargetMet: sizes.fonts <= 60_000 },
   ];
 }
 

@@ -8,60 +8,60 @@ const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 export const encodeSmallNumber = (number: number): string => DIGITS[number] ?? `~${number},`;
 
 export interface CommandTextReader {
-  atEnd(): boolean;
+  isAtEnd(): boolean;
   /**
    * Reads the next character. Like the methods below, it throws `InvalidLinkError` if the input is malformed or ends
    * early.
    */
-  character(): string;
+  readCharacter(): string;
   /** Consumes the next character if it matches, and returns whether it did. */
-  skip(character: string): boolean;
+  skipIf(character: string): boolean;
   /** Reads a sequence of decimal digits. Returns 0 if there are none. */
-  digits(): number;
+  readDigits(): number;
   /** Reads an optionally negative integer that ends with a comma. */
-  number(): number;
+  readInteger(): number;
   /** Reads a number written by `encodeSmallNumber`. */
-  smallNumber(): number;
-  text(length: number): string;
+  readSmallNumber(): number;
+  readText(length: number): string;
 }
 
 export function createCommandTextReader(source: string): CommandTextReader {
   let offset = 0;
-  const character = (): string => {
+  const readCharacter = (): string => {
     if (offset >= source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return source[offset++]!;
   };
-  const skip = (expectedCharacter: string): boolean => {
+  const skipIf = (expectedCharacter: string): boolean => {
     const isMatch = source[offset] === expectedCharacter;
     if (isMatch) offset++;
     return isMatch;
   };
-  const digits = (): number => {
+  const readDigits = (): number => {
     const start = offset;
     while (source[offset]! >= '0' && source[offset]! <= '9') offset++;
     const number = Number(source.slice(start, offset));
     if (!Number.isSafeInteger(number)) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return number;
   };
-  const number = (): number => {
-    const sign = skip('-') ? -1 : 1;
-    const value = sign * digits();
-    if (!skip(',')) throw new InvalidLinkError(linkMessages.commandsUnreadable);
+  const readInteger = (): number => {
+    const sign = skipIf('-') ? -1 : 1;
+    const value = sign * readDigits();
+    if (!skipIf(',')) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return value;
   };
   return {
-    atEnd: () => offset >= source.length,
-    character,
-    skip,
-    digits,
-    number,
-    smallNumber() {
-      const digit = character();
-      const value = digit === '~' ? number() : DIGITS.indexOf(digit);
+    isAtEnd: () => offset >= source.length,
+    readCharacter,
+    skipIf,
+    readDigits,
+    readInteger,
+    readSmallNumber() {
+      const digit = readCharacter();
+      const value = digit === '~' ? readInteger() : DIGITS.indexOf(digit);
       if (digit !== '~' && value < 0) throw new InvalidLinkError(linkMessages.commandsUnreadable);
       return value;
     },
-    text(length) {
+    readText(length) {
       offset += length;
       if (length < 0 || offset > source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
       return source.slice(offset - length, offset);

@@ -27,7 +27,7 @@ export function encodeCommands(commands: readonly RunCommand[], baseTime: number
   const texts = commands.map((command) => {
     const timeDelta = command.at - at;
     const position = timeDelta === 0 ? command.after - after - 1 : command.after;
-    const layout = layoutOf(command, layouts);
+    const layout = shortestLayoutFor(command, layouts);
     const args = paramsOf(layout).map(({ name, type }) => {
       const value = command.args[name]!;
       if (type !== 'message') return encodeArgument(type, value);
@@ -37,7 +37,7 @@ export function encodeCommands(commands: readonly RunCommand[], baseTime: number
       return encodeArgument('integer', delta);
     });
     ({ at, after } = command);
-    return `${timeDelta || ''}${formatCommandPosition(position)}${codeOf(layout, layouts)}${args.join('')}`;
+    return `${timeDelta || ''}${formatCommandPosition(position)}${encodeLayout(layout, layouts)}${args.join('')}`;
   });
   return texts.join('');
 }
@@ -48,15 +48,15 @@ export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND
   const reader = createCommandTextReader(raw);
   const commands: RunCommand[] = [];
   let [at, after, previousMessageId] = [baseTime, -1, 0];
-  while (!reader.atEnd()) {
-    const timeDelta = reader.digits();
+  while (!reader.isAtEnd()) {
+    const timeDelta = reader.readDigits();
     const position = readCommandPosition(reader);
     after = timeDelta === 0 ? after + position + 1 : position;
     at += timeDelta;
     const layout = readLayout(reader, layouts);
     const args: Record<string, unknown> = { ...OMITTED_ARGS[layout[0]] };
     for (const { name, type } of paramsOf(layout)) {
-      if (type === 'message') previousMessageId += reader.number();
+      if (type === 'message') previousMessageId += reader.readInteger();
       args[name] = type === 'message' ? previousMessageId : readArgument(type, reader);
     }
     commands.push({ at, after, name: layout[0], args: args as RunCommand['args'] });
@@ -70,12 +70,12 @@ const formatCommandPosition = (position: number): string =>
   position === 0 ? '' : position === 1 ? '.' : `:${encodeSmallNumber(position)}`;
 
 function readCommandPosition(reader: CommandTextReader): number {
-  if (reader.skip('.')) return 1;
-  return reader.skip(':') ? reader.smallNumber() : 0;
+  if (reader.skipIf('.')) return 1;
+  return reader.skipIf(':') ? reader.readSmallNumber() : 0;
 }
 
 /** Returns the shortest layout that can represent all of the command's arguments. */
-function layoutOf({ name, args }: RunCommand, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
+function shortestLayoutFor({ name, args }: RunCommand, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
   const omittedArgs = OMITTED_ARGS[name] ?? {};
   const candidates = layouts.filter(
     ([layoutCommand, ...params]) =>
@@ -95,16 +95,16 @@ const fullLayout = (name: CommandName): CommandLayout => [
 ];
 const NAMED_COMMAND_PREFIX = '!';
 
-function codeOf(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
+function encodeLayout(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
   const letter = COMMAND_LETTERS[layouts.indexOf(layout)];
   return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(layout[0])}`;
 }
 
 function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
-  const code = reader.character();
+  const code = reader.readCharacter();
   const layout =
     code === NAMED_COMMAND_PREFIX
-      ? layoutNamed(reader.text(reader.smallNumber()))
+      ? layoutNamed(reader.readText(reader.readSmallNumber()))
       : layouts[COMMAND_LETTERS.indexOf(code)];
   if (layout === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return layout;
@@ -155,19 +155,19 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
     case 'server':
     case 'target':
     case 'client':
-      return reader.smallNumber();
+      return reader.readSmallNumber();
     case 'message':
     case 'duration':
     case 'integer':
-      return reader.number();
+      return reader.readInteger();
     case 'choice':
-      return reader.skip("'") ? reader.text(reader.smallNumber()) : keywordOf(reader.smallNumber());
+      return reader.skipIf("'") ? reader.readText(reader.readSmallNumber()) : keywordOf(reader.readSmallNumber());
     case 'text':
-      return reader.text(reader.smallNumber());
+      return reader.readText(reader.readSmallNumber());
     case 'servers':
-      return readSides(reader).flat();
+      return readServerGroups(reader).flat();
     case 'sides':
-      return readSides(reader);
+      return readServerGroups(reader);
   }
 }
 
@@ -177,11 +177,11 @@ function keywordOf(code: number): string {
   return word;
 }
 
-function readSides(reader: CommandTextReader): number[][] {
+function readServerGroups(reader: CommandTextReader): number[][] {
   const sides: number[][] = [[]];
-  while (!reader.skip(',')) {
-    if (reader.skip('/')) sides.push([]);
-    else sides.at(-1)!.push(reader.smallNumber());
+  while (!reader.skipIf(',')) {
+    if (reader.skipIf('/')) sides.push([]);
+    else sides.at(-1)!.push(reader.readSmallNumber());
   }
   return sides;
 }

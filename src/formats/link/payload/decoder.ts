@@ -31,7 +31,7 @@ export function decodePayload(text: string): SharedRun {
   const [events, now, extraEvents, extraTime] = isList(field(8)) ? (field(8) as unknown[]).map(requireInteger) : [];
   const moment = requireMoment(events ?? 0, now ?? 0);
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
-  if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.endsTooEarly);
+  if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.timeAfterEnd);
   const branches = field(11) === 0 ? null : readBranches(field(11), run);
   // `branches.shown` is the id of the current branch.
   const shownRun =
@@ -41,7 +41,7 @@ export function decodePayload(text: string): SharedRun {
     branches,
     moment,
     end,
-    look: decodeViewState(field(9)),
+    viewState: decodeViewState(field(9)),
     title: field(10) === 0 ? '' : cleanTitle(field(10)),
     ...(field(12) !== 0 && { story: decodeStory(field(12)) }),
   };
@@ -52,7 +52,7 @@ function readRun(field: (position: number) => unknown): Run {
   const options = decodeDiff(field(4) || [], BASE_OPTIONS);
   const settings = decodeDiff(field(5) || [], BASE_SETTINGS);
   const commands = field(7) === 0 ? [] : decodeCommands(field(7), 0);
-  const initialServers = field(6) === 0 ? {} : { initial: readInitial(field(6)) };
+  const initialServers = field(6) === 0 ? {} : { initial: readInitialServers(field(6)) };
   const run = requireRun({
     simulatorVersion: Math.min(requireInteger(field(0)), SIMULATOR_VERSION),
     seed: field(1),
@@ -66,7 +66,7 @@ function readRun(field: (position: number) => unknown): Run {
   return run;
 }
 
-function readInitial(raw: unknown): unknown {
+function readInitialServers(raw: unknown): unknown {
   if (!isList(raw) || !raw.every(isList)) throw new InvalidLinkError(linkMessages.invalidRun);
   return raw.map(([id, currentTerm, votedFor, ...log]) => ({ id, currentTerm, votedFor, log }));
 }
@@ -76,7 +76,10 @@ function readBranches(raw: unknown, run: Run): StoredBranches {
   if (!isList(raw) || raw.length - 2 > MAX_BRANCHES)
     throw new InvalidLinkError(linkMessages.tooManyBranches(MAX_BRANCHES));
   const [shownId, nextId, ...list] = raw;
-  const { kept: branches, problems } = parseBranches({ shown: shownId, next: nextId, list: list.map(readBranch) }, run);
+  const { validBranches: branches, problems } = parseBranches(
+    { shown: shownId, next: nextId, list: list.map(readBranch) },
+    run,
+  );
   const [problem] = problems;
   if (branches === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.invalidRun);
   return branches;

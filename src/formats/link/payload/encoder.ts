@@ -16,20 +16,20 @@ import type { SharedRun } from '../types.ts';
  * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
  * state, title, branches, story. An empty field is 0, and trailing zeros are omitted.
  */
-export function encodePayload({ run, branches, moment, end, look: viewState, title, story }: SharedRun): string {
+export function encodePayload({ run, branches, moment, end, viewState, title, story }: SharedRun): string {
   const { servers, dials: settings, ...options } = run.options;
   const fields: unknown[] = [
     run.simulatorVersion,
     run.seed,
     servers,
     run.clock === 'manual' ? 1 : 0,
-    orZero(encodeDiff(options, BASE_OPTIONS)),
-    orZero(encodeDiff(settings, BASE_SETTINGS)),
-    orZero(initialServers(run)),
+    zeroIfEmpty(encodeDiff(options, BASE_OPTIONS)),
+    zeroIfEmpty(encodeDiff(settings, BASE_SETTINGS)),
+    zeroIfEmpty(encodeInitialServers(run)),
     // If there are branches, the commands are stored with them instead.
     (branches === null && encodeCommands(run.commands, 0)) || 0,
     [moment.events, moment.now, end.events - moment.events, end.now - moment.now],
-    orZero(encodeViewState(viewState)),
+    zeroIfEmpty(encodeViewState(viewState)),
     cleanTitle(title) || 0,
     branches === null ? 0 : encodeBranches(branches),
     story === undefined ? 0 : encodeStory(story),
@@ -38,9 +38,9 @@ export function encodePayload({ run, branches, moment, end, look: viewState, tit
   return JSON.stringify(fields);
 }
 
-const orZero = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
+const zeroIfEmpty = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
 
-const initialServers = ({ initial = [] }: Run) =>
+const encodeInitialServers = ({ initial = [] }: Run) =>
   initial.map(({ id, currentTerm, votedFor, log }) => [id, currentTerm, votedFor, ...log]);
 
 const encodeBranches = ({ shown: shownId, next: nextId, list }: StoredBranches) => [

@@ -3,9 +3,9 @@ import { fromBase64url } from './base64url.ts';
 import { readLink, writeRunLink } from '../index.ts';
 import { MAX_INFLATED_BYTES } from './deflate.ts';
 import { wrapPayload, wrapBytes } from './envelope.ts';
-import { randomSession, toSharedRun } from '../testing/random-sessions.ts';
+import { randomUserHistory, toSharedRun } from '../testing/random-sessions.ts';
 
-const SHARED_RUN = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
+const SHARED_RUN = toSharedRun(randomUserHistory(3, 30), { view: 'logs' }, 'A title');
 const LINK = await writeRunLink(SHARED_RUN);
 
 async function problemOf(hash: string): Promise<string> {
@@ -29,7 +29,7 @@ describe('a run link still opens after an email or chat app has altered it', () 
     ['as a whole URL', `http://127.0.0.1:5173/${LINK}`],
     ['without its #', LINK.slice(1)],
   ])('%s', async (_, hash) => {
-    expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED_RUN });
+    expect(await readLink(hash)).toEqual({ kind: 'run', sharedRun: SHARED_RUN });
   });
 });
 
@@ -54,7 +54,7 @@ describe('an older link that ends with `_` and contains `--`', () => {
     ['with non-breaking hyphens', olderLink.replaceAll('-', '\u2011')],
     ['with an en dash and without its last character', olderLink.replace('--', '–').slice(0, -1)],
   ])('opens %s', async (_, hash) => {
-    expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
+    expect(await readLink(hash)).toMatchObject({ kind: 'run', sharedRun: { title: 'One vote' } });
   });
 
   test('is reported as truncated if two characters are missing', async () => {
@@ -149,9 +149,8 @@ test('drops an invalid view state, and shortens the title to one line', async ()
   const viewState = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
   const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], viewState, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
   const parsed = await readLink(await wrapPayload(text));
-  // `look` is the view state.
-  expect(parsed).toMatchObject({ kind: 'run', shared: { look: {} } });
-  const { title } = (parsed as Extract<typeof parsed, { kind: 'run' }>).shared;
+  expect(parsed).toMatchObject({ kind: 'run', sharedRun: { viewState: {} } });
+  const { title } = (parsed as Extract<typeof parsed, { kind: 'run' }>).sharedRun;
   // Markup in a title is kept as plain text, so the UI must never render a title as HTML.
   expect(title).toBe(`<b> ${'x'.repeat(76)}`);
 });

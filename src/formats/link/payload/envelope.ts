@@ -32,11 +32,11 @@ export function wrapBytes(bytes: Uint8Array): string {
 
 /** `text` is the part of the link after the version digit. Any text after the payload is ignored. */
 export async function unwrapPayload(text: string): Promise<{ text: string } | { problem: string }> {
-  const results = repairCandidates(text).map(bodyOf);
+  const results = repairCandidates(text).map(extractVerifiedBody);
   const bestResult = results.find((result) => 'body' in result) ?? results[0]!;
   if ('problem' in bestResult) return bestResult;
   const inflated = await inflate(fromBase64url(bestResult.body));
-  if (inflated === 'tooLarge') return { problem: linkMessages.tooLarge };
+  if (inflated === 'tooLarge') return { problem: linkMessages.payloadTooLarge };
   // The checksum matched, so the payload was already invalid when the link was created.
   return inflated === 'damaged' ? { problem: linkMessages.cannotOpen(linkMessages.invalidRun) } : inflated;
 }
@@ -55,7 +55,7 @@ function repairCandidates(text: string): readonly string[] {
   });
 }
 
-function bodyOf(receivedText: string): { body: string } | { problem: string } {
+function extractVerifiedBody(receivedText: string): { body: string } | { problem: string } {
   const length = receivedText.slice(0, 4);
   const expectedLength = decodeUint24(length) - PREFIX_LENGTH;
   if (receivedText.length < expectedLength && expectedLength > MAX_URL_LENGTH)

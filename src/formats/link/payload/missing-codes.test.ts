@@ -4,8 +4,8 @@ import { decodeCommands, encodeCommands } from './commands.ts';
 import { type CommandLayout, COMMAND_LAYOUTS } from './codes.ts';
 
 // Pretend that these two commands were added later and have no letter.
-const isNew = ([command]: CommandLayout): boolean => command === 'delay' || command === 'partition';
-const layouts = COMMAND_LAYOUTS.map((layout): CommandLayout => (isNew(layout) ? ['healAll'] : layout));
+const hasNoLetter = ([command]: CommandLayout): boolean => command === 'delay' || command === 'partition';
+const layouts = COMMAND_LAYOUTS.map((layout): CommandLayout => (hasNoLetter(layout) ? ['healAll'] : layout));
 
 test('a command without a letter is encoded by name, with all of its arguments', () => {
   // `at` is a command's time in microseconds, and `after` counts the earlier events at that time.

@@ -48,7 +48,7 @@ function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   });
   if (moment === null) throw new InvalidLinkError(linkMessages.invalidTime);
   if (questionText === undefined) return { moment, note: requireText(note), question: null };
-  if (answers.length < 2) throw new InvalidLinkError(linkMessages.answersMissing);
+  if (answers.length < 2) throw new InvalidLinkError(linkMessages.tooFewAnswers);
   const question = {
     text: requireText(questionText),
     answers: answers.map(decodeAnswer),

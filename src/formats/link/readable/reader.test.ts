@@ -83,20 +83,19 @@ describe('a lesson link', () => {
   });
 });
 
-// `place` is the position: the time `at` in microseconds, and the number of events `taken` at that time. `look` is the
-// view state.
+// A position has the time `at` in microseconds, and the number of events `taken` at exactly that time.
 describe('a scenario link', () => {
   test('contains the scenario name, and the position and view state as parameters', async () => {
     expect(writeScenarioLink('figure-8', null, {})).toBe('#figure-8');
-    const viewState = { view: 'space-time', tab: 'rules', selection: 'S3', as: 2, rule: 'CM-1' } as const;
+    const viewState = { view: 'space-time', tab: 'rules', selection: 'S3', viewAsServer: 2, rule: 'CM-1' } as const;
     expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, viewState)).toBe(
       '#figure-8?at=1.288.2&view=space-time&tab=rules&select=S3&as=2&rule=CM-1',
     );
     expect(await readLink('#figure-8?view=logs')).toEqual({
       kind: 'scenario',
       name: 'figure-8',
-      place: null,
-      look: { view: 'logs' },
+      position: null,
+      viewState: { view: 'logs' },
     });
   });
 
@@ -109,7 +108,7 @@ describe('a scenario link', () => {
   ])('parses at=%s', async (text, at, eventCount) => {
     expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({
       name: 'split-vote',
-      place: { at, taken: eventCount },
+      position: { at, taken: eventCount },
     });
   });
 
@@ -124,8 +123,8 @@ describe('a scenario link', () => {
         expect(await readLink(hash)).toEqual({
           kind: 'scenario',
           name: 'read-only-2',
-          place: { at, taken: eventCount },
-          look: viewState,
+          position: { at, taken: eventCount },
+          viewState,
         });
       }),
     );
@@ -159,7 +158,7 @@ describe('a readable link still opens after an email or chat app has altered it'
     ['with non-breaking spaces', LINK.replaceAll(/([?:])/g, '\u00a0$1')],
   ])('%s', async (_, hash) => {
     expect(await readLink(hash)).toEqual(await readLink(LINK));
-    expect(await readLink(hash)).toMatchObject({ kind: 'scenario', place: { at: 1_288_000, taken: 2 } });
+    expect(await readLink(hash)).toMatchObject({ kind: 'scenario', position: { at: 1_288_000, taken: 2 } });
   });
 });
 
@@ -198,8 +197,8 @@ test.each([
   ['#cluster?seed=7\u00a012', { kind: 'cluster', seed: 7 }],
   ['#cluster?servers=3 5', { kind: 'cluster', servers: 3 }],
   ['#cluster?seed=7 & servers=9 5', { kind: 'cluster', seed: 7, servers: 9 }],
-  ['#figure-8?at=0.05 3', { kind: 'scenario', name: 'figure-8', place: { at: 50_000, taken: 0 }, look: {} }],
-  ['#figure-8 3', { kind: 'scenario', name: 'figure-8', place: null, look: {} }],
+  ['#figure-8?at=0.05 3', { kind: 'scenario', name: 'figure-8', position: { at: 50_000, taken: 0 }, viewState: {} }],
+  ['#figure-8 3', { kind: 'scenario', name: 'figure-8', position: null, viewState: {} }],
 ])('a space ends the link, so later digits are not appended to a number: %s', async (hash, expected) => {
   expect(await readLink(hash)).toEqual(expected);
 });

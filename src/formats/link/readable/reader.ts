@@ -12,11 +12,11 @@ import { linkMessages } from '../messages.ts';
 import { CLUSTER_PATH, EXPERIMENT_PATH, GAME_PATH, LESSONS_PATH } from './writer.ts';
 
 /** Captures the lesson id and the optional step id. */
-const LESSON = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
-const BOUNDS = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
+const LESSON_PATH_PATTERN = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
+const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
 
-const CLUSTER_PARAMETERS = [...Object.keys(BOUNDS), 'options'];
-const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.name)];
+const CLUSTER_PARAMETERS = [...Object.keys(CLUSTER_PARAMETER_RANGES), 'options'];
+const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.parameterName)];
 /**
  * Cluster fields of scenario files. They are rejected instead of ignored, because ignoring them would open a different
  * cluster than the author intended.
@@ -37,7 +37,7 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   if (name === LESSONS_PATH) return { kind: 'lessons' };
   if (name === GAME_PATH) return { kind: 'game' };
   if (name === EXPERIMENT_PATH) return { kind: 'experiment' };
-  const [, lesson, step = ''] = LESSON.exec(name) ?? [];
+  const [, lesson, step = ''] = LESSON_PATH_PATTERN.exec(name) ?? [];
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
   if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unrecognized(shorten(text)) };
@@ -71,7 +71,7 @@ function readCluster(params: ReadonlyMap<string, string>): ParsedLink | { proble
   for (const name of ['seed', 'servers'] as const) {
     const text = params.get(name);
     if (text === undefined) continue;
-    const [low, high] = BOUNDS[name];
+    const [low, high] = CLUSTER_PARAMETER_RANGES[name];
     // `Number` by itself would accept '', ' 5' and '1e3'.
     const number = /^\d{1,10}$/.test(text) ? Number(text) : -1;
     if (number < low || number > high) return { problem: linkMessages.badNumber(name, low, high, shorten(text)) };
@@ -91,16 +91,15 @@ function readScenario(name: string, params: ReadonlyMap<string, string>): Parsed
   if (at !== undefined && position === null)
     return { problem: linkMessages.badValue('at', linkMessages.timeFormat, shorten(at)) };
   const viewState: Record<string, unknown> = {};
-  for (const { key, name: parameter } of VIEW_STATE_FIELDS) {
-    const { allowed, defaults = [], read } = VIEW_STATE_READERS[key];
+  for (const { key, parameterName: parameter } of VIEW_STATE_FIELDS) {
+    const { allowedValuesText, defaultValues = [], read } = VIEW_STATE_READERS[key];
     const text = params.get(parameter);
-    if (text === undefined || defaults.includes(text.toLowerCase())) continue;
+    if (text === undefined || defaultValues.includes(text.toLowerCase())) continue;
     const value = read(text);
-    if (value === undefined) return { problem: linkMessages.badValue(parameter, allowed, shorten(text)) };
+    if (value === undefined) return { problem: linkMessages.badValue(parameter, allowedValuesText, shorten(text)) };
     viewState[key] = value;
   }
-  // A parsed link calls the position `place` and the view state `look`.
-  return { kind: 'scenario', name, place: position, look: viewState };
+  return { kind: 'scenario', name, position, viewState };
 }
 
 function splitParameter(part: string): [key: string, value: string] {

@@ -15,8 +15,8 @@ export const EXPERIMENT_PATH = 'experiment';
 /** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`. */
 export function writeScenarioLink(name: string, position: LinkPosition | null, viewState: LinkViewState): string {
   const positionParams = position === null ? [] : [`at=${formatPosition(position)}`];
-  const viewParams = VIEW_STATE_FIELDS.flatMap(({ key, name }) =>
-    viewState[key] === undefined ? [] : [`${name}=${viewState[key]}`],
+  const viewParams = VIEW_STATE_FIELDS.flatMap(({ key, parameterName }) =>
+    viewState[key] === undefined ? [] : [`${parameterName}=${viewState[key]}`],
   );
   return withQuery(name, [...positionParams, ...viewParams]);
 }

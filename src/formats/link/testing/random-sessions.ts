@@ -20,7 +20,7 @@ import { SECOND } from '../../../sim/util/time.ts';
 import type { LinkViewState, SharedRun } from '../types.ts';
 
 /** Returns a run with `commandCount` random commands. Some are issued during playback, and most while paused. */
-export function randomSession(seed: number, commandCount: number, run: Run = defaultRun(seed)): History {
+export function randomUserHistory(seed: number, commandCount: number, run: Run = defaultRun(seed)): History {
   const random = createRandomSource(seed);
   const history = createHistory(run);
   advance(history, SECOND);
@@ -39,7 +39,7 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const server = 1 + random(world.nodes.length - 1);
   const message = messagesInFlight(world)[random(4)]?.id;
   const crashedServer = world.nodes.find(({ status }) => status === 'down');
-  const hasCutLink = world.cut.some((state) => state === 1);
+  const hasCutLink = world.cutLinks.some((state) => state === 1);
   const value = String(1 + world.run.commands.length);
   // `random(n)` includes n. A write with `target` 0 lets the client choose the server, and `setDial` changes a setting.
   const kind = random(9);
@@ -68,16 +68,16 @@ export function toSharedRun(history: History, viewState: LinkViewState = {}, tit
     branches: null,
     moment: currentMoment(history),
     end: endMoment(history),
-    look: viewState,
+    viewState,
     title,
   };
 }
 
-/** Returns a run with `forks` extra branches, each created by seeking back and issuing different commands. */
-export function branchedSession(seed: number, commandCount: number, forks: number): SharedRun {
-  const branches: Branches = createBranches(randomSession(seed, commandCount));
+/** Returns a run with extra branches, each created by seeking back and issuing different commands. */
+export function randomBranchedRun(seed: number, commandCount: number, extraBranchCount: number): SharedRun {
+  const branches: Branches = createBranches(randomUserHistory(seed, commandCount));
   const random = createRandomSource(seed + 1);
-  for (let fork = 0; fork < forks; fork++) {
+  for (let fork = 0; fork < extraBranchCount; fork++) {
     const history = shownHistory(branches);
     seekTime(history, random(history.end.now));
     issueOnBranch(branches, 'crash', { server: 1 + random(4) });

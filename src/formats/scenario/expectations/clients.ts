@@ -54,14 +54,13 @@ export const waiting = defineExpectation({
   check: ({ world }, expected) =>
     describeMismatch(
       'Waiting clients',
-      namesText(expected.map(clientId)),
-      // `open` holds the pending operations.
-      namesText(world.clients.open.map((operation) => operation.client)),
+      clientNamesText(expected.map(clientId)),
+      clientNamesText(world.clients.pendingOperations.map((operation) => operation.client)),
     ),
 });
 
 /** Returns all client operations in the order in which they were submitted. */
-const operationsOf = ({ clients: { closed: finishedOperations, open: pendingOperations } }: World): SimOperation[] =>
+const operationsOf = ({ clients: { finishedOperations, pendingOperations } }: World): SimOperation[] =>
   [...toArray(finishedOperations), ...pendingOperations].sort((a, b) => a.id - b.id);
 
 const NO_RESPONSE: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
@@ -79,7 +78,7 @@ function responseText(operation: SimOperation | undefined): string {
 
 const valueText = (value: string | null): string => (value === null ? 'no value' : `“${value}”`);
 const outcomeListText = (outcomes: readonly string[]): string => outcomes.join(', ') || 'none';
-const namesText = (ids: readonly number[]): string =>
+const clientNamesText = (ids: readonly number[]): string =>
   [...new Set(ids)]
     .sort((a, b) => a - b)
     .map(clientName)

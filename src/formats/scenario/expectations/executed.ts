@@ -41,11 +41,11 @@ export const executed = defineExpectation({
  * Lists the commands that the state machine executes. Duplicates (CL-3) and commands without a session (CL-4) are in
  * the log, but are not executed.
  */
-function executedCommands({ ghost: globalRecord }: World): string[] {
+function executedCommands({ ghostState }: World): string[] {
   const texts: string[] = [];
   let machine = EMPTY_STATE_MACHINE;
-  // The ledger lists the committed entries. There is no global record if the safety checks are off.
-  for (const { entry } of globalRecord === null ? [] : toArray(globalRecord.ledger)) {
+  // The ghost state (global knowledge that no server has) is null if the safety checks are off.
+  for (const { entry } of ghostState === null ? [] : toArray(ghostState.committedRecords)) {
     machine = applyEntry(machine, entry);
     // A remark marks a duplicate command, an expired session, or a read of a key without a value.
     if (entry.payload.kind === 'command' && machine.remark === '')

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { RULES } from '../../../raft/catalog/index.ts';
-import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
+import { MANUAL_CLUSTER, runSteps, failureMessagesOf } from '../testing/scenarios.ts';
 import { EXPECTATIONS, type ExpectationName } from './index.ts';
 
 /**
@@ -14,7 +14,7 @@ const STEPS = [
   { do: 'replicate', from: 'S1', to: 'S2' },
   { do: 'client', target: 'S1', key: 'y', value: '2' },
 ];
-const problemsFor = (expected: object) => problemsOf(play(MANUAL_CLUSTER, STEPS, expected));
+const problemsFor = (expected: object) => failureMessagesOf(runSteps(MANUAL_CLUSTER, STEPS, expected));
 const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 
 const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, problem: string]> = {
@@ -77,9 +77,9 @@ test('`holds` fails with the message of the violated check', () => {
     { do: 'elect', server: 'S3', via: ['S2'] },
   ];
   const cluster = { ...MANUAL_CLUSTER, unsafe: ['votesTwice'] };
-  const result = play(cluster, twoElections, { holds: ['electionSafety'], breaks: ['electionSafety'] });
-  expect(problemsOf(result)).toHaveLength(1);
-  expect(problemsOf(result)[0]).toMatch(/^At the end: .*S1.*S3/);
+  const result = runSteps(cluster, twoElections, { holds: ['electionSafety'], breaks: ['electionSafety'] });
+  expect(failureMessagesOf(result)).toHaveLength(1);
+  expect(failureMessagesOf(result)[0]).toMatch(/^At the end: .*S1.*S3/);
 });
 
 test('reports each mismatching or nonexistent server separately', () => {
@@ -93,19 +93,21 @@ test('reports each mismatching or nonexistent server separately', () => {
 test('a crashed server has the role "down" and the log that is on its disk', () => {
   const stepsWithCrash = [...STEPS, { do: 'crash', server: 'S1' }];
   expect(
-    problemsOf(play(MANUAL_CLUSTER, stepsWithCrash, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } })),
+    failureMessagesOf(
+      runSteps(MANUAL_CLUSTER, stepsWithCrash, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } }),
+    ),
   ).toEqual([]);
 });
 
-test('`committed` excludes an entry that a leader only considers committed because of a broken rule', () => {
+test('`committed` excludes an entry that a leader only considers committed because of a disabled rule', () => {
   const steps = [
     { do: 'elect', server: 'S1', via: ['S2'] },
     { do: 'replicate', from: 'S1', to: 'S2' },
   ];
   const initial = { S1: { currentTerm: 1, log: '1' } };
-  const result = play({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
+  const result = runSteps({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
     commitIndex: { S1: 1 },
     committed: '',
   });
-  expect(problemsOf(result)).toEqual([]);
+  expect(failureMessagesOf(result)).toEqual([]);
 });

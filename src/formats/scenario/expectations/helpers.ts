@@ -41,10 +41,10 @@ export const logTermsText = ({ entries, length }: Log): string =>
     .map(({ term }) => term)
     .join(' ');
 
-export const quoted = (terms: string): string => (terms === '' ? 'no entries' : `“${terms}”`);
-export const serverOrNone = (server: number): string => (server === 0 ? 'none' : `S${server}`);
+export const quoteLogTerms = (terms: string): string => (terms === '' ? 'no entries' : `“${terms}”`);
+export const serverNameOrNone = (server: number): string => (server === 0 ? 'none' : `S${server}`);
 
-export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverOrNone).join(' ') || 'none';
+export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverNameOrNone).join(' ') || 'none';
 /**
  * Formats a configuration as in scenario files. A joint configuration looks like "S1 S2 -> S2 S3", where `outgoing` is
  * C_old.

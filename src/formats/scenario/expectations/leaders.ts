@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { allTerms } from '../../../sim/state/ghost.ts';
 import { serverSchema, recordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { describeMismatch, serverOrNone } from './helpers.ts';
+import { describeMismatch, serverNameOrNone } from './helpers.ts';
 
 const termSchema = v.pipe(v.string(), v.regex(/^\d{1,7}$/, 'A term must be a whole number, such as "2".'));
 
@@ -12,18 +12,16 @@ export const leaders = defineExpectation({
     recordSchema('“leaders”', termSchema, v.nullable(serverSchema('A leader'))),
     v.description('The first leader of each term, or null if the term has had no leader so far.'),
   ),
-  check({ world: { ghost: globalRecord } }, expectedByTerm) {
-    // The global record lists the leaders of every term. It is null if the safety checks are off.
+  check({ world: { ghostState } }, expectedByTerm) {
+    // The ghost state (global knowledge that no server has) is null if the safety checks are off.
     const leaderByTerm = new Map(
-      globalRecord === null
-        ? []
-        : Array.from(allTerms(globalRecord), ({ term, leaders }) => [term, leaders[0]?.server]),
+      ghostState === null ? [] : Array.from(allTerms(ghostState), ({ term, leaders }) => [term, leaders[0]?.server]),
     );
     const messages = Object.entries(expectedByTerm).map(([number, expected]) =>
       describeMismatch(
         `Leader of term ${number}`,
         expected ?? 'none',
-        serverOrNone(leaderByTerm.get(Number(number)) ?? 0),
+        serverNameOrNone(leaderByTerm.get(Number(number)) ?? 0),
       ),
     );
     return messages.filter((sentence) => sentence !== '').join(' ');

@@ -12,8 +12,8 @@ export const linearizable = defineExpectation({
     v.description('Whether the history of client operations so far is linearizable.'),
   ),
   check({ world }, expectsLinearizable) {
-    const { operations, recorded: recordedOperations } = clientHistory(world);
-    const verdict = checkHistory(recordedOperations);
+    const { operations, checkerOperations } = clientHistory(world);
+    const verdict = checkHistory(checkerOperations);
     if (verdict.kind === 'undecided')
       return 'The checker reached its step limit before it could decide whether the client history is linearizable.';
     if (verdict.kind === 'linearizable')

@@ -1,6 +1,13 @@
 import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
-import { perServerSchema, describeMismatch, serverLog, checkEachServer, quoted, logTermsText } from './helpers.ts';
+import {
+  perServerSchema,
+  describeMismatch,
+  serverLog,
+  checkEachServer,
+  quoteLogTerms,
+  logTermsText,
+} from './helpers.ts';
 
 export const log = defineExpectation({
   id: 'log',
@@ -15,6 +22,6 @@ export const log = defineExpectation({
       // `base` is the last entry that the snapshot covers. Its index is 0 if there is no snapshot.
       const { index } = actualLog.base;
       const subject = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
-      return describeMismatch(subject, quoted(expected), quoted(logTermsText(actualLog)));
+      return describeMismatch(subject, quoteLogTerms(expected), quoteLogTerms(logTermsText(actualLog)));
     }),
 });

@@ -15,7 +15,7 @@ export const mismatches = defineExpectation({
   ),
   check(history, expectedByServer) {
     const rejections = new Map<number, number>();
-    for (const { server, fired: firedRules, id } of eventsFrom(history, 0)) {
+    for (const { server, firedRules, id } of eventsFrom(history, 0)) {
       // Count only the events up to the history's current position.
       if (id >= history.world.events) break;
       if (!firedRules.some(isLogMismatch)) continue;

@@ -11,7 +11,7 @@ export const store = defineExpectation({
     recordSchema('A key-value store', v.string(), textSchema('A value')),
   ),
   check: (history, expectedByServer) =>
-    checkEachServer(history, expectedByServer, ({ machine: { keys, values } }, expected, name) => {
+    checkEachServer(history, expectedByServer, ({ stateMachine: { keys, values } }, expected, name) => {
       const pairs = Object.entries(expected).sort(([a], [b]) => (a < b ? -1 : 1));
       return describeMismatch(
         `${name}’s key-value store`,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { perServerSchema, describeMismatch, serverOrNone, checkEachServer } from './helpers.ts';
+import { perServerSchema, describeMismatch, serverNameOrNone, checkEachServer } from './helpers.ts';
 
 export const votedFor = defineExpectation({
   id: 'votedFor',
@@ -12,6 +12,6 @@ export const votedFor = defineExpectation({
   ),
   check: (history, expectedByServer) =>
     checkEachServer(history, expectedByServer, (node, expected, name) =>
-      describeMismatch(`${name}’s votedFor`, expected ?? 'none', serverOrNone(node.server.persistent.votedFor)),
+      describeMismatch(`${name}’s votedFor`, expected ?? 'none', serverNameOrNone(node.server.persistent.votedFor)),
     ),
 });

@@ -9,7 +9,7 @@ import { standardName, withStandardKeys } from '../../former-names.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
-import { type FileMessage, MESSAGE_FORM, messageSchema, readMessage, writeMessage } from './messages.ts';
+import { type FileMessage, MESSAGE_FORMAT_HINT, messageSchema, readMessage, writeMessage } from './messages.ts';
 import { serverListSchema } from '../values/servers.ts';
 import {
   MAX_NUMBER,
@@ -27,14 +27,14 @@ import {
 } from '../values/schemas.ts';
 
 /** A command, verb or condition, reduced to its id and parameters. */
-export interface Parameterized {
+export interface ParameterizedDefinition {
   readonly id: string;
   readonly params: readonly VerbParam[];
 }
 export type FileArgs = Readonly<Record<string, unknown>>;
 
 /** Returns the schema of each parameter, keyed by parameter name. */
-export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
+export function argumentSchemas({ id, params }: ParameterizedDefinition): v.ObjectEntries {
   return Object.fromEntries(
     params.map((param) => {
       const schema = isSettingValue(id, param)
@@ -46,9 +46,9 @@ export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
 }
 
 /**
- * Converts file arguments to their internal form. `args` must already be validated by the schemas from `argEntries`.
+ * Converts file arguments to their internal form. `args` must already be validated by the schemas from `argumentSchemas`.
  */
-export function readArgs({ id, params }: Parameterized, args: FileArgs): StepActionArgs {
+export function readArgs({ id, params }: ParameterizedDefinition, args: FileArgs): StepActionArgs {
   const includedParams = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
   const internalArgs = Object.fromEntries(
     includedParams.map((param) => [param.name, readValue(param, args[param.name])]),
@@ -58,7 +58,7 @@ export function readArgs({ id, params }: Parameterized, args: FileArgs): StepAct
 }
 
 /** Converts arguments to their file form. Optional arguments with an empty value (0, [], "" or "none") are omitted. */
-export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
+export function writeArgs({ id, params }: ParameterizedDefinition, args: StepActionArgs): FileArgs {
   const writtenParams = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
   const fileArgs = withStandardKeys(
     Object.fromEntries(writtenParams.map((param) => [param.name, writeValue(param, args[param.name]!)])),
@@ -113,10 +113,10 @@ function paramSchema(param: VerbParam): v.GenericSchema {
 }
 
 function describeParam(param: VerbParam): string {
-  // A `target` is an optional server. `zero` describes what its default value, 0, means.
-  if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.zero}.`;
+  // A `target` is an optional server. Its default value is 0.
+  if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.meaningOfZero}.`;
   if (param.type === 'client') return `${param.label}, such as "C2". Default: C1.`;
-  if (param.type === 'message') return `${param.label}: ${MESSAGE_FORM}.`;
+  if (param.type === 'message') return `${param.label}: ${MESSAGE_FORMAT_HINT}.`;
   if (param.type === 'duration') return `${param.label}, in milliseconds.`;
   if (param.type === 'index') return `${param.label}: a log index. Optional.`;
   return `${param.label}.`;

@@ -5,7 +5,13 @@
 import { expect, test } from 'vitest';
 import { stateHash } from '../../../sim/index.ts';
 import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
-import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
+import {
+  MANUAL_CLUSTER,
+  runSteps,
+  failureMessagesOf,
+  parseValidScenario,
+  buildScenario,
+} from '../testing/scenarios.ts';
 
 const COMMIT_X_STEPS = [
   { do: 'elect', server: 'S1', via: ['S2'] },
@@ -14,25 +20,25 @@ const COMMIT_X_STEPS = [
 ];
 
 test.each(['C2', 'c2', ' C 2 ', '2', 2])('reads %j as client C2', (client) => {
-  expect(writeScenario(scenarioWith({}, [{ do: 'read', client }]))).toContain('"client": "C2"');
+  expect(writeScenario(buildScenario({}, [{ do: 'read', client }]))).toContain('"client": "C2"');
 });
 
 test.each(['C0', 'C21', 'S2', '', 1.5, null])('rejects %j as a client', (client) => {
-  expect(() => scenarioWith({}, [{ do: 'read', client }])).toThrow('must be a client from "C1" to "C20"');
+  expect(() => buildScenario({}, [{ do: 'read', client }])).toThrow('must be a client from "C1" to "C20"');
 });
 
 test("a client setting is given in that setting's unit", () => {
   const parsedValue = (setting: string, value: number): unknown =>
-    scenarioWith({}, [{ do: 'setClientDial', dial: setting, value }]).steps[0]!.action!.args['value'];
+    buildScenario({}, [{ do: 'setClientDial', dial: setting, value }]).steps[0]!.action!.args['value'];
   expect([parsedValue('clientTimeout', 250), parsedValue('retries', 3)]).toEqual([250_000, 3]);
   expect(() => parsedValue('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
 });
 
 test('lease reads turn on the options that they need, unless the file overrides them', () => {
-  const scenario = scenarioWith({ reads: 'Lease', stickiness: false }, []);
-  expect(scenario.start.options).toMatchObject({ reads: 'lease', leases: true, checkQuorum: true });
-  expect(scenario.start.options.stickiness).not.toBe(true);
-  expect(scenarioOf(writeScenario(scenario))).toEqual(scenario);
+  const scenario = buildScenario({ reads: 'Lease', stickiness: false }, []);
+  expect(scenario.initialRun.options).toMatchObject({ reads: 'lease', leases: true, checkQuorum: true });
+  expect(scenario.initialRun.options.stickiness).not.toBe(true);
+  expect(parseValidScenario(writeScenario(scenario))).toEqual(scenario);
 });
 
 test('a follower read can be delivered message by message under the manual clock', () => {
@@ -44,7 +50,9 @@ test('a follower read can be delivered message by message under the manual clock
     { do: 'deliver', message: { type: 'ReadIndexResponse', from: 'S1', to: 'S3' }, expect: { waiting: 'C2' } },
     { do: 'deliver', message: { type: 'ClientAnswer', from: 'S3', to: 'client' } },
   ];
-  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true }))).toEqual([]);
+  expect(
+    failureMessagesOf(runSteps(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true })),
+  ).toEqual([]);
 });
 
 test('a message description can select a response by its client', () => {
@@ -55,20 +63,22 @@ test('a message description can select a response by its client', () => {
     deliverResponse,
     deliverResponse,
   ];
-  expect(problemsOf(play(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
+  expect(failureMessagesOf(runSteps(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
     'Step 8: No ClientResponse from S1 to C2 is in flight.',
   ]);
-  expect(writeScenario(scenarioWith(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
+  expect(writeScenario(buildScenario(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
 });
 
 test('reports a client request that cannot reach the server because of a cut link', () => {
   const steps = [...COMMIT_X_STEPS, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
-  expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
+  expect(failureMessagesOf(runSteps(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
 });
 
 test('a failed response expectation names the client', () => {
   const steps = [...COMMIT_X_STEPS, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
-  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
+  expect(
+    failureMessagesOf(runSteps(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true })),
+  ).toEqual([
     'At the end: Response to C2: expected “”, got no value.',
     'At the end: Response to C3: expected no value, got no response (the client has sent no request).',
     expect.stringMatching(/expected linearizable, got not linearizable\. .* the response to C2’s “get x” at \d+ ms\.$/),
@@ -98,7 +108,7 @@ test('a recording of every client and clock command replays to the same state ha
     { do: 'slowLink', from: 'S3', to: 'S1', by: 12.5 },
     { do: 'cutClient', client: 'C2' },
   ];
-  const originalRun = play(
+  const originalRun = runSteps(
     { reads: 'follower', sessions: true, monotonicReads: true, dials: settings },
     steps.map((step) => ({ after: 100, ...step })),
   );
@@ -109,8 +119,8 @@ test('a recording of every client and clock command replays to the same state ha
     end: { at: world.now, after: world.eventsAtNow },
     title: 'Again',
   });
-  const replay = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
-  expect(problemsOf(originalRun)).toEqual([]);
+  const replay = runScenarioWithHistory(parseValidScenario(writeScenario(recording)));
+  expect(failureMessagesOf(originalRun)).toEqual([]);
   expect(replay.result.run).toEqual(world.run);
   expect(stateHash(replay.history.world)).toBe(stateHash(world));
 });

@@ -32,7 +32,7 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     preset,
     dials: settings,
     initial = {},
-    unsafe: brokenRules,
+    unsafe: disabledRules,
     ...options
   } = cluster;
   const defaults = defaultRun(seed, servers, preset);
@@ -42,9 +42,11 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     clock: clock ?? defaults.clock,
     options: { ...defaults.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
-  const withBrokenRules =
-    brokenRules === undefined || brokenRules.length === 0 ? baseRun : withOptions(baseRun, { unsafe: brokenRules });
-  const withSettings = withOptions(withBrokenRules, { dials: toRunSettings(readSettings(settings ?? {})) });
+  const withDisabledRules =
+    disabledRules === undefined || disabledRules.length === 0
+      ? baseRun
+      : withOptions(baseRun, { unsafe: disabledRules });
+  const withSettings = withOptions(withDisabledRules, { dials: toRunSettings(readSettings(settings ?? {})) });
   const initialServers = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
   const completeRun =
     initialServers.length === 0
@@ -54,11 +56,11 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
   // Validate the run in stages, so that each problem is reported at the field that causes it.
   const stages: { path: string[]; run: unknown }[] = [
     { path: ['cluster'], run: baseRun },
-    { path: ['cluster', 'unsafe'], run: withBrokenRules },
+    { path: ['cluster', 'unsafe'], run: withDisabledRules },
     { path: ['cluster', 'dials'], run: withSettings },
     ...initialServers.map(({ name, server }) => ({
       path: ['cluster', 'initial', name],
-      run: { ...withBrokenRules, initial: [server] },
+      run: { ...withDisabledRules, initial: [server] },
     })),
     { path: ['cluster', 'initial'], run: completeRun },
   ];
@@ -75,7 +77,7 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
 }
 
 export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): object {
-  const { servers, dials: settings, unsafe: brokenRules, ...otherOptions } = options;
+  const { servers, dials: settings, unsafe: disabledRules, ...otherOptions } = options;
   const defaults = defaultRun(seed, servers);
   const changedOptions = Object.entries(otherOptions).filter(
     ([name, value]) => defaults.options[name as 'noop'] !== value,
@@ -93,7 +95,7 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
     seed,
     ...(clock === defaults.clock ? {} : { clock }),
     ...Object.fromEntries([...impliedOptions, ...changedOptions]),
-    ...(brokenRules === undefined || brokenRules.length === 0 ? {} : { unsafe: brokenRules.map(standardName) }),
+    ...(disabledRules === undefined || disabledRules.length === 0 ? {} : { unsafe: disabledRules.map(standardName) }),
     ...(changedSettings.length === 0
       ? {}
       : {

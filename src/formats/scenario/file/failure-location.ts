@@ -12,7 +12,7 @@ export function locateFailure(
   return failures.map(({ path, problem }) => {
     const isLocated = parsed?.ok === true && path.length > 0;
     return {
-      ...(isLocated ? parsed.place(path, 'value') : { line: 0, column: 0, path: formatJsonPath(path) }),
+      ...(isLocated ? parsed.locate(path, 'value') : { line: 0, column: 0, path: formatJsonPath(path) }),
       problem,
     };
   });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { STANDARD_NAMES } from '../../former-names.ts';
 import { runScenario } from '../runner/runner.ts';
-import { scenarioOf } from '../testing/scenarios.ts';
+import { parseValidScenario } from '../testing/scenarios.ts';
 import { locateFailure } from './failure-location.ts';
 import { readScenario } from './reader.ts';
 import { writeScenario } from './writer.ts';
@@ -54,13 +54,13 @@ test('former and standard names give the same scenario', () => {
     /"(\w+)"/g,
     (_, name: string) => `"${STANDARD_NAMES.get(name) ?? name}"`,
   );
-  expect(scenarioOf(standardFile)).toEqual(scenarioOf(RELEASED_FILE));
+  expect(parseValidScenario(standardFile)).toEqual(parseValidScenario(RELEASED_FILE));
 });
 
 test('a scenario is written with standard names only', () => {
-  const writtenFile = writeScenario(scenarioOf(RELEASED_FILE));
+  const writtenFile = writeScenario(parseValidScenario(RELEASED_FILE));
   expect(formerNamesIn(writtenFile)).toEqual([]);
-  expect(scenarioOf(writtenFile)).toEqual(scenarioOf(RELEASED_FILE));
+  expect(parseValidScenario(writtenFile)).toEqual(parseValidScenario(RELEASED_FILE));
 });
 
 test('the published JSON Schema has both the former and the standard names', () => {
@@ -70,7 +70,7 @@ test('the published JSON Schema has both the former and the standard names', () 
 
 test('keys and values of the key-value store are never renamed', () => {
   const steps = [{ do: 'write', key: 'dial', value: 'tape', expect: { store: { S1: { way: 'answer' } } } }];
-  const writtenFile = writeScenario(scenarioOf(JSON.stringify({ raftarium: 1, title: 'T', steps })));
+  const writtenFile = writeScenario(parseValidScenario(JSON.stringify({ raftarium: 1, title: 'T', steps })));
   expect(JSON.parse(writtenFile).steps).toMatchObject(steps);
 });
 
@@ -81,7 +81,7 @@ describe('an error', () => {
 
   test.each(['goesBy', 'configuration'])('with the expectation “%s” is located in the file', (name) => {
     const text = `{ "raftarium": 1, "title": "T", "steps": [],\n"expect": { "${name}": { "S1": "S1" } } }`;
-    expect(locateFailure(text, runScenario(scenarioOf(text)).failures)).toMatchObject([
+    expect(locateFailure(text, runScenario(parseValidScenario(text)).failures)).toMatchObject([
       {
         line: 2,
         path: `expect.${name}.S1`,

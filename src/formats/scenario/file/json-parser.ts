@@ -8,7 +8,7 @@ import {
   printParseErrorCode,
 } from 'jsonc-parser';
 import { showValue } from '../../../sim/util/validation.ts';
-import { otherName, standardName } from '../../former-names.ts';
+import { alternateName, standardName } from '../../former-names.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
@@ -29,7 +29,7 @@ export interface TextPosition {
 type PathPosition = TextPosition & Pick<TextProblem, 'path'>;
 
 export type ParsedJson =
-  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, target: 'key' | 'value'): PathPosition }
+  | { readonly ok: true; readonly value: unknown; locate(path: JsonPath, target: 'key' | 'value'): PathPosition }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
 export function parseJson(rawText: string): ParsedJson {
@@ -47,19 +47,19 @@ export function parseJson(rawText: string): ParsedJson {
   const tree = parseTree(text, errors, { allowTrailingComma: true });
   const problems = errors.slice(0, MAX_ERRORS).map((error) => syntaxProblem(text, error));
   if (tree !== undefined && problems.length === 0) problems.push(...findDuplicateKeys(text, tree));
-  if (tree === undefined || problems.length > 0) return { ok: false, problems: firstOfEachLine(problems) };
+  if (tree === undefined || problems.length > 0) return { ok: false, problems: firstProblemPerLine(problems) };
   const locate = (path: JsonPath, target: 'key' | 'value'): PathPosition => {
     const writtenPath = pathAsWritten(tree, path);
     return { ...positionOfPath(text, tree, writtenPath, target), path: formatJsonPath(writtenPath) };
   };
-  return { ok: true, value: valueOf(tree), place: locate };
+  return { ok: true, value: valueOf(tree), locate };
 }
 
 /** A file can use the standard or the former name of a field. A field that the file lacks gets its standard name. */
 function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
   const writtenPath: (string | number)[] = [];
   for (const key of path) {
-    const names = typeof key === 'string' ? [key, otherName(key)] : [key];
+    const names = typeof key === 'string' ? [key, alternateName(key)] : [key];
     const existingName = names.find((name) => findNodeAtLocation(tree, [...writtenPath, name]) !== undefined);
     writtenPath.push(existingName ?? (typeof key === 'string' ? standardName(key) : key));
   }
@@ -133,7 +133,7 @@ function explainCommonMistake(text: string, offset: number): string | null {
 }
 
 /** Keeps only the first error on each line, because later errors on that line usually result from it. */
-function firstOfEachLine(problems: readonly TextProblem[]): TextProblem[] {
+function firstProblemPerLine(problems: readonly TextProblem[]): TextProblem[] {
   const seenLines = new Set<number>();
   return problems.filter(({ line }) => !seenLines.has(line) && seenLines.add(line));
 }

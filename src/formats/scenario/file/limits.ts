@@ -1,5 +1,12 @@
 /**
  * The maximum length of each text in a scenario, and the maximum number of answers. The schema and the UI's forms share
- * these. `because` is the explanation of an answer.
+ * these.
  */
-export const STORY_LIMITS = { title: 120, note: 2000, question: 500, answers: 8, answer: 300, because: 1000 } as const;
+export const STORY_LIMITS = {
+  title: 120,
+  note: 2000,
+  question: 500,
+  answerCount: 8,
+  answer: 300,
+  explanation: 1000,
+} as const;

@@ -1,19 +1,19 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import { cases } from '../../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { readScenario } from './reader.ts';
-import { examples } from './testing/examples.ts';
+import { validScenarioTexts } from './testing/examples.ts';
 
 // Scenario files are untrusted input, so the reader must handle any text.
-const caseCount = cases(2000);
+const caseCount = scaledCaseCount(2000);
 const BATCHES = 20;
 
 describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly corrupted files, batch %i', (batch) => {
   test('are either accepted or rejected with messages, and never throw', () => {
     for (let i = batch; i < caseCount; i += BATCHES) {
       const random = createRandomSource(i);
-      const text = corrupt(examples[random(examples.length - 1)]!, random);
+      const text = corrupt(validScenarioTexts[random(validScenarioTexts.length - 1)]!, random);
       expectValidResult(text);
     }
   });
@@ -67,13 +67,33 @@ function corrupt(text: string, random: RandomSource): string {
 }
 
 const randomOffset = (text: string, random: RandomSource): number => random(text.length);
-const SCRIPT = '<img src=x onerror=alert(1)>';
-const VALUES = [
+const HTML_INJECTION = '<img src=x onerror=alert(1)>';
+const UNUSUAL_VALUES = [
   ...['null', 'true', '-1', '0.5', '1e308', '-1e-308', '9007199254740993', '99999999999999999999', '""', '[]', '{}'],
   ...['"S99"', '"S0"', '"s1"', '"m0"', '"client"', '[["S1"],["S1"]]', '[[]]', '{"a":{"b":[{}]}}', '"1 1 4"', '"4 1"'],
-  ...[JSON.stringify(SCRIPT), '"__proto__"', '"constructor"', '"\\u0000"', '"\\ud800"', `"${'x'.repeat(5000)}"`],
+  ...[
+    JSON.stringify(HTML_INJECTION),
+    '"__proto__"',
+    '"constructor"',
+    '"\\u0000"',
+    '"\\ud800"',
+    `"${'x'.repeat(5000)}"`,
+  ],
 ];
-const NAMES = ['server', 'do', 'at', 'n', 'after', 'when', 'condition', 'expect', 'ask', 'steps', '__proto__', SCRIPT];
+const REPLACEMENT_KEYS = [
+  'server',
+  'do',
+  'at',
+  'n',
+  'after',
+  'when',
+  'condition',
+  'expect',
+  'ask',
+  'steps',
+  '__proto__',
+  HTML_INJECTION,
+];
 
 const MUTATIONS: readonly ((text: string, random: RandomSource) => string)[] = [
   // Truncate the text.
@@ -93,9 +113,15 @@ const MUTATIONS: readonly ((text: string, random: RandomSource) => string)[] = [
   },
   // Replace a value with an unusual one.
   (text, random) =>
-    replaceOne(text, /(?<=: )("[^"\n]*"|[\d.]+|true|false|null)/g, VALUES[random(VALUES.length - 1)]!, random),
+    replaceOne(
+      text,
+      /(?<=: )("[^"\n]*"|[\d.]+|true|false|null)/g,
+      UNUSUAL_VALUES[random(UNUSUAL_VALUES.length - 1)]!,
+      random,
+    ),
   // Replace a key.
-  (text, random) => replaceOne(text, /"[^"\n]*"(?=:)/g, JSON.stringify(NAMES[random(NAMES.length - 1)]!), random),
+  (text, random) =>
+    replaceOne(text, /"[^"\n]*"(?=:)/g, JSON.stringify(REPLACEMENT_KEYS[random(REPLACEMENT_KEYS.length - 1)]!), random),
   // Replace a value with another value from the same file.
   (text, random) => {
     const values = text.match(/(?<=: )("[^"\n]*"|[\d.]+)/g) ?? ['1'];

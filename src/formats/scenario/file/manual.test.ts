@@ -53,7 +53,7 @@ describe('the reference', () => {
     expect(compactPage).toContain(`| \`{ "${name}": `),
   );
 
-  test('lists every option and every broken rule', () => {
+  test('lists every option and every disabled rule', () => {
     const names = [...OPTIONS.map(({ id }) => id), ...MUTANT_IDS].map(standardName);
     const [reference = ''] = manualPage.split('## Compatibility');
     expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);

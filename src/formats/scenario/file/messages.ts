@@ -32,26 +32,26 @@ const MESSAGE_TYPES = [
   'ClientAnswer',
 ] as const satisfies readonly MessageRef['type'][];
 
-export const MESSAGE_FORM = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
+export const MESSAGE_FORMAT_HINT = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message must be ${MESSAGE_FORM}, not “${showValue(input)}”. The message types are ${MESSAGE_TYPES.map(standardName).join(', ')}.`;
+  `A message must be ${MESSAGE_FORMAT_HINT}, not “${showValue(input)}”. The message types are ${MESSAGE_TYPES.map(standardName).join(', ')}.`;
 
 /** A sender or receiver. A bare number means a server. */
 const endpointSchema = v.union(
   [serverSchema('A sender or receiver'), clientSchema('A sender or receiver'), v.literal('client')],
   messageProblem,
 );
-const messageRef = objectSchema('A message', {
+const messageRefSchema = objectSchema('A message', {
   type: keywordSchema('The message type', MESSAGE_TYPES),
   from: endpointSchema,
   to: endpointSchema,
 });
-const messageNumber = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
-const SHORT_MESSAGE = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
+const messageIdSchema = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
+const LENIENT_MESSAGE_ID = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
 export const messageSchema = lenientSchema(
-  v.union([messageNumber, messageRef], messageProblem),
-  (value) => (isScalar(value) ? String(value).replace(SHORT_MESSAGE, 'm$1') : value),
-  v.union([v.pipe(v.string(), v.regex(SHORT_MESSAGE)), plainIntegerSchema(1, 999_999_999)]),
+  v.union([messageIdSchema, messageRefSchema], messageProblem),
+  (value) => (isScalar(value) ? String(value).replace(LENIENT_MESSAGE_ID, 'm$1') : value),
+  v.union([v.pipe(v.string(), v.regex(LENIENT_MESSAGE_ID)), plainIntegerSchema(1, 999_999_999)]),
 );
 
 export type FileMessage = v.InferOutput<typeof messageSchema>;

@@ -7,7 +7,7 @@ import type { ProblemReporter } from './problem-reporter.ts';
 import type { JsonPath } from './json-parser.ts';
 
 /** Whether a step with this verb may name servers that don't exist yet, because the step creates them. */
-export const namesNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
+export const mayNameNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
 
 /** Returns the number of servers after the action, given the number before it. */
 export function serverCountAfter(action: StepAction | null, serverCount: number): number {

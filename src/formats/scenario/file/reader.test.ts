@@ -21,7 +21,7 @@ test.each([
   [{ cluster: { servers: 52 } }, 'cluster.servers: “servers” must be a whole number from 1 to 51'],
   [
     { cluster: { unsafe: ['commitByCount'] } },
-    'cluster.unsafe[0]: A broken rule cannot be “commitByCount”. Did you mean',
+    'cluster.unsafe[0]: A disabled rule cannot be “commitByCount”. Did you mean',
   ],
   // `dials` is the former name of `settings`.
   [{ cluster: { dials: { latency: 'slow' } } }, 'cluster.dials.latency: '],

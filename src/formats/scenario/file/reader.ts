@@ -30,7 +30,7 @@ export function readScenario(text: string): ReadScenarioResult {
   const scenario = readValue(json.value, report);
   if (scenario !== null && problems.length === 0) return { ok: true, scenario };
   const locatedProblems = problems.slice(0, MAX_PROBLEMS).map(({ path, problem, target }) => ({
-    ...json.place(path, target),
+    ...json.locate(path, target),
     problem,
   }));
   return { ok: false, problems: dedupeAndSort(locatedProblems) };
@@ -57,7 +57,7 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
   if (startRun === null) return null;
   return {
     ...readMetadata(file),
-    start: startRun,
+    initialRun: startRun,
     steps,
     expect: readExpect(file.expect),
   };

@@ -21,21 +21,21 @@ export interface ScenarioRecording {
 export function recordScenario({ run, end, title, notes = [] }: ScenarioRecording): Scenario {
   const { commands, ...start } = run;
   const commandSteps = commands.map(({ at, after, name, args }) =>
-    step({ at, after }, { action: { verb: name, args } }),
+    stepAt({ at, after }, { action: { verb: name, args } }),
   );
-  const noteSteps = notes.map(({ at, after, note, question = null }) => step({ at, after }, { note, question }));
+  const noteSteps = notes.map(({ at, after, note, question = null }) => stepAt({ at, after }, { note, question }));
   return {
     title,
     goal: '',
     misconception: '',
     correction: '',
     tasks: [],
-    teacher: '',
+    instructorNotes: '',
     minutes: 0,
     sections: [],
     shows: notes.some(({ question }) => question) ? defaultViewFor(run) : 'timeline',
-    start: { ...start, commands: [] },
-    steps: [...[...commandSteps, ...noteSteps].sort(byPosition), step(end, {})],
+    initialRun: { ...start, commands: [] },
+    steps: [...[...commandSteps, ...noteSteps].sort(byPosition), stepAt(end, {})],
     expect: [],
   };
 }
@@ -50,7 +50,7 @@ export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
 /** A step that waits for an exact position. */
 type PositionedStep = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };
 
-function step({ at, after }: RunPosition, fields: Partial<ScenarioStep>): PositionedStep {
+function stepAt({ at, after }: RunPosition, fields: Partial<ScenarioStep>): PositionedStep {
   return { action: null, note: '', question: null, label: '', expect: [], ...fields, wait: { kind: 'at', at, after } };
 }
 

@@ -14,22 +14,22 @@ import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';
 import { VERBS } from '../verbs/index.ts';
-import { argEntries, type Parameterized } from './args.ts';
+import { argumentSchemas, type ParameterizedDefinition } from './args.ts';
 import { STORY_LIMITS } from './limits.ts';
 import { logSchema, withLogForCurrentTerm } from '../values/log-terms.ts';
 import { unknownNameMessage } from '../values/suggestions.ts';
 import { expandShorthand, SHORTHAND_PATTERN } from './shorthand.ts';
 import {
-  kindSchema,
+  kindNameSchema,
   labelSchema,
   MAX_NUMBER,
-  lineSchema,
+  singleLineTextSchema,
   listSchema,
   MAX_DURATION_MS,
   millisecondsSchema,
   toMilliseconds,
   numberSchema,
-  proseSchema,
+  multilineTextSchema,
   lenientSchema,
   serverSchema,
   objectSchema,
@@ -39,17 +39,21 @@ import {
   booleanSchema,
 } from '../values/schemas.ts';
 
-/** The default time limit of a `when` step, in milliseconds. */
-export const DEFAULT_WITHIN = 10_000;
+export const DEFAULT_WAIT_LIMIT_MS = 10_000;
 
-interface StepKind extends Parameterized {
+interface StepKind extends ParameterizedDefinition {
   readonly help: string;
 }
 /**
  * An `addServer` step may name the new server for readability. The command itself has no such parameter, because it
- * always uses the next id. `zero` describes the default.
+ * always uses the next id.
  */
-const NEW_SERVER_PARAM = { name: 'server', type: 'target', label: 'Server', zero: 'the next unused id' } as const;
+const NEW_SERVER_PARAM = {
+  name: 'server',
+  type: 'target',
+  label: 'Server',
+  meaningOfZero: 'the next unused id',
+} as const;
 /** The commands and verbs that a step's `do` field can name. */
 export const STEP_KINDS: readonly StepKind[] = [
   ...COMMANDS.map(({ id, params, help }) => ({
@@ -92,11 +96,11 @@ export const expectSchema = withDescription(
 
 const conditionSchema = (condition: (typeof CONDITIONS)[number]): v.GenericSchema =>
   objectSchema(`The condition “${standardName(condition.id)}”`, {
-    condition: withDescription(`Waits until ${condition.label}.`, kindSchema(condition.id)),
-    ...argEntries(condition),
+    condition: withDescription(`Waits until ${condition.label}.`, kindNameSchema(condition.id)),
+    ...argumentSchemas(condition),
     within: optional(
       withDescription(
-        `The maximum wait, in milliseconds. Default: ${DEFAULT_WITHIN}.`,
+        `The maximum wait, in milliseconds. Default: ${DEFAULT_WAIT_LIMIT_MS}.`,
         millisecondsSchema('“within”', 0.001, MAX_DURATION_MS),
       ),
     ),
@@ -113,17 +117,17 @@ export const whenSchema = withDescription(
 );
 
 const answerSchema = objectSchema('An answer', {
-  text: lineSchema('An answer', STORY_LIMITS.answer),
+  text: singleLineTextSchema('An answer', STORY_LIMITS.answer),
   right: optional(
     withDescription('Marks a correct answer. At least one answer must be correct.', booleanSchema('“right”')),
   ),
-  because: optional(proseSchema('“because”', STORY_LIMITS.because)),
+  because: optional(multilineTextSchema('“because”', STORY_LIMITS.explanation)),
 });
 export const askSchema = withDescription(
   'A question that the reader must answer before the scenario continues.',
   objectSchema('“ask”', {
-    question: lineSchema('A question', STORY_LIMITS.question),
-    answers: listSchema('“answers”', answerSchema, STORY_LIMITS.answers),
+    question: singleLineTextSchema('A question', STORY_LIMITS.question),
+    answers: listSchema('“answers”', answerSchema, STORY_LIMITS.answerCount),
     until: optional(
       withDescription(
         'The label of the step that reveals the answer. Default: the next step with a note or a question.',
@@ -135,7 +139,9 @@ export const askSchema = withDescription(
 
 /** The fields that any step may have, whatever its action. */
 const commonFields = {
-  note: optional(withDescription('A note that is shown after this step.', proseSchema('A note', STORY_LIMITS.note))),
+  note: optional(
+    withDescription('A note that is shown after this step.', multilineTextSchema('A note', STORY_LIMITS.note)),
+  ),
   ask: optional(askSchema),
   label: optional(
     withDescription(
@@ -174,8 +180,8 @@ export const stepSchema = lenientSchema(
       ...STEP_KINDS.map((kind) =>
         objectSchema(`The step “${standardName(kind.id)}”`, {
           ...waitFields,
-          do: withDescription(kind.help, kindSchema(kind.id)),
-          ...argEntries(kind),
+          do: withDescription(kind.help, kindNameSchema(kind.id)),
+          ...argumentSchemas(kind),
           ...commonFields,
         }),
       ),
@@ -279,8 +285,8 @@ export const clusterSchema = objectSchema('“cluster”', {
   ),
   unsafe: optional(
     withDescription(
-      'Broken rules: deliberate protocol bugs that are enabled in this scenario.',
-      listSchema('“unsafe”', keywordSchema('A broken rule', MUTANT_IDS), 50),
+      'The rules that are disabled in this scenario. Each id names the deliberate bug that replaces a rule.',
+      listSchema('“unsafe”', keywordSchema('A disabled rule', MUTANT_IDS), 50),
     ),
   ),
   // Files call this field `settings`.
@@ -288,12 +294,14 @@ export const clusterSchema = objectSchema('“cluster”', {
   initial: optional(withDescription('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 
-const longTextSchema = (label: string) => proseSchema(label, 4000);
+const longTextSchema = (label: string) => multilineTextSchema(label, 4000);
 export const fileSchema = v.pipe(
   objectSchema('A scenario', {
-    $schema: optional(withDescription('The location of this schema, for editors.', proseSchema('“$schema”', 1000))),
+    $schema: optional(
+      withDescription('The location of this schema, for editors.', multilineTextSchema('“$schema”', 1000)),
+    ),
     raftarium: withDescription('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
-    title: lineSchema('The title', STORY_LIMITS.title),
+    title: singleLineTextSchema('The title', STORY_LIMITS.title),
     goal: optional(withDescription('What the reader learns from the scenario.', longTextSchema('The goal'))),
     misconception: optional(
       withDescription(
@@ -308,10 +316,12 @@ export const fileSchema = v.pipe(
     sections: optional(
       withDescription(
         'The relevant sections of the paper or dissertation, such as "§5.4.2".',
-        listSchema('“sections”', lineSchema('A section', 80), 20),
+        listSchema('“sections”', singleLineTextSchema('A section', 80), 20),
       ),
     ),
-    tasks: optional(withDescription('Tasks for the reader.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
+    tasks: optional(
+      withDescription('Tasks for the reader.', listSchema('“tasks”', singleLineTextSchema('A task', 500), 20)),
+    ),
     teacher: optional(withDescription('Notes for the teacher.', longTextSchema('“teacher”'))),
     shows: optional(
       withDescription(

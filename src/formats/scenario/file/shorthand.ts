@@ -9,7 +9,7 @@ import { isRecord } from '../../../sim/util/validation.ts';
 export const SHORTHAND_PATTERN = v.pipe(v.string(), v.regex(/^(add|remove|replace|joint)( |$)|^[a-zA-Z]+ S\d+$/));
 
 /** Maps shorthand names to command names. */
-const NAMES: ReadonlyMap<string, string> = new Map([
+const COMMAND_BY_SHORTHAND: ReadonlyMap<string, string> = new Map([
   ['add', 'addServer'],
   ['remove', 'removeServer'],
   ['replace', 'replaceServer'],
@@ -20,7 +20,7 @@ const NAMES: ReadonlyMap<string, string> = new Map([
 export function expandShorthand(step: unknown): unknown {
   if (!isRecord(step) || typeof step['do'] !== 'string') return step;
   const [, word = '', rest = ''] = /^\s*([a-z]+)(?:\s+(\S.*?))?\s*$/i.exec(step['do']) ?? [];
-  const name = NAMES.get(word.toLowerCase());
+  const name = COMMAND_BY_SHORTHAND.get(word.toLowerCase());
   if (name === undefined) return /^S?\d+$/i.test(rest) ? { ...step, do: word, server: rest } : step;
   return { ...step, do: name, ...(rest !== '' && argsOf(name, rest)) };
 }

@@ -16,16 +16,18 @@ import type {
   StepWait,
 } from '../types.ts';
 import type { VerbParam } from '../verbs/define.ts';
-import { type Parameterized, readArgs } from './args.ts';
+import { type ParameterizedDefinition, readArgs } from './args.ts';
 import type { FileExpect, FileQuestion, FileStep } from './types.ts';
-import { checkNewServers, namesNewServers, serverCountAfter } from './new-servers.ts';
+import { checkNewServers, mayNameNewServers, serverCountAfter } from './new-servers.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
-import { DEFAULT_WITHIN, STEP_KINDS } from './schema.ts';
+import { DEFAULT_WAIT_LIMIT_MS, STEP_KINDS } from './schema.ts';
 import type { JsonPath } from './json-parser.ts';
 import { toMicros } from '../values/schemas.ts';
 
-export const STEP_KIND_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(STEP_KINDS.map((kind) => [kind.id, kind]));
-export const CONDITION_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(
+export const STEP_KIND_BY_NAME: ReadonlyMap<string, ParameterizedDefinition> = new Map(
+  STEP_KINDS.map((kind) => [kind.id, kind]),
+);
+export const CONDITION_BY_NAME: ReadonlyMap<string, ParameterizedDefinition> = new Map(
   CONDITIONS.map((condition) => [condition.id, condition]),
 );
 
@@ -100,22 +102,22 @@ function readWait(
     report([...path, 'n'], '“n” counts the events at the time given by “at”, but this step has no “at”.', 'key');
   }
   if (at !== undefined) return { kind: 'at', at: toMicros(at), after: n ?? 0 };
-  if (after !== undefined) return { kind: 'later', by: toMicros(after) };
+  if (after !== undefined) return { kind: 'delay', duration: toMicros(after) };
   if (when === undefined) return null;
-  const { condition, within = DEFAULT_WITHIN } = when;
+  const { condition, within = DEFAULT_WAIT_LIMIT_MS } = when;
   const whenPath = [...path, 'when'];
-  const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, whenPath, report);
+  const args = readValidArgs(CONDITION_BY_NAME.get(condition)!, when, servers, whenPath, report);
   if (args === null) return null;
   const parsed = parseCondition({ name: condition, args });
   if (!parsed.ok) report(whenPath, parsed.problem);
-  return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: toMicros(within) } : null;
+  return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, timeLimit: toMicros(within) } : null;
 }
 
 function readAction(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
   const verb = step.do;
   if (verb === undefined) return null;
-  const addsServers = namesNewServers(verb);
-  const validArgs = checkedArgs(
+  const addsServers = mayNameNewServers(verb);
+  const validArgs = readValidArgs(
     STEP_KIND_BY_NAME.get(verb)!,
     step,
     addsServers ? MAX_SERVER_ID : servers,
@@ -132,8 +134,8 @@ function readAction(step: FileStep, servers: number, path: JsonPath, report: Pro
 }
 
 /** Returns null if any argument is invalid, after passing each problem to `report`. */
-function checkedArgs(
-  definition: Parameterized,
+function readValidArgs(
+  definition: ParameterizedDefinition,
   file: FileStep | NonNullable<FileStep['when']>,
   servers: number,
   path: JsonPath,

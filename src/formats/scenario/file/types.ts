@@ -25,7 +25,7 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   /** In microseconds, like `askWithin`, which files call `requestVoteWithin`. */
   readonly writeJitter?: number;
   readonly askWithin?: number;
-  /** The ids of the rules that are turned off. */
+  /** The ids of the disabled rules. */
   readonly unsafe?: readonly string[];
   /** The file's `settings`. Each value is in its setting's unit: milliseconds, parts per thousand, or a count. */
   readonly dials?: Readonly<Record<string, number>>;

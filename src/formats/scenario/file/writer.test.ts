@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { advance, currentMoment } from '../../../history/index.ts';
 import { stateHash } from '../../../sim/index.ts';
-import { busyHistory } from '../../../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../../../history/testing/random-histories.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { readScenario, recordScenario, runScenarioWithHistory, type Scenario, writeScenario } from '../index.ts';
 
@@ -92,7 +92,7 @@ describe('writeScenario', () => {
 
 // A recorded scenario must reproduce the original run exactly.
 describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of random run %i', (seed) => {
-  const originalHistory = busyHistory(seed);
+  const originalHistory = randomCommandHistory(seed);
   advance(originalHistory, originalHistory.world.now + SECOND);
   const { world } = originalHistory;
   // A position is a time and the number of events that have already run at that time.
@@ -110,7 +110,7 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of ran
 });
 
 test('recorded notes are sorted by position, after any command at the same position', () => {
-  const { run } = busyHistory(3, 5).world;
+  const { run } = randomCommandHistory(3, 5).world;
   const [firstCommand, secondCommand] = run.commands;
   const scenario = recordScenario({
     run,

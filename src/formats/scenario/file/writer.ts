@@ -9,7 +9,7 @@ import { CONDITION_BY_NAME, STEP_KIND_BY_NAME } from './steps.ts';
 import { toMilliseconds } from '../values/schemas.ts';
 
 export function writeScenario(scenario: Scenario): string {
-  const { title, goal, misconception, correction, minutes, sections, tasks, teacher, shows } = scenario;
+  const { title, goal, misconception, correction, minutes, sections, tasks, instructorNotes, shows } = scenario;
   return printJson({
     $schema: './scenario.schema.json',
     raftarium: 1,
@@ -18,9 +18,9 @@ export function writeScenario(scenario: Scenario): string {
     ...(minutes === 0 ? {} : { minutes }),
     ...(sections.length === 0 ? {} : { sections }),
     ...(tasks.length === 0 ? {} : { tasks }),
-    ...nonEmptyFields({ teacher }),
+    ...nonEmptyFields({ teacher: instructorNotes }),
     ...(shows === 'logs' && { shows }),
-    cluster: writeCluster(scenario.start),
+    cluster: writeCluster(scenario.initialRun),
     steps: scenario.steps.map(writeStep),
     ...writeExpect(scenario.expect),
   });
@@ -45,11 +45,11 @@ function writeWait(wait: ScenarioStep['wait']): object {
     case 'at':
       // `wait.after` counts the events at that time that come before the step. Files call it `n`.
       return { at: toMilliseconds(wait.at), ...(wait.after === 0 ? {} : { n: wait.after }) };
-    case 'later':
-      return { after: toMilliseconds(wait.by) };
+    case 'delay':
+      return { after: toMilliseconds(wait.duration) };
     case 'until': {
       const args = writeArgs(CONDITION_BY_NAME.get(wait.condition)!, wait.args);
-      return { when: { condition: standardName(wait.condition), ...args, within: toMilliseconds(wait.within) } };
+      return { when: { condition: standardName(wait.condition), ...args, within: toMilliseconds(wait.timeLimit) } };
     }
   }
 }

@@ -18,7 +18,7 @@ import { advanceBeforeManualAction, type ScenarioRunState } from './run-state.ts
 /** Returns '' on success, and otherwise the reason for the failure. */
 export function runAction(state: ScenarioRunState, { verb: name, args }: StepAction): string {
   const verb = findVerb(name);
-  return verb === undefined ? command(state, name, args) : verb.perform(createVerbContext(state), args);
+  return verb === undefined ? runCommand(state, name, args) : verb.perform(createVerbContext(state), args);
 }
 
 function createVerbContext(state: ScenarioRunState): VerbContext {
@@ -26,7 +26,7 @@ function createVerbContext(state: ScenarioRunState): VerbContext {
     get world() {
       return state.history.world;
     },
-    command: (name, args) => command(state, name, args),
+    issueCommand: (name, args) => runCommand(state, name, args),
   };
 }
 
@@ -34,14 +34,14 @@ function createVerbContext(state: ScenarioRunState): VerbContext {
  * Issues one command. A command that the simulator rejects is still recorded as an event, but a malformed command is
  * not.
  */
-function command(state: ScenarioRunState, name: string, args: StepActionArgs): string {
+function runCommand(state: ScenarioRunState, name: string, args: StepActionArgs): string {
   advanceBeforeManualAction(state);
   if (state.stopReason !== '') return state.stopReason;
   const resolvedArgs = resolveMessageRefs(state.history.world, args);
   if (typeof resolvedArgs === 'string') return resolvedArgs;
   const parsed = parseCommand({ name, args: resolvedArgs });
   if (!parsed.ok) return parsed.problem;
-  const { refusal: rejection } = issueCommand(state.history, parsed.command.name, parsed.command.args);
+  const { rejection } = issueCommand(state.history, parsed.command.name, parsed.command.args);
   return rejection === null || state.isRecording ? '' : commandRejectionText(rejection);
 }
 

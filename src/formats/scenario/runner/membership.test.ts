@@ -4,9 +4,9 @@ import { findElectionDeadlock } from '../../../sim/analysis/election-deadlock.ts
 import { explain } from '../../../history/explain/index.ts';
 import { advance, issueCommand } from '../../../history/index.ts';
 import { type CommandArgs, type CommandName, commandRejectionText, newestLeader, toArray } from '../../../sim/index.ts';
-import { play, problemsOf } from '../testing/scenarios.ts';
+import { runSteps, failureMessagesOf } from '../testing/scenarios.ts';
 
-const MANUAL = { clock: 'manual', servers: 3 };
+const MANUAL_CLUSTER = { clock: 'manual', servers: 3 };
 // The scripts use some former field names: `goesBy` (configuration), `dials` (settings) and `loseAll` (dropAll).
 const ELECT_S1 = [
   { do: 'timeout', server: 'S1' },
@@ -15,9 +15,9 @@ const ELECT_S1 = [
   { do: 'deliverAll' },
 ];
 
-function runWithoutFailures(cluster: object, steps: Parameters<typeof play>[1]) {
-  const outcome = play(cluster, steps);
-  expect(problemsOf(outcome)).toEqual([]);
+function runWithoutFailures(cluster: object, steps: Parameters<typeof runSteps>[1]) {
+  const outcome = runSteps(cluster, steps);
+  expect(failureMessagesOf(outcome)).toEqual([]);
   return outcome.history;
 }
 
@@ -39,18 +39,18 @@ describe('turning on the Configuration at apply time option', () => {
     { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: 'S3' } },
     { do: 'deliver', message: { type: 'AppendEntriesResponse', from: 'S3', to: 'S1' } },
   ];
-  const COMMIT = [
+  const COMMIT_WITHOUT_S3 = [
     { do: 'deliverAll' },
     { do: 'heartbeat', server: 'S1' },
     { do: 'deliverAll', expect: { commitIndex: { S1: 4, S2: 4, S4: 4, S5: 4 }, log: { S3: '1' } } },
   ];
-  const TO_S3 = { type: 'AppendEntries', from: 'S1', to: 'S3' };
-  const WAITING_AT_S3 = [
+  const APPEND_ENTRIES_TO_S3 = { type: 'AppendEntries', from: 'S1', to: 'S3' };
+  const QUEUE_CHANGES_AT_PAUSED_S3 = [
     ...SEND_BOTH_CHANGES,
     { do: 'pause', server: 'S3' },
-    { do: 'deliver', message: TO_S3 },
+    { do: 'deliver', message: APPEND_ENTRIES_TO_S3 },
     { do: 'partition', sides: [['S3']] },
-    ...COMMIT,
+    ...COMMIT_WITHOUT_S3,
   ];
   const ENABLING_COMMANDS: [CommandName, CommandArgs][] = [
     ['setOption', { option: 'membersAtApply', state: 'on' }],
@@ -58,14 +58,13 @@ describe('turning on the Configuration at apply time option', () => {
   ];
 
   test.each(ENABLING_COMMANDS)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
-    const history = runWithoutFailures(MANUAL, WAITING_AT_S3);
-    // `refusal` says why the command was rejected, or is null if it was accepted.
-    expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
+    const history = runWithoutFailures(MANUAL_CLUSTER, QUEUE_CHANGES_AT_PAUSED_S3);
+    expect(commandRejectionText(issueCommand(history, name, args).rejection!)).toMatch(
       /^Configuration entry 3 is still in flight to S3/,
     );
     // The message stays pending after the server resumes, until the server handles it.
     issueCommand(history, 'resume', { server: 3 });
-    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+    expect(issueCommand(history, name, args).rejection?.reason).toBe('configurationInFlight');
   });
 
   test.each(ENABLING_COMMANDS)(
@@ -75,15 +74,15 @@ describe('turning on the Configuration at apply time option', () => {
         { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: server } },
         { do: 'deliver', message: { type: 'AppendEntriesResponse', from: server, to: 'S1' } },
       ]);
-      const history = runWithoutFailures(MANUAL, [
+      const history = runWithoutFailures(MANUAL_CLUSTER, [
         ...SEND_BOTH_CHANGES,
         ...exchanges,
         { do: 'heartbeat', server: 'S1' },
         ...exchanges,
       ]);
-      expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+      expect(issueCommand(history, name, args).rejection?.reason).toBe('configurationInFlight');
       issueCommand(history, 'partition', { sides: [[3]] });
-      expect(issueCommand(history, name, args).refusal).toBeNull();
+      expect(issueCommand(history, name, args).rejection).toBeNull();
     },
   );
 
@@ -98,7 +97,7 @@ describe('turning on the Configuration at apply time option', () => {
       { do: 'healAll' },
       { do: 'heartbeat', server: 'S1' },
     ];
-    expect(issueCommand(runWithoutFailures(MANUAL, steps), ...ENABLING_COMMANDS[0]!).refusal).toBeNull();
+    expect(issueCommand(runWithoutFailures(MANUAL_CLUSTER, steps), ...ENABLING_COMMANDS[0]!).rejection).toBeNull();
   });
 });
 
@@ -108,7 +107,7 @@ test('turning off the Configuration at apply time option is rejected until a dep
     { do: 'deliver', message: { type: 'AppendEntriesResponse', from: to, to: from } },
   ];
   // S1 applies {S1, S2}. S3 still uses {S1, S2, S3}, wins term 2 with S2's vote, and commits an entry without S1.
-  const history = runWithoutFailures({ ...MANUAL, membersAtApply: true }, [
+  const history = runWithoutFailures({ ...MANUAL_CLUSTER, membersAtApply: true }, [
     ...ELECT_S1,
     { do: 'removeServer', server: 'S3' },
     ...exchange('S1', 'S2'),
@@ -117,7 +116,7 @@ test('turning off the Configuration at apply time option is rejected until a dep
     { do: 'timeout', server: 'S3' },
     { do: 'deliverAll', expect: { role: { S1: 'leader' }, commitIndex: { S1: 2, S2: 3, S3: 3 } } },
   ]);
-  const switchOff = () => issueCommand(history, 'setOption', { option: 'membersAtApply', state: 'off' }).refusal;
+  const switchOff = () => issueCommand(history, 'setOption', { option: 'membersAtApply', state: 'off' }).rejection;
   expect(switchOff()).toEqual({ reason: 'staleLeader', facts: { server: 1 } });
   issueCommand(history, 'crash', { server: 1 });
   expect(switchOff()).toBeNull();
@@ -141,7 +140,7 @@ test.each<[CommandName, CommandArgs]>([
   ['replaceServer', { server: 3 }],
   ['changeMembers', { voters: [1, 2], learners: [] }],
 ])('a paused leader rejects %s, whether or not the command names that leader', (name, args) => {
-  const history = runWithoutFailures(MANUAL, [
+  const history = runWithoutFailures(MANUAL_CLUSTER, [
     ...ELECT_S1,
     { do: 'addServer', server: 'S4', as: 'learner' },
     { do: 'deliverAll' },
@@ -149,8 +148,8 @@ test.each<[CommandName, CommandArgs]>([
   ]);
   // A `leader` of 0 means that the command names no leader.
   for (const leader of [0, 1]) {
-    const { refusal: rejection, sent: sentCount } = issueCommand(history, name, { ...args, leader });
-    expect([rejection, sentCount]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
+    const { rejection, sentMessageCount } = issueCommand(history, name, { ...args, leader });
+    expect([rejection, sentMessageCount]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
   }
 });
 
@@ -178,7 +177,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(findElectionDeadlock(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ deadlock });
-    expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
+    expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).rejection?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
     const lastEventQuery = { about: 'event', event: history.world.events - 1 } as const;
     expect(explain(history, lastEventQuery).diagnosis).toMatchObject({ deadlock });
@@ -203,7 +202,7 @@ describe('the documented differences between the presets and the real systems', 
   test('with the hashicorp preset, a short log costs one rejection per missing entry', () => {
     const longLogState = { currentTerm: 1, log: Array(20).fill(1).join(' ') };
     const initial = { S1: longLogState, S2: longLogState, S3: { currentTerm: 1, log: '1' } };
-    runWithoutFailures({ ...MANUAL, preset: 'hashicorp', initial }, [
+    runWithoutFailures({ ...MANUAL_CLUSTER, preset: 'hashicorp', initial }, [
       { do: 'timeout', server: 'S1' },
       { do: 'deliverAll', expect: { leader: 'S1', mismatches: { S3: 19 } } },
     ]);
@@ -212,7 +211,7 @@ describe('the documented differences between the presets and the real systems', 
   test.each(['etcd', 'hashicorp'])(
     'with the %s preset, a removed server never learns of its removal and times out',
     (preset) => {
-      const history = runWithoutFailures({ ...MANUAL, preset }, [
+      const history = runWithoutFailures({ ...MANUAL_CLUSTER, preset }, [
         ...ELECT_S1,
         { do: 'removeServer', server: 'S3' },
         { do: 'deliverAll' },

@@ -6,7 +6,7 @@ import { advance, createHistory } from '../../../history/index.ts';
 import { type CommandParam, COMMANDS, parseRun, stateHash } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
-import { scenarioWith } from '../testing/scenarios.ts';
+import { buildScenario } from '../testing/scenarios.ts';
 import type { StepAction, StepActionArgs, StepActionValue, ScenarioStep, StepWait } from '../types.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import { VERBS } from '../verbs/index.ts';
@@ -65,10 +65,10 @@ function randomWait(random: RandomSource): StepWait | null {
       // `after` is the number of events at that time that come before the step.
       return { kind: 'at', at: random(500_000), after: random(4) };
     case 1:
-      return { kind: 'later', by: random(100_000) };
+      return { kind: 'delay', duration: random(100_000) };
     case 2: {
       const { id, params } = CONDITIONS[random(CONDITIONS.length - 1)]!;
-      return { kind: 'until', condition: id, args: argsFor(params, random) as never, within: random(200_000) };
+      return { kind: 'until', condition: id, args: argsFor(params, random) as never, timeLimit: random(200_000) };
     }
     default:
       return null;
@@ -81,7 +81,7 @@ test.each(Array.from({ length: 60 }, (_, i) => i + 1))(
     const random = createRandomSource(seed);
     const clock = random(2) === 0 ? 'auto' : 'manual';
     const settings = { diskLatency: random(1) * 5, jitter: random(1) * 5 };
-    const baseScenario = scenarioWith({ servers: SERVERS, seed, clock, dials: settings }, [{ after: 1 }]);
+    const baseScenario = buildScenario({ servers: SERVERS, seed, clock, dials: settings }, [{ after: 1 }]);
     const steps = Array.from({ length: 40 }, (): ScenarioStep => {
       const action = random(5) === 0 ? null : randomAction(random);
       return { wait: randomWait(random), action, note: 'Something.', question: null, label: '', expect: [] };

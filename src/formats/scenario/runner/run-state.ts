@@ -31,12 +31,12 @@ const MAX_EVENTS = 2_000_000;
 const MAX_SIMULATED_TIME: Micros = HOUR;
 
 export function createRunState(
-  { start, steps }: Scenario,
+  { initialRun, steps }: Scenario,
   { maxEvents = MAX_EVENTS, isOutOfTime = () => false, ...options }: ScenarioRunOptions,
 ): ScenarioRunState {
   const isRecording = steps.every(({ wait }) => wait?.kind === 'at');
   return {
-    history: createHistory(start, options),
+    history: createHistory(initialRun, options),
     maxEvents,
     isOutOfTime,
     isRecording,
@@ -45,11 +45,11 @@ export function createRunState(
   };
 }
 
-/** Runs the simulation up to `time`, or for at most `eventsToTake` events. Sets `stopReason` if a limit is reached. */
-export function advanceTo(state: ScenarioRunState, time: Micros, eventsToTake = Infinity): void {
+/** Runs the simulation up to `time`, or for at most `maxEventCount` events. Sets `stopReason` if a limit is reached. */
+export function advanceTo(state: ScenarioRunState, time: Micros, maxEventCount = Infinity): void {
   const { history, maxEvents, isOutOfTime } = state;
   const { world } = history;
-  const eventLimit = Math.min(maxEvents, world.events + eventsToTake);
+  const eventLimit = Math.min(maxEvents, world.events + maxEventCount);
   const finishedInTime =
     !isOutOfTime() && catchUp(history, { events: eventLimit, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
   if (!finishedInTime) state.stopReason = tooLongMessage(history.world.events);
@@ -73,12 +73,12 @@ export function advanceBeforeManualAction(state: ScenarioRunState): void {
   const { world } = state.history;
   if (world.events >= state.maxEvents) state.stopReason = tooManyEventsMessage(state.maxEvents);
   else if (state.isOutOfTime()) state.stopReason = tooLongMessage(world.events);
-  else if (world.manual && !state.skipsManualDelay) advanceTo(state, world.now + MANUAL_STEP_TIME);
+  else if (world.isClockManual && !state.skipsManualDelay) advanceTo(state, world.now + MANUAL_STEP_TIME);
   state.skipsManualDelay = false;
 }
 
 /** Advances until every server has booted. The initial servers boot at time 0, and others when they are added. */
-export function awaitStart(state: ScenarioRunState): void {
+export function advanceUntilBooted(state: ScenarioRunState): void {
   const { world } = state.history;
-  while (state.stopReason === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(state, world.now, 1);
+  while (state.stopReason === '' && world.nodes.some(({ hasBooted }) => !hasBooted)) advanceTo(state, world.now, 1);
 }

@@ -11,7 +11,7 @@ import type {
   ScenarioStep,
 } from '../types.ts';
 import { runAction } from './actions.ts';
-import { awaitStart, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
+import { advanceUntilBooted, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
 import { waitForStep } from './waits.ts';
 
 export interface ScenarioWithHistory {
@@ -60,7 +60,7 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
     checkExpectations(i, step.expect);
   }
   if (state.stopReason === '') {
-    awaitStart(state);
+    advanceUntilBooted(state);
     checkExpectations(-1, scenario.expect);
   }
   return { result: { run: history.end.run, end: endMoment(history), story, markers, failures }, history };

@@ -8,30 +8,30 @@ import { passTimeTo } from '../../../sim/event-loop.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { isCoveredBy } from '../check-names.ts';
 import type { StepWait } from '../types.ts';
-import { awaitStart, advanceTo, type ScenarioRunState } from './run-state.ts';
+import { advanceUntilBooted, advanceTo, type ScenarioRunState } from './run-state.ts';
 
 /**
  * Returns '' on success, and otherwise a failure message. `previousStepStart` is the id of the first event that the
  * previous step's action caused.
  */
 export function waitForStep(state: ScenarioRunState, wait: StepWait | null, previousStepStart: EventId): string {
-  if (wait?.kind !== 'at') awaitStart(state);
+  if (wait?.kind !== 'at') advanceUntilBooted(state);
   switch (wait?.kind) {
     case undefined:
       return '';
     case 'at':
-      return awaitPosition(state, wait.at, wait.after);
-    case 'later':
-      advanceTo(state, state.history.world.now + wait.by);
-      state.skipsManualDelay = wait.by > 0;
+      return advanceToPosition(state, wait.at, wait.after);
+    case 'delay':
+      advanceTo(state, state.history.world.now + wait.duration);
+      state.skipsManualDelay = wait.duration > 0;
       return '';
     case 'until':
-      return awaitCondition(state, wait, previousStepStart);
+      return advanceUntilCondition(state, wait, previousStepStart);
   }
 }
 
 /** Processes all events before the time `at`, and then `after` events at exactly that time. */
-function awaitPosition(state: ScenarioRunState, at: Micros, after: number): string {
+function advanceToPosition(state: ScenarioRunState, at: Micros, after: number): string {
   const { world } = state.history;
   state.skipsManualDelay = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
@@ -56,9 +56,9 @@ function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] 
 }
 
 /** The last event of the previous step's action is checked first, because it may already satisfy the condition. */
-function awaitCondition(
+function advanceUntilCondition(
   state: ScenarioRunState,
-  { condition: name, args, within }: UntilWait,
+  { condition: name, args, timeLimit }: UntilWait,
   previousStepStart: EventId,
 ): string {
   const parsed = parseCondition({ name, args });
@@ -71,16 +71,15 @@ function awaitCondition(
   const { history } = state;
   const lastEventId = history.world.events - 1;
   if (lastEventId >= previousStepStart && isSatisfiedBy(eventById(history, lastEventId), history.world)) return '';
-  const deadline = history.world.now + within;
+  const deadline = history.world.now + timeLimit;
   while (state.stopReason === '') {
     const { events } = history.world;
     advanceTo(state, deadline, 1);
     if (history.world.events === events) break;
-    // `draft` is the record of the event that has just been processed.
-    if (isSatisfiedBy(history.world.draft, history.world)) return '';
+    if (isSatisfiedBy(history.world.currentEvent, history.world)) return '';
   }
   // If the scenario was stopped, the wait didn't time out, and the caller reports the stop reason instead.
   return state.stopReason !== ''
     ? ''
-    : `Timed out after ${within / MS} ms. The step was supposed to wait until ${findCondition(condition.name)!.sentence(condition.args)}.`;
+    : `Timed out after ${timeLimit / MS} ms. The step was supposed to wait until ${findCondition(condition.name)!.sentence(condition.args)}.`;
 }

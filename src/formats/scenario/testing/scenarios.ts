@@ -6,24 +6,25 @@ import type { Scenario } from '../types.ts';
 
 type Steps = readonly Readonly<Record<string, unknown>>[];
 
-export function scenarioOf(text: string): Scenario {
+export function parseValidScenario(text: string): Scenario {
   const result = readScenario(text);
   if (!result.ok) throw new Error(result.problems.map(({ line, problem }) => `line ${line}: ${problem}`).join('\n'));
   return result.scenario;
 }
 
-export function scenarioWith(cluster: object, steps: Steps, expect: object = {}): Scenario {
-  return scenarioOf(JSON.stringify({ raftarium: 1, title: 'A test', cluster, steps, expect }));
+export function buildScenario(cluster: object, steps: Steps, expect: object = {}): Scenario {
+  return parseValidScenario(JSON.stringify({ raftarium: 1, title: 'A test', cluster, steps, expect }));
 }
 
 /** The usual cluster for scripted tests: three servers, the manual clock and no no-op entries. */
 export const MANUAL_CLUSTER = { servers: 3, clock: 'manual', noop: false } as const;
 
-export const play = (
+export const runSteps = (
   cluster: object,
   steps: Steps,
   expect: object = {},
   options: ScenarioRunOptions = {},
-): ScenarioWithHistory => runScenarioWithHistory(scenarioWith(cluster, steps, expect), options);
+): ScenarioWithHistory => runScenarioWithHistory(buildScenario(cluster, steps, expect), options);
 
-export const problemsOf = ({ result }: ScenarioWithHistory): string[] => result.failures.map(({ problem }) => problem);
+export const failureMessagesOf = ({ result }: ScenarioWithHistory): string[] =>
+  result.failures.map(({ problem }) => problem);

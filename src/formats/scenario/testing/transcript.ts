@@ -12,7 +12,7 @@ import { configurationText } from '../../../sim/analysis/configuration.ts';
 import { logTermsText } from '../expectations/helpers.ts';
 import type { ScenarioResult } from '../types.ts';
 
-export function transcript({ result, history }: { result: ScenarioResult; history: History }): string {
+export function formatTranscript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
   const story = result.story.slice();
@@ -31,7 +31,7 @@ export function transcript({ result, history }: { result: ScenarioResult; histor
     const parts = [
       describeEvent(event),
       describeChanges(event),
-      event.fired.map(ruleText).join(', '),
+      event.firedRules.map(ruleText).join(', '),
       ...violationMarks,
     ];
     lines.push(`${formatTime(event.at)}  ${parts.filter((part) => part !== '').join('  | ')}`);
@@ -44,7 +44,7 @@ const formatTime = (time: number): string => (time / 1000).toFixed(3).padStart(9
 const nodeName = (server: number): string => (server === 0 ? 'client' : `S${server}`);
 
 function describeEvent(event: SimEvent): string {
-  const { kind, server, timer, command, envelope, refusal: rejection, lost: lossReason } = event;
+  const { kind, server, timer, command, envelope, rejection, lossReason } = event;
   const message = envelope === null ? '' : `m${envelope.id} ${routeText(envelope)} ${bodyText(envelope)}`;
   const loss = lossReason === null ? '' : ` lost (${lossReason})`;
   if (command !== null) {
@@ -108,12 +108,12 @@ const entryText = ({ index, term, payload }: Entry): string =>
 /** Lists the parts of the server's state that the event changed. */
 function describeChanges({ server, before, after }: SimEvent): string {
   if (before === null || after === null || before === after) return '';
-  const [oldFacts, newFacts] = [facts(before), facts(after)];
-  const changes = newFacts.filter((fact, i) => fact !== oldFacts[i]);
+  const [oldParts, newParts] = [describeServerState(before), describeServerState(after)];
+  const changes = newParts.filter((fact, i) => fact !== oldParts[i]);
   return changes.length === 0 ? '' : `${nodeName(server)}: ${changes.join(', ')}`;
 }
 
-function facts({ persistent, volatile }: Server): string[] {
+function describeServerState({ persistent, volatile }: Server): string[] {
   const { currentTerm, votedFor, log } = persistent;
   return [
     `T${currentTerm}`,

@@ -9,7 +9,7 @@ export const clientId = (name: string): number => Number(name.slice(1));
 export const clientName = (id: number): string => `C${id}`;
 
 const NAMES = Array.from({ length: MAX_CLIENTS }, (_, i) => clientName(i + 1));
-const SHORT_CLIENT = /^\s*[Cc]?\s*([1-9]\d?)\s*$/;
+const LENIENT_CLIENT_NAME = /^\s*[Cc]?\s*([1-9]\d?)\s*$/;
 
 /** Accepts "C2", and also "c2", "C 2" and 2. */
 export function clientSchema(label: string): v.GenericSchema<string> {
@@ -17,8 +17,8 @@ export function clientSchema(label: string): v.GenericSchema<string> {
     `${label} must be a client from "C1" to "${clientName(MAX_CLIENTS)}", not “${showValue(input)}”.`;
   return lenientSchema(
     v.picklist(NAMES, problem),
-    (value) => (isScalar(value) ? String(value).replace(SHORT_CLIENT, 'C$1') : value),
-    v.union([v.pipe(v.string(), v.regex(SHORT_CLIENT)), plainIntegerSchema(1, MAX_CLIENTS)]),
+    (value) => (isScalar(value) ? String(value).replace(LENIENT_CLIENT_NAME, 'C$1') : value),
+    v.union([v.pipe(v.string(), v.regex(LENIENT_CLIENT_NAME)), plainIntegerSchema(1, MAX_CLIENTS)]),
   );
 }
 

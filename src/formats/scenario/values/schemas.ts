@@ -7,7 +7,7 @@ import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { isRecord, showValue } from '../../../sim/util/validation.ts';
-import { formerName, otherName, standardName } from '../../former-names.ts';
+import { formerName, alternateName, standardName } from '../../former-names.ts';
 import { unknownNameMessage } from './suggestions.ts';
 import { codePointLabel } from './plain-text.ts';
 
@@ -30,11 +30,14 @@ export function lenientSchema<Schema extends v.GenericSchema>(
 ): Schema {
   // `~run` is the method that valibot calls to parse a value.
   const run: Schema['~run'] = (dataset, config) => schema['~run']({ value: normalize(dataset.value) }, config);
-  return describedAs({ ...schema, '~run': run }, alternatives === undefined ? schema : v.union([schema, alternatives]));
+  return withPublishedSchema(
+    { ...schema, '~run': run },
+    alternatives === undefined ? schema : v.union([schema, alternatives]),
+  );
 }
 
 /** A schema that parses like `schema`, but appears as `description` in the JSON Schema for editors. */
-function describedAs<Schema extends v.GenericSchema>(schema: Schema, description: v.GenericSchema): Schema {
+function withPublishedSchema<Schema extends v.GenericSchema>(schema: Schema, description: v.GenericSchema): Schema {
   return { ...(description as Schema), '~run': schema['~run'].bind(schema) };
 }
 
@@ -76,15 +79,17 @@ export function keywordSchema<const Keywords extends readonly string[]>(label: s
   const names = keywords.map(standardName);
   const schema = v.picklist(keywords, ({ input }) => unknownNameMessage(`${label} cannot be`, input, names));
   const find = (text: string) =>
-    keywords.find((keyword) => [keyword, otherName(keyword)].some((name) => name.toLowerCase() === text.toLowerCase()));
+    keywords.find((keyword) =>
+      [keyword, alternateName(keyword)].some((name) => name.toLowerCase() === text.toLowerCase()),
+    );
   const normalize = (value: unknown) => (typeof value === 'string' ? (find(value) ?? value) : value);
-  return describedAs(lenientSchema(schema, normalize), namesSchema(keywords));
+  return withPublishedSchema(lenientSchema(schema, normalize), namesSchema(keywords));
 }
 
 /** Accepts the standard or former name of the step or condition `id`. */
-export function kindSchema(id: string): v.GenericSchema {
-  const normalize = (value: unknown) => (value === otherName(id) ? id : value);
-  return describedAs(lenientSchema(v.literal(id), normalize), namesSchema([id]));
+export function kindNameSchema(id: string): v.GenericSchema {
+  const normalize = (value: unknown) => (value === alternateName(id) ? id : value);
+  return withPublishedSchema(lenientSchema(v.literal(id), normalize), namesSchema([id]));
 }
 
 /**
@@ -102,8 +107,7 @@ function namesSchema(keywords: readonly string[]): v.GenericSchema {
  */
 const CONTROL_CHARACTER = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
-/** Accepts multiline text. Use `lineSchema` for a single line. */
-export function proseSchema(label: string, max: number) {
+export function multilineTextSchema(label: string, max: number) {
   const schema = v.pipe(
     v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
     v.maxLength(max, ({ input }) => `${label} can have at most ${max} characters, but it has ${input.length}.`),
@@ -118,9 +122,9 @@ export function proseSchema(label: string, max: number) {
   return lenientSchema(schema, normalize);
 }
 
-export function lineSchema(label: string, max: number) {
+export function singleLineTextSchema(label: string, max: number) {
   return v.pipe(
-    proseSchema(label, max),
+    multilineTextSchema(label, max),
     v.nonEmpty(`${label} must not be empty.`),
     v.check((text) => !text.includes('\n'), `${label} must fit on one line.`),
   );
@@ -173,11 +177,11 @@ export function labelSchema(label: string) {
  */
 export function objectSchema<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
   const keys = Object.keys(entries);
-  const renamedKeys = keys.filter((key) => otherName(key) !== key);
+  const renamedKeys = keys.filter((key) => alternateName(key) !== key);
   const schema = v.strictObject(entries, ({ expected, received, input }) => {
     // Valibot reports an unknown field as `expected: 'never'`, and a missing one as `received: 'undefined'`.
     if (expected === 'never') {
-      const duplicateKey = renamedKeys.find((key) => otherName(key) === input);
+      const duplicateKey = renamedKeys.find((key) => alternateName(key) === input);
       return duplicateKey === undefined
         ? unknownNameMessage(`${label} has no field`, input, keys.map(standardName))
         : `“${formerName(duplicateKey)}” is the former name of “${standardName(duplicateKey)}”. Use only one of them.`;
@@ -185,14 +189,17 @@ export function objectSchema<const Entries extends v.ObjectEntries>(label: strin
     if (received === 'undefined') return `${label} requires the field “${standardName(expected.slice(1, -1))}”.`;
     return `${label} must be an object in braces, not “${showValue(input)}”.`;
   });
-  if (renamedKeys.length === 0) return withoutLists(schema);
-  const normalize = (value: unknown) => (isRecord(value) ? withKeys(value, renamedKeys) : value);
-  return describedAs(withoutLists(lenientSchema(schema, normalize)), v.strictObject(withBothNames(entries)));
+  if (renamedKeys.length === 0) return rejectingArrays(schema);
+  const normalize = (value: unknown) => (isRecord(value) ? renameAlternateKeys(value, renamedKeys) : value);
+  return withPublishedSchema(rejectingArrays(lenientSchema(schema, normalize)), v.strictObject(withBothNames(entries)));
 }
 
-/** Renames the fields that `object` has under the other name of one of `keys`. If it has both names, both stay. */
-function withKeys(object: Readonly<Record<string, unknown>>, keys: readonly string[]): Record<string, unknown> {
-  const keyFor = (name: string) => keys.find((key) => otherName(key) === name && !(key in object)) ?? name;
+/** Renames the fields that `object` has under the alternate name of one of `keys`. If it has both names, both stay. */
+function renameAlternateKeys(
+  object: Readonly<Record<string, unknown>>,
+  keys: readonly string[],
+): Record<string, unknown> {
+  const keyFor = (name: string) => keys.find((key) => alternateName(key) === name && !(key in object)) ?? name;
   return Object.fromEntries(Object.entries(object).map(([name, value]) => [keyFor(name), value]));
 }
 
@@ -236,28 +243,28 @@ export function recordSchema<Key extends v.GenericSchema<string, string>, Value 
   return v.pipe(
     v.unknown(),
     v.check(hasUniqueKeys, `${label} has the same key twice, in two different spellings.`),
-    withoutLists(schema),
+    rejectingArrays(schema),
   );
 }
 
 /** Rejects arrays, which valibot would accept as objects. */
-function withoutLists<Schema extends v.GenericSchema>(schema: Schema): Schema {
+function rejectingArrays<Schema extends v.GenericSchema>(schema: Schema): Schema {
   return lenientSchema(schema, (value) => (Array.isArray(value) ? 'a list' : value));
 }
 
-const SERVER = /^S([1-9]|[1-4]\d|5[01])$/;
-const SHORT_SERVER = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
+const SERVER_NAME = /^S([1-9]|[1-4]\d|5[01])$/;
+const LENIENT_SERVER_NAME = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 
 /** Accepts "S1", and also "s1", "S 1" and 1. */
 export function serverSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
     `${label} must be a server such as "S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
-  const schema = v.pipe(v.string(problem), v.regex(SERVER, problem));
-  const normalize = (value: unknown) => (isScalar(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
+  const schema = v.pipe(v.string(problem), v.regex(SERVER_NAME, problem));
+  const normalize = (value: unknown) => (isScalar(value) ? String(value).replace(LENIENT_SERVER_NAME, 'S$1') : value);
   return lenientSchema(
     schema,
     normalize,
-    v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), plainIntegerSchema(1, 51)]),
+    v.union([v.pipe(v.string(), v.regex(LENIENT_SERVER_NAME)), plainIntegerSchema(1, 51)]),
   );
 }
 

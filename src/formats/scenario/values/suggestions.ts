@@ -31,11 +31,11 @@ export function closestMatch(word: string, knownNames: readonly string[]): strin
   if (word.length > 40) return undefined;
   const candidates = knownNames.map((candidate) => ({
     candidate,
-    changes: editDistance(word.toLowerCase(), candidate.toLowerCase()),
+    distance: editDistance(word.toLowerCase(), candidate.toLowerCase()),
   }));
-  const closestCandidate = candidates.sort((a, b) => a.changes - b.changes)[0];
+  const closestCandidate = candidates.sort((a, b) => a.distance - b.distance)[0];
   return closestCandidate !== undefined &&
-    closestCandidate.changes <= Math.max(1, closestCandidate.candidate.length / 3)
+    closestCandidate.distance <= Math.max(1, closestCandidate.candidate.length / 3)
     ? closestCandidate.candidate
     : undefined;
 }

@@ -5,7 +5,7 @@ import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../s
 import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
-import { deliverMessage, finishWrites, firstProblem, messagesBetween, whyUnavailable } from './messages.ts';
+import { deliverMessage, finishDiskWrites, runUntilFailure, messagesBetween, whyUnavailable } from './messages.ts';
 
 /** `server` is the candidate, and `via` lists the servers that receive its vote requests. */
 export const CANDIDACY_PARAMS: readonly VerbParam[] = [
@@ -29,7 +29,7 @@ export function runCandidacy(
 /** Returns why the listed servers cannot hold the election, or '' if they can. */
 function checkParticipants(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   if (voters.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
-  return firstProblem([server, ...voters], (id) => whyUnavailable(context.world, id));
+  return runUntilFailure([server, ...voters], (id) => whyUnavailable(context.world, id));
 }
 
 /**
@@ -37,22 +37,22 @@ function checkParticipants(context: VerbContext, server: ServerId, voters: reado
  * pre-votes (PV-4).
  */
 export function requestVotes(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
-  const firstMessageId = context.world.nextMessage;
+  const firstMessageId = context.world.nextMessageId;
   return (
-    context.command('timeout', { server }) ||
-    finishWrites(context, server) ||
+    context.issueCommand('timeout', { server }) ||
+    finishDiskWrites(context, server) ||
     (roleOf(context.world, server) === 'preCandidate'
-      ? requestAll(context, 'PreVote', server, voters, firstMessageId)
+      ? exchangeVoteMessages(context, 'PreVote', server, voters, firstMessageId)
       : '') ||
     (roleOf(context.world, server) === 'candidate'
-      ? requestAll(context, 'RequestVote', server, voters, firstMessageId)
+      ? exchangeVoteMessages(context, 'RequestVote', server, voters, firstMessageId)
       : '') ||
     holdOtherMessages(context, server, firstMessageId)
   );
 }
 
 /** Delivers all requests before any reply, because a candidate sends its requests in parallel (EL-1). */
-function requestAll(
+function exchangeVoteMessages(
   context: VerbContext,
   rpc: 'PreVote' | 'RequestVote',
   server: ServerId,
@@ -68,22 +68,22 @@ function requestAll(
   const deliverReply = (voter: ServerId) => {
     const [reply] = messagesBetween(context.world, `${rpc}Response`, voter, server, firstMessageId);
     if (reply !== undefined) return deliverMessage(context, reply);
-    return hearsFromLeader(context.world, voter) ? '' : `No ${rpc} reply from S${voter} reaches S${server}.`;
+    return rejectsCandidates(context.world, voter) ? '' : `No ${rpc} reply from S${voter} reaches S${server}.`;
   };
-  return firstProblem(voters, deliverRequest) || firstProblem(voters, deliverReply);
+  return runUntilFailure(voters, deliverRequest) || runUntilFailure(voters, deliverReply);
 }
 
 /** Holds the server's other new messages, which the automatic clock would otherwise deliver. */
 function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageId: MessageId): string {
-  if (context.world.manual) return '';
+  if (context.world.isClockManual) return '';
   const otherMessages = messagesInFlight(context.world).filter(({ id, from, fate }) => {
     return from === server && id >= firstMessageId && fate !== 'held';
   });
-  return firstProblem(otherMessages, ({ id }) => context.command('hold', { message: id }));
+  return runUntilFailure(otherMessages, ({ id }) => context.issueCommand('hold', { message: id }));
 }
 
 /** Whether the server rejects candidates because it recently heard from a leader (PV-2, CQ-3). */
-export const hearsFromLeader = (world: World, server: ServerId): boolean =>
+export const rejectsCandidates = (world: World, server: ServerId): boolean =>
   preventsDisruptiveServers(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 
 export const roleOf = (world: World, server: ServerId): string => nodeOf(world, server).server.volatile.role.name;

@@ -2,20 +2,20 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { CLIENT, commandDefinition, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
-import { deliverMessage, finishWrites, messagesBetween, whyUnavailable } from './messages.ts';
+import { deliverMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
 export const client: ScenarioVerb = {
   id: 'client',
   params: withLeaderAsDefault(commandDefinition('write').params),
   help: 'A client submits a write, and the request is delivered immediately.',
-  perform: (context, args) => request(context, 'write', args),
+  perform: (context, args) => submitAndDeliver(context, 'write', args),
 };
 
 export const clientRead: ScenarioVerb = {
   id: 'clientRead',
   params: withLeaderAsDefault(commandDefinition('read').params),
   help: 'A client submits a read, and the request is delivered immediately.',
-  perform: (context, args) => request(context, 'read', args),
+  perform: (context, args) => submitAndDeliver(context, 'read', args),
 };
 
 /**
@@ -23,20 +23,19 @@ export const clientRead: ScenarioVerb = {
  * guess.
  */
 function withLeaderAsDefault(params: readonly CommandParam[]): CommandParam[] {
-  // `zero` describes the server that is used if the target is omitted (0).
-  return params.map((param) => (param.type === 'target' ? { ...param, zero: 'the current leader' } : param));
+  return params.map((param) => (param.type === 'target' ? { ...param, meaningOfZero: 'the current leader' } : param));
 }
 
-function request(context: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
+function submitAndDeliver(context: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
   const target = (args['target'] as ServerId) || leaderOf(context.world);
   if (target === 0)
     return `There is no leader to ${command === 'write' ? 'write to' : 'read from'}. Elect one first, or set “target”.`;
-  const firstMessageId = context.world.nextMessage;
-  const problem = whyUnavailable(context.world, target) || context.command(command, { ...args, target });
+  const firstMessageId = context.world.nextMessageId;
+  const problem = whyUnavailable(context.world, target) || context.issueCommand(command, { ...args, target });
   if (problem !== '') return problem;
   const requestMessage = messagesBetween(context.world, 'ClientRequest', CLIENT, target, firstMessageId).at(-1);
   if (requestMessage === undefined) return `The request does not reach S${target}.`;
-  return deliverMessage(context, requestMessage) || finishWrites(context, target);
+  return deliverMessage(context, requestMessage) || finishDiskWrites(context, target);
 }
 
 /** Returns the running leader with the highest term, or 0 if there is none. */

@@ -13,7 +13,7 @@ export interface VerbContext {
   /** The current state, which changes with each command. */
   readonly world: World;
   /** Issues a command. Returns '' on success, and otherwise the reason for the rejection. */
-  readonly command: CommandFunction<string>;
+  readonly issueCommand: CommandFunction<string>;
 }
 
 export interface ScenarioVerb {

@@ -1,6 +1,6 @@
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
-import { firstProblem } from './messages.ts';
+import { runUntilFailure } from './messages.ts';
 
 export const dropAll: ScenarioVerb = {
   id: 'dropAll',
@@ -8,6 +8,6 @@ export const dropAll: ScenarioVerb = {
   help: 'Drops all of this server’s messages that are still in flight.',
   perform(context, args) {
     const messages = messagesInFlight(context.world).filter(({ from }) => from === args['from']);
-    return firstProblem(messages, ({ id }) => context.command('drop', { message: id }));
+    return runUntilFailure(messages, ({ id }) => context.issueCommand('drop', { message: id }));
   },
 };

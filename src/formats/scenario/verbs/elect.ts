@@ -1,6 +1,6 @@
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { World } from '../../../sim/index.ts';
-import { requestVotes, CANDIDACY_PARAMS, runCandidacy, hearsFromLeader, roleOf, termOf } from './candidacy.ts';
+import { requestVotes, CANDIDACY_PARAMS, runCandidacy, rejectsCandidates, roleOf, termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { listServerNames } from './messages.ts';
 
@@ -14,14 +14,14 @@ export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,
   help: 'The server wins an election, and only the listed servers vote for it. If they have already reached the term of that election, the candidate tries again in a higher term. All other messages stay in flight.',
-  perform: (context, args) => runCandidacy(context, args, campaign),
+  perform: (context, args) => runCandidacy(context, args, campaignUntilElected),
 };
 
 /**
  * Retries only if a voter had already reached the candidate's term, because that voter may have voted for another
  * server. A vote denied because of the candidate's log would be denied in every term. Failed tries remain in the run.
  */
-function campaign(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
+function campaignUntilElected(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   for (let tries = 1; ; tries++) {
     const highestVoterTerm = Math.max(0, ...voters.map((voter) => termOf(context.world, voter)));
     const term = termOf(context.world, server) + 1;
@@ -39,7 +39,7 @@ function campaign(context: VerbContext, server: ServerId, voters: readonly Serve
 
 /** Explains the failure if some voters recently heard from a leader. Otherwise returns ''. */
 function stickinessHint(world: World, voters: readonly ServerId[]): string {
-  const stickyVoters = voters.filter((voter) => hearsFromLeader(world, voter));
+  const stickyVoters = voters.filter((voter) => rejectsCandidates(world, voter));
   if (stickyVoters.length === 0) return '';
   return ` A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on ${listServerNames(stickyVoters)}.`;
 }

@@ -35,20 +35,20 @@ export function whyUnavailable(world: World, server: ServerId): string {
 
 /** Delivers a message and completes the disk writes that it causes. */
 export function deliverMessage(context: VerbContext, { id, to }: Envelope): string {
-  return context.command('deliver', { message: id }) || finishWrites(context, to);
+  return context.issueCommand('deliver', { message: id }) || finishDiskWrites(context, to);
 }
 
 /** Completes all of a server's pending disk writes. Does nothing for a client. */
-export function finishWrites(context: VerbContext, server: ServerId): string {
-  while (server > 0 && nodeOf(context.world, server).writes.length > 0) {
-    const problem = context.command('completeWrite', { server });
+export function finishDiskWrites(context: VerbContext, server: ServerId): string {
+  while (server > 0 && nodeOf(context.world, server).pendingWrites.length > 0) {
+    const problem = context.issueCommand('completeWrite', { server });
     if (problem !== '') return problem;
   }
   return '';
 }
 
 /** Calls `action` on each item until one fails, and returns that failure message, or '' if none fails. */
-export function firstProblem<T>(items: readonly T[], action: (item: T) => string): string {
+export function runUntilFailure<T>(items: readonly T[], action: (item: T) => string): string {
   for (const item of items) {
     const problem = action(item);
     if (problem !== '') return problem;

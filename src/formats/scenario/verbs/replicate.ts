@@ -3,7 +3,7 @@ import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts'
 import { nodeOf, type World } from '../../../sim/index.ts';
 import { termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
-import { deliverMessage, type InFlightMessage, finishWrites, messagesBetween, whyUnavailable } from './messages.ts';
+import { deliverMessage, type InFlightMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
 /** A request that carries entries, or a snapshot if the leader has compacted them (SN-3). */
 type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
@@ -49,7 +49,9 @@ function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto:
     );
     if (nextRequest === undefined && commitIndexDelivered && leader.matchIndex[to]! >= targetIndex) return '';
     const problem =
-      nextRequest === undefined ? sendAgain(context, from, to, targetIndex) : exchange(context, nextRequest);
+      nextRequest === undefined
+        ? triggerHeartbeat(context, from, to, targetIndex)
+        : deliverRequestAndReply(context, nextRequest);
     if (problem !== '') return problem;
     commitIndexDelivered ||= nextRequest !== undefined && carriesCommitIndex(nextRequest, commitIndex);
   }
@@ -57,8 +59,8 @@ function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto:
 }
 
 /** Triggers a heartbeat, which makes the leader send a request to every follower. */
-function sendAgain(context: VerbContext, from: ServerId, to: ServerId, targetIndex: Index): string {
-  const problem = context.command('heartbeat', { server: from }) || finishWrites(context, from);
+function triggerHeartbeat(context: VerbContext, from: ServerId, to: ServerId, targetIndex: Index): string {
+  const problem = context.issueCommand('heartbeat', { server: from }) || finishDiskWrites(context, from);
   if (problem !== '') return problem;
   const request = requestsInFlight(context.world, from, to, termOf(context.world, from)).at(-1);
   if (request === undefined) return `S${from}’s messages do not reach S${to}.`;
@@ -70,9 +72,9 @@ function sendAgain(context: VerbContext, from: ServerId, to: ServerId, targetInd
 }
 
 /** Delivers a request and then its reply. */
-function exchange(context: VerbContext, request: Request): string {
+function deliverRequestAndReply(context: VerbContext, request: Request): string {
   const { from, to } = request;
-  const firstMessageId = context.world.nextMessage;
+  const firstMessageId = context.world.nextMessageId;
   const problem = deliverMessage(context, request);
   if (problem !== '') return problem;
   const reply =

@@ -1,6 +1,6 @@
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { ScenarioVerb } from './define.ts';
-import { finishWrites } from './messages.ts';
+import { finishDiskWrites } from './messages.ts';
 
 export const snapshot: ScenarioVerb = {
   id: 'snapshot',
@@ -12,6 +12,6 @@ export const snapshot: ScenarioVerb = {
   perform(context, args) {
     // `upTo` is the last index to include. If it is omitted (0), the snapshot covers all applied entries.
     const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
-    return context.command('compact', { server, upTo }) || finishWrites(context, server);
+    return context.issueCommand('compact', { server, upTo }) || finishDiskWrites(context, server);
   },
 };

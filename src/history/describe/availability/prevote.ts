@@ -3,53 +3,67 @@ import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/message
 import { rules } from '../../../raft/core/rules.ts';
 import { isVoteRejection } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
-import { groupField, lacksMajority, quorumGroupOf } from '../core/quorum-groups.ts';
+import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
+import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, onMessage, reportOf, senderFactReader } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
-import { silentLeader } from './leader-stickiness.ts';
+import { didRuleAct, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
+import { readSilentLeaderId } from './leader-stickiness.ts';
 
 /** Describes an election timeout that started a pre-vote (PV-1). Returns null if no pre-vote started. */
-export function preCampaignHappenings({ before, after, at, since: timerSetAt, fired }: SimEvent): Happening[] | null {
+export function preVoteStartOutcomes({
+  before,
+  after,
+  at,
+  waitStartedAt: timerSetAt,
+  firedRules,
+}: SimEvent): EventOutcome[] | null {
   const previousRole = before!.volatile.role.name;
-  if (previousRole === 'leader' || !fired.some(({ rule }) => rule === 'PV-1')) return null;
+  if (previousRole === 'leader' || !firedRules.some(({ rule }) => rule === 'PV-1')) return null;
   const previousTerm = before!.persistent.currentTerm;
   const term = after!.persistent.currentTerm;
-  const preVoteStart: Happening = {
+  const preVoteStart: EventOutcome = {
     what: 'startsPreVote',
     term: previousTerm + 1,
     waited: at - timerSetAt,
-    was: previousRole,
+    previousRole,
   };
   // A cluster's only voter needs no replies, so its election starts in the same event.
   return term > previousTerm
-    ? [preVoteStart, { what: 'startsElection', term, waited: 0, again: false, preVoted: true }]
+    ? [preVoteStart, { what: 'startsElection', term, waited: 0, isRepeat: false, followsPreVote: true }]
     : [preVoteStart];
 }
 
-export function preVoteRequestHappenings(
+export function preVoteRequestOutcomes(
   delivery: MessageDelivery,
   { candidateId: candidate, term }: PreVoteRequest,
-): Happening[] {
-  const rejection = rejectionBy(delivery, 'PV-2') ?? delivery.fired.find(isVoteRejection);
-  if (rejection === undefined) return [{ what: 'wouldVote', candidate, term }];
+): EventOutcome[] {
+  const rejection = rejectionByRules(delivery, 'PV-2') ?? delivery.firedRules.find(isVoteRejection);
+  if (rejection === undefined) return [{ what: 'grantsPreVote', candidate, term }];
   return [{ what: 'deniesPreVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
 }
 
-export function preVoteResponseHappenings(
+export function preVoteResponseOutcomes(
   delivery: MessageDelivery,
   { voteGranted: granted }: PreVoteResponse,
-): Happening[] {
-  const countReport = delivery.fired.find(({ rule }) => rule === 'PV-4');
+): EventOutcome[] {
+  const countReport = delivery.firedRules.find(({ rule }) => rule === 'PV-4');
   const { role } = delivery.before.volatile;
-  if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(delivery);
+  if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageOutcomes(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
   const term = delivery.before.persistent.currentTerm + 1;
-  // `group.of` is the number of voters in the configuration that was counted.
   const group = quorumGroupOf(delivery, countReport.facts);
   return [
-    { what: 'countsPreVote', from: delivery.from, granted, votes, needed, of: group.of, term, ...groupField(group) },
+    {
+      what: 'countsPreVote',
+      from: delivery.from,
+      granted,
+      votes,
+      needed,
+      voterCount: group.voterCount,
+      term,
+      ...groupField(group),
+    },
   ];
 }
 
@@ -58,29 +72,30 @@ const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ c
 export const PREVOTE_READERS: RuleReaders = {
   'PV-1': { acted: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {
-    acted: (scene, reportedFacts) => requestFacts(scene, reportedFacts) ?? silentLeader(scene, reportedFacts),
+    acted: (context, reportedFacts) =>
+      requestFacts(context, reportedFacts) ?? readSilentLeaderId(context, reportedFacts),
     refused: senderFactReader('candidateId'),
-    broken: onMessage('PreVoteRequest', ({ candidateId, term }, scene) => {
-      const { currentTerm, votedFor } = scene.before.persistent;
+    findViolation: onMessage('PreVoteRequest', ({ candidateId, term }, context) => {
+      const { currentTerm, votedFor } = context.before.persistent;
       const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(scene, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
+      return didRuleAct(context, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
-    rejectedFor: ({ leaderId, votedFor }) => {
+    rejectionDependsOn: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
       return votedFor === undefined ? 'term' : 'vote';
     },
   },
   'PV-3': {
-    broken: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, scene) => {
-      const { term = askedTerm } = reportOf(scene, 'PV-2')?.facts ?? {};
-      return didRuleAct(scene, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
+    findViolation: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, context) => {
+      const { term = askedTerm } = reportOf(context, 'PV-2')?.facts ?? {};
+      return didRuleAct(context, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
     }),
   },
   'PV-4': {
-    broken: (scene, reportedFacts) => {
-      if (!didRuleAct(scene, 'PV-4')) return undefined;
-      if (scene.envelope?.body.type === 'PreVoteRequest') return { candidateId: scene.envelope.from };
-      return lacksMajority(scene, reportedFacts, 'votes');
+    findViolation: (context, reportedFacts) => {
+      if (!didRuleAct(context, 'PV-4')) return undefined;
+      if (context.envelope?.body.type === 'PreVoteRequest') return { candidateId: context.envelope.from };
+      return majorityShortfallFacts(context, reportedFacts, 'votes');
     },
   },
 };

@@ -1,41 +1,37 @@
 /** Describes what a client sent or received in an event. */
-import type { ClientHappening } from '../client-happening.ts';
+import type { ClientOutcome } from '../client-outcome.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { ClientResponse } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 
-type ResponseKind = Extract<ClientHappening, { what: 'clientHears' }>['answer'];
+type ResponseKind = Extract<ClientOutcome, { what: 'clientHears' }>['responseKind'];
 
-export function clientHappenings(event: SimEvent): ClientHappening[] {
+export function clientOutcomes(event: SimEvent): ClientOutcome[] {
   const { id, operation } = event;
   if (event.command?.name === 'duplicate') return [];
-  if (operation === null) return responseHappenings(event, () => 'tooLate');
-  const { outcome, returnedBy } = operation;
-  // While `search` is 'looks', the client is pausing before it tries another server, and sends nothing.
+  if (operation === null) return responseOutcomes(event, () => 'tooLate');
+  const { outcome, returnEventId } = operation;
   if (outcome === 'pending')
     return [
-      ...(operation.search === 'looks' ? [] : [sendHappening(event, operation)]),
-      ...responseHappenings(event, classifyResponse),
+      ...(operation.pendingStep === 'waitingToRetry' ? [] : [sendOutcome(event, operation)]),
+      ...responseOutcomes(event, classifyResponse),
     ];
-  // `returnedBy` is the event that ended the operation. A response in any other event arrived too late.
-  if (returnedBy !== id) return responseHappenings(event, () => 'tooLate');
-  return [
-    endHappening(operation, outcome),
-    ...(outcome === 'gaveUp' ? responseHappenings(event, classifyResponse) : []),
-  ];
+  // A response in any event but the one that ended the operation arrived too late.
+  if (returnEventId !== id) return responseOutcomes(event, () => 'tooLate');
+  return [endOutcome(operation, outcome), ...(outcome === 'gaveUp' ? responseOutcomes(event, classifyResponse) : [])];
 }
 
-function responseHappenings(
-  { envelope, lost, command, operation }: SimEvent,
+function responseOutcomes(
+  { envelope, lossReason, command, operation }: SimEvent,
   classify: (body: ClientResponse) => ResponseKind,
-): ClientHappening[] {
+): ClientOutcome[] {
   // The client receives nothing if the response is lost, or if a command only delays or otherwise manipulates it.
-  const arrives = lost === null && (command === null || command.name === 'deliver');
+  const arrives = lossReason === null && (command === null || command.name === 'deliver');
   if (!arrives || envelope?.body.type !== 'ClientAnswer') return [];
   const { from, body } = envelope;
   const text = operation === null ? '' : clientCommandText(operation.command);
-  return [{ what: 'clientHears', client: body.client, from, command: text, answer: classify(body) }];
+  return [{ what: 'clientHears', client: body.client, from, command: text, responseKind: classify(body) }];
 }
 
 /** Classifies a response that does not carry the operation's result. */
@@ -44,53 +40,53 @@ function classifyResponse({ answer: { status }, remark }: ClientResponse): Respo
   return remark === 'expired' ? remark : 'registered';
 }
 
-function sendHappening({ kind, at, since: timerSetAt }: SimEvent, operation: SimOperation): ClientHappening {
+function sendOutcome({ kind, at, waitStartedAt: timerSetAt }: SimEvent, operation: SimOperation): ClientOutcome {
   const {
     client,
-    asked: to,
+    contactedServer: to,
     attempts: attempt,
-    way: readMode,
-    search: clientPhase,
-    registers: isRegistering,
+    readMode,
+    pendingStep: clientPhase,
+    needsSession: isRegistering,
     clientId,
   } = operation;
   const command = clientCommandText(operation.command);
-  if (clientPhase === 'queued') return { what: 'clientQueues', client, command };
+  if (clientPhase === 'waitingForSession') return { what: 'clientQueues', client, command };
   if (isRegistering) return { what: 'clientRegisters', client, to, command };
   // A write without a session (`clientId` 0) has no sequence number, so its retry may be applied twice.
-  if (clientPhase === 'repeats' && operation.retries > 0) {
-    const requestKind = readMode !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';
+  if (clientPhase === 'retrying' && operation.retries > 0) {
+    const requestKind = readMode !== null ? 'read' : clientId === 0 ? 'writeWithoutSession' : 'writeWithSession';
     return {
       what: 'clientRetries',
       client,
       to,
       command,
       waited: kind === 'client' ? at - timerSetAt : 0,
-      as: requestKind,
+      requestKind,
     };
   }
   if (readMode !== null)
-    return { what: 'clientReads', client, to, key: String(operation.command['key']), way: readMode, attempt };
+    return { what: 'clientReads', client, to, key: String(operation.command['key']), readMode, attempt };
   // The earlier request for a session does not count as an attempt to send the command.
-  return { what: 'clientSends', client, to, command, attempt: clientPhase === 'asks' ? 1 : attempt };
+  return { what: 'clientSends', client, to, command, attempt: clientPhase === 'requestSent' ? 1 : attempt };
 }
 
-function endHappening(operation: SimOperation, outcome: Exclude<SimOperation['outcome'], 'pending'>): ClientHappening {
+function endOutcome(operation: SimOperation, outcome: Exclude<SimOperation['outcome'], 'pending'>): ClientOutcome {
   const {
     client,
     command,
-    way: readMode,
+    readMode,
     result,
     remark,
-    asked: from,
+    contactedServer: from,
     index,
     attempts,
-    registers: isRegistering,
+    needsSession: isRegistering,
   } = operation;
   if (readMode === null) {
     const session = remark === 'repeated' || remark === 'expired' ? remark : isRegistering && 'none';
     return {
-      what: 'clientEnds',
+      what: 'clientFinishesWrite',
       client,
       command: clientCommandText(command),
       outcome,
@@ -100,6 +96,6 @@ function endHappening(operation: SimOperation, outcome: Exclude<SimOperation['ou
   }
   const key = String(command['key']);
   return outcome === 'done'
-    ? { what: 'clientSees', client, from, key, value: remark === 'noValue' ? null : result, index }
-    : { what: 'clientStopsReading', client, key, attempts };
+    ? { what: 'clientGetsReadResult', client, from, key, value: remark === 'noValue' ? null : result, index }
+    : { what: 'clientAbandonsRead', client, key, attempts };
 }

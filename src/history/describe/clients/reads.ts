@@ -5,32 +5,32 @@ import { termAt } from '../../../raft/core/log.ts';
 import type { ReadIndexResponse } from '../../../raft/core/messages.ts';
 import { rules } from '../../../raft/core/rules.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../../raft/core/types.ts';
-import { countRound } from '../../../raft/replication/heartbeat-rounds.ts';
+import { countRoundAcks } from '../../../raft/replication/heartbeat-rounds.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, senderFactReader } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
-import { leaseHappenings, noLeaseReasonOf } from './leases.ts';
+import { didRuleAct, senderFactReader } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
+import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 
-export function readHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+export function pendingReadOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   return [
-    ...waitingReadHappenings(event, before, after),
-    ...roundCountHappenings(event, after),
-    ...followerReplyHappenings(event, before, after),
-    ...leaseHappenings(event),
+    ...waitingReadOutcomes(event, before, after),
+    ...roundCountOutcomes(event, after),
+    ...followerReplyOutcomes(event, before, after),
+    ...leaseOutcomes(event),
   ];
 }
 
 /**
- * A follower ignores a readIndex that no read is waiting for (RI-5). Otherwise the read's own happening describes the
+ * A follower ignores a readIndex that no read is waiting for (RI-5). Otherwise the read's own outcome describes the
  * event.
  */
-export function readIndexResponseHappenings(
+export function readIndexResponseOutcomes(
   { from, before }: MessageDelivery,
   response: ReadIndexResponse,
-): Happening[] {
+): EventOutcome[] {
   const isAwaited = waitingReadsOf(before).some(
     ({ request, waitsFor }) => request === response.request && waitsFor === 'leader',
   );
@@ -38,30 +38,36 @@ export function readIndexResponseHappenings(
 }
 
 /** Describes a read that started waiting or changed phase. If several did, only the last is described. */
-function waitingReadHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+function waitingReadOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   const read = waitingReadsOf(after).findLast((waitingRead) => !waitingReadsOf(before).includes(waitingRead));
   if (read === undefined) return [];
   const { request: _, ...waitFields } = read;
   const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
   return [
-    { what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseReasonOf(event), ...waitFields },
+    {
+      what: 'queuesRead',
+      client,
+      leader: after.volatile.leaderId,
+      noLeaseReason: noLeaseReasonOf(event),
+      ...waitFields,
+    },
   ];
 }
 
-function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
+function roundCountOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   const { envelope, options } = event;
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
   if (term !== after.persistent.currentTerm || didRuleAct(event, 'RI-2') || didRuleAct(event, 'RI-3')) return [];
-  const { agreed: responseCount, needed } = countRound(after, read.round, options);
+  const { agreedCount: responseCount, needed } = countRoundAcks(after, read.round, options);
   return [
     {
-      what: 'countsRound',
+      what: 'countsHeartbeatResponse',
       from: envelope.from,
       round: read.round,
-      lacking: needed - responseCount,
-      isOld: round < read.round,
+      missingResponseCount: needed - responseCount,
+      isFromEarlierRound: round < read.round,
     },
   ];
 }
@@ -69,7 +75,7 @@ function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
 /**
  * Describes the leader's replies to followers: each ReadIndex request that is no longer waiting got a reply (RI-5).
  */
-function followerReplyHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+function followerReplyOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   const finishedReads = [...waitingReadsOf(before), ...readIndexRequestIn(event)];
   for (const { request, follower } of waitingReadsOf(after)) {
     // The network may have duplicated a request. The leader replies to the older copy first.
@@ -82,7 +88,11 @@ function followerReplyHappenings(event: SimEvent, before: Server, after: Server)
       .filter(({ follower }) => follower !== NOBODY)
       .map(({ follower, waitsFor, readIndex }) => {
         const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
-        return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null };
+        return {
+          what: 'repliesToReadIndexRequest',
+          follower,
+          readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null,
+        };
       })
   );
 }
@@ -94,16 +104,18 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
 
 export const READ_READERS: RuleReaders = {
   'RI-1': {
-    broken: (scene) => {
-      if (!didRuleAct(scene, 'RI-2') && !scene.fired.some(isLeaseRead)) return undefined;
-      const { currentTerm, log } = scene.after.persistent;
-      return rules.mayReadIn(currentTerm, termAt(log, scene.after.volatile.commitIndex)) ? undefined : { currentTerm };
+    findViolation: (context) => {
+      if (!didRuleAct(context, 'RI-2') && !context.firedRules.some(isLeaseRead)) return undefined;
+      const { currentTerm, log } = context.after.persistent;
+      return rules.mayReadIn(currentTerm, termAt(log, context.after.volatile.commitIndex))
+        ? undefined
+        : { currentTerm };
     },
-    rejectedFor: () => 'election',
+    rejectionDependsOn: () => 'election',
   },
   'RI-3': {
-    broken: (scene, { heard: responseCount = 0, needed = 0 }) =>
-      didRuleAct(scene, 'RI-3') && !rules.stillLeads(responseCount, needed) ? { needed } : undefined,
+    findViolation: (context, { heard: responseCount = 0, needed = 0 }) =>
+      didRuleAct(context, 'RI-3') && !rules.stillLeads(responseCount, needed) ? { needed } : undefined,
   },
   'RI-5': { refused: senderFactReader('follower') },
 };

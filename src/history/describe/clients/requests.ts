@@ -4,10 +4,10 @@ import type { ClientRequest } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { leaderRoleIn, newestEntry } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
+import { leaderRoleIn, newestEntryFacts } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
 
-export function clientRequestHappenings(delivery: MessageDelivery, { client, command }: ClientRequest): Happening[] {
+export function clientRequestOutcomes(delivery: MessageDelivery, { client, command }: ClientRequest): EventOutcome[] {
   const { after, before } = delivery;
   const { role } = after.volatile;
   const { log, currentTerm: term } = after.persistent;
@@ -17,8 +17,8 @@ export function clientRequestHappenings(delivery: MessageDelivery, { client, com
 
 export const REQUEST_READERS: RuleReaders = {
   'LR-1': {
-    acted: newestEntry,
-    rejectedFor: () => 'role',
+    acted: newestEntryFacts,
+    rejectionDependsOn: () => 'role',
   },
   'LR-2': {
     acted: ({ before, after }) => {

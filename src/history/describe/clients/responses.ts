@@ -2,20 +2,19 @@
 import { MAX_WAITING_READS, waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { blockingTransferTarget } from '../availability/transfer.ts';
-import type { ServingHappening } from '../client-happening.ts';
+import type { RequestHandlingOutcome } from '../client-outcome.ts';
 import type { ServedRequest } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 
-type HappeningOf<What extends ServingHappening['what']> = Extract<ServingHappening, { what: What }>;
+type EventOutcomeOf<What extends RequestHandlingOutcome['what']> = Extract<RequestHandlingOutcome, { what: What }>;
 
-export const responseHappenings = (event: SimEvent): ServingHappening[] =>
-  event.served.map((servedRequest) => describeResponse(event, servedRequest));
+export const responseOutcomes = (event: SimEvent): RequestHandlingOutcome[] =>
+  event.servedRequests.map((servedRequest) => describeResponse(event, servedRequest));
 
-function describeResponse(event: SimEvent, servedRequest: ServedRequest): ServingHappening {
-  // `asked` is the client's request, and `told` is the server's response.
-  const { client, command, way: readMode } = servedRequest.asked;
-  const { answer, result, remark } = servedRequest.told;
+function describeResponse(event: SimEvent, servedRequest: ServedRequest): RequestHandlingOutcome {
+  const { client, command, way: readMode } = servedRequest.request;
+  const { answer, result, remark } = servedRequest.response;
   const text = clientCommandText(command);
   if (answer.status === 'notLeader') {
     const leader = answer.leaderId;
@@ -25,41 +24,47 @@ function describeResponse(event: SimEvent, servedRequest: ServedRequest): Servin
     return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
   }
   if (answer.status === 'unknown' || command['op'] !== 'get')
-    return { what: 'answersClient', client, command: text, status: statusOf(servedRequest), result };
+    return { what: 'respondsToClient', client, command: text, status: statusOf(servedRequest), result };
   const value = remark === 'noValue' ? null : result;
   return {
-    what: 'answersRead',
+    what: 'servesRead',
     client,
     key: String(command['key']),
     value,
     index: answer.index,
-    by: servedBy(event, servedRequest),
+    servedBy: servedBy(event, servedRequest),
   };
 }
 
-function statusOf({ asked, told: { answer, remark } }: ServedRequest): HappeningOf<'answersClient'>['status'] {
+function statusOf({
+  request,
+  response: { answer, remark },
+}: ServedRequest): EventOutcomeOf<'respondsToClient'>['status'] {
   if (answer.status === 'unknown') return 'unknown';
   if (remark === 'repeated' || remark === 'expired') return remark;
-  return asked.command['op'] === 'register' ? 'registered' : 'applied';
+  return request.command['op'] === 'register' ? 'registered' : 'applied';
 }
 
 /** Returns what the read was waiting for before this event, or undefined if the read has just arrived. */
-function previousWaitOf({ before, envelope }: SimEvent, { asked }: ServedRequest) {
-  if (envelope?.body === asked) return undefined;
-  return waitingReadsOf(before!).find(({ request }) => request === asked.request)?.waitsFor;
+function previousWaitOf({ before, envelope }: SimEvent, { request: clientRequest }: ServedRequest) {
+  if (envelope?.body === clientRequest) return undefined;
+  return waitingReadsOf(before!).find(({ request }) => request === clientRequest.request)?.waitsFor;
 }
 
-function servedBy(event: SimEvent, servedRequest: ServedRequest): HappeningOf<'answersRead'>['by'] {
-  const { way: readMode = 'log' } = servedRequest.asked;
+function servedBy(event: SimEvent, servedRequest: ServedRequest): EventOutcomeOf<'servesRead'>['servedBy'] {
+  const { way: readMode = 'log' } = servedRequest.request;
   const previousWait = previousWaitOf(event, servedRequest);
   if (previousWait === 'apply') return 'applying';
   if (previousWait === 'leader') return 'follower';
   // A leader falls back to ReadIndex when it receives a follower read or has no valid lease.
-  return readMode === 'follower' || (readMode === 'lease' && !event.fired.some(isLeaseRead)) ? 'readIndex' : readMode;
+  return readMode === 'follower' || (readMode === 'lease' && !event.firedRules.some(isLeaseRead))
+    ? 'readIndex'
+    : readMode;
 }
 
-function rejectionReason(event: SimEvent, servedRequest: ServedRequest): HappeningOf<'rejectsRead'>['because'] {
+function rejectionReason(event: SimEvent, servedRequest: ServedRequest): EventOutcomeOf<'rejectsRead'>['because'] {
   const previousWait = previousWaitOf(event, servedRequest);
-  if (previousWait !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS) return 'tooMany';
+  if (previousWait !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS)
+    return 'tooManyPendingReads';
   return previousWait === 'leader' ? 'noReadIndex' : 'notLeader';
 }

@@ -5,13 +5,18 @@ import type { Command, Index } from '../../../raft/core/types.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, onMessage } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
+import { didRuleAct, onMessage } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
 
 /** Relies on one rule report, in log order, for each command in the index range that has a sequence number. */
-export function sessionHappenings({ fired }: SimEvent, log: Log, firstIndex: Index, lastIndex: Index): Happening[] {
+export function sessionOutcomes(
+  { firedRules }: SimEvent,
+  log: Log,
+  firstIndex: Index,
+  lastIndex: Index,
+): EventOutcome[] {
   const commands = numberedCommands(log, firstIndex, lastIndex);
-  return fired.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): Happening[] => {
+  return firedRules.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): EventOutcome[] => {
     if (rule === 'CL-2') return [{ what: 'opensSession', session }];
     if (rule === 'CL-5') return [{ what: 'expiresSession', session }];
     if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
@@ -42,9 +47,9 @@ export function* numberedCommands(
 
 export const SESSION_READERS: RuleReaders = {
   'CL-3': {
-    broken: onMessage('ClientRequest', ({ command }, scene) => {
+    findViolation: onMessage('ClientRequest', ({ command }, context) => {
       const serial = serialOf(command);
-      if (serial === null || !didRuleAct(scene, 'LR-1') || serialOf(scene.options.rules.logged(command)) !== null)
+      if (serial === null || !didRuleAct(context, 'LR-1') || serialOf(context.options.rules.logged(command)) !== null)
         return undefined;
       return { clientId: serial.clientId, sequenceNum: serial.sequenceNum };
     }),

@@ -12,16 +12,16 @@ export interface QuorumGroup {
   /** Set during joint consensus: the group that lacked a majority, or 'new' if both had one. */
   readonly group?: 'old' | 'new';
   /** The servers whose votes or responses counted. */
-  readonly counted: readonly ServerId[];
+  readonly countedServers: readonly ServerId[];
   /** The size of the group, and the number of servers that must agree. */
-  readonly of: number;
+  readonly voterCount: number;
   readonly needed: number;
 }
 
 /** The votes, responses or copies that a server counted in an event. */
 export interface QuorumTally {
   /** One value for each server id. */
-  readonly slots: readonly number[];
+  readonly valuesByServer: readonly number[];
   /** A slot counts if it holds at least this number. */
   readonly threshold: number;
   /** The entry whose copies were counted; 0 for votes and responses. */
@@ -33,45 +33,46 @@ export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, inde
   const { rules } = event.options;
   const groups = rules.groups(configurationUsedFor(event, index));
   // If configurations take effect when applied, joint consensus can begin in the middle of an event. With rule MC-4
-  // off, it can even begin and end within one event.
+  // disabled, it can even begin and end within one event.
   const members =
     groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
   const quorumGroup = {
-    counted: rules.counted(members, event.before!.id),
-    of: members.length,
+    countedServers: rules.counted(members, event.before!.id),
+    voterCount: members.length,
     needed: rules.quorum(members),
   };
   return outgoing === undefined ? quorumGroup : { ...quorumGroup, group: outgoing === 1 ? 'old' : 'new' };
 }
 
-/** Returns the `group` field for a happening, or an empty object outside joint consensus. */
+/** Returns the `group` field for an event outcome, or an empty object outside joint consensus. */
 export const groupField = ({ group }: QuorumGroup): Pick<QuorumGroup, 'group'> =>
   group === undefined ? {} : { group };
 
 /**
- * Returns the `as` field that says why a server's replica does not count (LN-1, MC-8), or an empty object for a voter.
+ * Returns the `nonVoterStatus` field that says why a server's replica does not count (LN-1, MC-8), or an empty object
+ * for a voter.
  */
 export function nonVoterField(
   event: ServerTransition,
   server: ServerId,
   index: Index,
-): { readonly as?: 'learner' | 'none' } {
+): { readonly nonVoterStatus?: 'learner' | 'none' } {
   const configuration = configurationUsedFor(event, index);
   if (isVoterIn(configuration, server)) return {};
-  return { as: memberStatusIn(configuration, server) === 'learner' ? 'learner' : 'none' };
+  return { nonVoterStatus: memberStatusIn(configuration, server) === 'learner' ? 'learner' : 'none' };
 }
 
 /**
  * Returns the facts if fewer than a majority agreed, and otherwise undefined. `countFact` names the fact that holds the
  * count.
  */
-export function lacksMajority(
+export function majorityShortfallFacts(
   event: ServerTransition,
   reportedFacts: Facts,
   countFact: string,
   index: Index = 0,
 ): Facts | undefined {
-  const { of: groupSize } = quorumGroupOf(event, reportedFacts, index);
+  const { voterCount: groupSize } = quorumGroupOf(event, reportedFacts, index);
   const agreedCount = reportedFacts[countFact] ?? 0;
   return agreedCount < majorityOf({ length: groupSize }) ? { [countFact]: agreedCount, of: groupSize } : undefined;
 }

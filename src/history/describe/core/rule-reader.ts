@@ -2,18 +2,18 @@
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Persistent } from '../../../raft/core/types.ts';
-import type { FactReader } from './scene.ts';
+import type { FactReader } from './rule-context.ts';
 
 export interface RuleReader {
   /** These read the values that a report omits, for a rule that took effect or that rejected something. */
   readonly acted?: FactReader;
   readonly refused?: FactReader;
   /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
-  readonly broken?: FactReader;
-  /** The rule under which the server reports this decision. That report is hidden while this rule is broken. */
+  readonly findViolation?: FactReader;
+  /** The rule under which the server reports this decision. That report is hidden while this rule is violated. */
   readonly reportedAs?: RuleId;
   /** The state that made the rule reject. An explanation leads back to the event that last changed it. */
-  readonly rejectedFor?: (facts: Facts, before: Persistent) => DecidingState;
+  readonly rejectionDependsOn?: (facts: Facts, before: Persistent) => StateCheckedByRule;
 }
 
 export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;
@@ -22,7 +22,7 @@ export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;
  * The part of a server's state that a rule checked. `prevEntry` is the entry at prevLogIndex, `election` is the server's
  * own election, and `transfer` is a leadership transfer in progress.
  */
-export type DecidingState =
+export type StateCheckedByRule =
   | 'term'
   | 'role'
   | 'vote'

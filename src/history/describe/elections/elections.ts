@@ -5,76 +5,94 @@ import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core
 import { rules } from '../../../raft/core/rules.ts';
 import type { Server } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
-import { groupField, lacksMajority, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
+import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
+import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type EventScene, newestEntry, onRequestVote, reportOf, senderFactReader } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
+import {
+  didRuleAct,
+  type RuleContext,
+  newestEntryFacts,
+  onRequestVote,
+  reportOf,
+  senderFactReader,
+} from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
 
 /** The election timer of a follower or candidate expired. */
-export function electionTimeoutHappenings({ before, after, at, since: timerSetAt }: SimEvent): Happening[] {
+export function electionTimeoutOutcomes({ before, after, at, waitStartedAt: timerSetAt }: SimEvent): EventOutcome[] {
   const term = after!.persistent.currentTerm;
   if (term <= before!.persistent.currentTerm) return [];
-  return [{ what: 'startsElection', term, waited: at - timerSetAt, again: before!.volatile.role.name === 'candidate' }];
+  return [
+    {
+      what: 'startsElection',
+      term,
+      waited: at - timerSetAt,
+      isRepeat: before!.volatile.role.name === 'candidate',
+    },
+  ];
 }
 
-export function voteRequestHappenings(
+export function voteRequestOutcomes(
   delivery: MessageDelivery,
   { candidateId: candidate, term }: RequestVoteRequest,
-): Happening[] {
-  const rejection = rejectionBy(delivery, 'RV-1', 'RV-2', 'RV-3');
+): EventOutcome[] {
+  const rejection = rejectionByRules(delivery, 'RV-1', 'RV-2', 'RV-3');
   if (rejection !== null)
     return [{ what: 'deniesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
   const { currentTerm, votedFor } = delivery.before.persistent;
   const isRepeatedVote = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
-  return [{ what: 'votes', candidate, term, again: isRepeatedVote }];
+  return [{ what: 'votes', candidate, term, isRepeat: isRepeatedVote }];
 }
 
-export function voteResponseHappenings(
+export function voteResponseOutcomes(
   delivery: MessageDelivery,
   { voteGranted: granted, term }: RequestVoteResponse,
-): Happening[] {
-  const { from, before, fired } = delivery;
-  const countReport = fired.find(({ rule }) => rule === 'EL-3');
+): EventOutcome[] {
+  const { from, before, firedRules } = delivery;
+  const countReport = firedRules.find(({ rule }) => rule === 'EL-3');
   const { role } = before.volatile;
-  if (countReport === undefined || role.name !== 'candidate') return ignoredMessageHappenings(delivery);
+  if (countReport === undefined || role.name !== 'candidate') return ignoredMessageOutcomes(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
   const group = quorumGroupOf(delivery, countReport.facts);
-  return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
+  return [
+    { what: 'countsVote', from, granted, votes, needed, voterCount: group.voterCount, term, ...groupField(group) },
+  ];
 }
 
 /** A message brought a higher term or started an election, or a candidate won. */
-export function termAndRoleHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  const { envelope, fired } = event;
-  const happenings: Happening[] = [];
+export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
+  const { envelope, firedRules } = event;
+  const outcomes: EventOutcome[] = [];
   const { currentTerm: term } = after.persistent;
   const previousRole = before.volatile.role.name;
   if (envelope !== null && term > before.persistent.currentTerm) {
     // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow (LT-3).
-    const startsElection = fired.some(({ rule }) => rule === 'EL-1');
-    // `asked` is the leader that sent TimeoutNow.
-    const trigger = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
-    happenings.push(
+    const startsElection = firedRules.some(({ rule }) => rule === 'EL-1');
+    const trigger =
+      envelope.body.type === 'TimeoutNowRequest'
+        ? { timeoutNowSender: envelope.from }
+        : { followsPreVote: true as const };
+    outcomes.push(
       startsElection
-        ? { what: 'startsElection', term, waited: 0, again: false, ...trigger }
-        : { what: 'adoptsTerm', term, from: envelope.from, was: previousRole },
+        ? { what: 'startsElection', term, waited: 0, isRepeat: false, ...trigger }
+        : { what: 'adoptsTerm', term, from: envelope.from, previousRole },
     );
   }
   const { role } = after.volatile;
   if (role.name === 'leader' && previousRole !== 'leader') {
-    const winReport = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
-    const { of: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
+    const winReport = firedRules.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
+    const { voterCount: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
     // `group` is set only during joint consensus, where the winner has majorities in both C_old and C_new.
-    const jointField = group === undefined ? {} : { both: true as const };
-    happenings.push({
+    const jointField = group === undefined ? {} : { isJointConsensus: true as const };
+    outcomes.push({
       what: 'becomesLeader',
       term,
       votes: winReport?.facts['votes'] ?? 0,
-      of: groupSize,
+      voterCount: groupSize,
       ...jointField,
     });
   }
-  return happenings;
+  return outcomes;
 }
 
 /**
@@ -90,21 +108,21 @@ export function findDecisiveElectionEvent(
 }
 
 /** The votes or pre-votes that were counted in the event; null if none were. */
-export function voteTally(scene: EventScene): QuorumTally | null {
-  const isVote = reportOf(scene, 'EL-3') !== undefined || reportOf(scene, 'PV-4') !== undefined;
-  return isVote ? { slots: ballotsIn(scene), threshold: 1, index: 0 } : null;
+export function voteTally(context: RuleContext): QuorumTally | null {
+  const isVote = reportOf(context, 'EL-3') !== undefined || reportOf(context, 'PV-4') !== undefined;
+  return isVote ? { valuesByServer: ballotsIn(context), threshold: 1, index: 0 } : null;
 }
 
 /**
  * Returns 1 for each server id that granted its vote. The deciding vote is read from the message, because the winner no
  * longer stores its votes.
  */
-function ballotsIn(scene: EventScene): readonly number[] {
-  const { before, envelope, options } = scene;
+function ballotsIn(context: RuleContext): readonly number[] {
+  const { before, envelope, options } = context;
   const { body } = envelope ?? {};
   const response = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
   const isNewCampaign =
-    response === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(scene, rule) !== undefined);
+    response === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(context, rule) !== undefined);
   const { role } = before.volatile;
   const earlierVotes = !isNewCampaign && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
   const from = response === null ? before.id : envelope!.from;
@@ -121,17 +139,17 @@ const candidateReader = senderFactReader('candidateId');
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
     refused: candidateReader,
-    rejectedFor: () => 'term',
+    rejectionDependsOn: () => 'term',
   },
   'RV-2': {
     acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
     refused: candidateReader,
-    broken: onRequestVote(({ candidateId, term }, scene) => {
-      const { votedFor, currentTerm } = scene.before.persistent;
+    findViolation: onRequestVote(({ candidateId, term }, context) => {
+      const { votedFor, currentTerm } = context.before.persistent;
       const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(scene, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
+      return didRuleAct(context, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
-    rejectedFor: () => 'vote',
+    rejectionDependsOn: () => 'vote',
   },
   'RV-3': {
     acted: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
@@ -140,15 +158,15 @@ export const ELECTION_READERS: RuleReaders = {
       return { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     }),
     refused: candidateReader,
-    broken: (scene) => {
-      const { body } = scene.envelope ?? {};
+    findViolation: (context) => {
+      const { body } = context.envelope ?? {};
       if (body?.type !== 'RequestVoteRequest' && body?.type !== 'PreVoteRequest') return undefined;
       const { candidateId, lastLogTerm, lastLogIndex } = body;
-      const { log } = scene.before.persistent;
+      const { log } = context.before.persistent;
       const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-      const wasDenied = reportOf(scene, 'RV-3')?.verdict === 'refused';
+      const wasDenied = reportOf(context, 'RV-3')?.verdict === 'refused';
       // A server that grants a pre-vote has also compared the logs.
-      if (!wasDenied && !didRuleAct(scene, 'RV-3') && !didRuleAct(scene, 'PV-2')) return undefined;
+      if (!wasDenied && !didRuleAct(context, 'RV-3') && !didRuleAct(context, 'PV-2')) return undefined;
       const upToDate = rules.upToDate(
         lastLogTerm,
         lastLogIndex,
@@ -158,29 +176,29 @@ export const ELECTION_READERS: RuleReaders = {
       if (wasDenied !== upToDate) return undefined;
       return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     },
-    rejectedFor: () => 'lastEntry',
+    rejectionDependsOn: () => 'lastEntry',
   },
   'RV-4': { acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
   'RV-5': {
     acted: onRequestVote(({ candidateId }) => ({ candidateId })),
     refused: candidateReader,
-    broken: onRequestVote((_, scene) => {
-      const deniesVote = scene.happenings.some(({ what }) => what === 'deniesVote');
-      return deniesVote && didRuleAct(scene, 'RV-5') ? {} : undefined;
+    findViolation: onRequestVote((_, context) => {
+      const deniesVote = context.outcomes.some(({ what }) => what === 'deniesVote');
+      return deniesVote && didRuleAct(context, 'RV-5') ? {} : undefined;
     }),
   },
   'EL-1': {
     // The election was started by a timer, by TimeoutNow (LT-3) or by a majority of pre-votes (PV-4).
-    acted: ({ after, envelope, fired }) => {
+    acted: ({ after, envelope, firedRules }) => {
       const { currentTerm } = after.persistent;
       if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };
-      const { votes } = fired.find(({ rule }) => rule === 'PV-4')?.facts ?? {};
+      const { votes } = firedRules.find(({ rule }) => rule === 'PV-4')?.facts ?? {};
       return votes === undefined ? { currentTerm } : { currentTerm, votes };
     },
   },
   'EL-3': {
-    broken: (scene, reportedFacts) =>
-      didRuleAct(scene, 'EL-3') ? lacksMajority(scene, reportedFacts, 'votes') : undefined,
+    findViolation: (context, reportedFacts) =>
+      didRuleAct(context, 'EL-3') ? majorityShortfallFacts(context, reportedFacts, 'votes') : undefined,
   },
   'EL-4': {
     acted: ({ before, after }) => ({
@@ -194,7 +212,7 @@ export const ELECTION_READERS: RuleReaders = {
       nextIndex: lastIndex(before.persistent.log) + 1,
     }),
   },
-  'EL-6': { acted: newestEntry },
+  'EL-6': { acted: newestEntryFacts },
   'EL-8': {
     acted: ({ before, after }) => ({
       leaderId: before.volatile.leaderId,

@@ -2,7 +2,7 @@
 import { isIgnoredVoteRequest } from '../../../raft/roles/leader-stickiness.ts';
 import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { reportOf, senderFactReader } from '../core/scene.ts';
+import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
 export const TERM_READERS: RuleReaders = {
   'TM-1': {
@@ -10,10 +10,10 @@ export const TERM_READERS: RuleReaders = {
       if (envelope === null || !('term' in envelope.body)) return undefined;
       return { term: envelope.body.term, currentTerm: before.persistent.currentTerm, sender: envelope.from };
     },
-    broken: ({ before, after, envelope, fired }) => {
+    findViolation: ({ before, after, envelope, firedRules }) => {
       if (envelope === null || !('term' in envelope.body)) return undefined;
       // The published rules do not adopt the term of these messages either (PV-3, CQ-3).
-      if (carriesProposedTerm(envelope.body) || fired.some(isIgnoredVoteRequest)) return undefined;
+      if (carriesProposedTerm(envelope.body) || firedRules.some(isIgnoredVoteRequest)) return undefined;
       const { term } = envelope.body;
       const { currentTerm } = after.persistent;
       return term > before.persistent.currentTerm && term > currentTerm
@@ -23,22 +23,22 @@ export const TERM_READERS: RuleReaders = {
   },
   'TM-3': {
     refused: senderFactReader('sender'),
-    broken: (scene) => {
-      const { before, envelope } = scene;
+    findViolation: (context) => {
+      const { before, envelope } = context;
       const { currentTerm } = before.persistent;
       if (envelope === null || !envelope.body.type.endsWith('Response') || !('term' in envelope.body)) return undefined;
       // A readIndex stays valid however late it arrives (RI-5).
       if (envelope.body.type === 'ReadIndexResponse') return undefined;
       const { term } = envelope.body;
-      return term < currentTerm && reportOf(scene, 'TM-3') === undefined
+      return term < currentTerm && reportOf(context, 'TM-3') === undefined
         ? { term, currentTerm, sender: envelope.from }
         : undefined;
     },
-    rejectedFor: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
+    rejectionDependsOn: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
   },
   'RO-1': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   'RO-2': {
     acted: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
-    rejectedFor: () => 'election',
+    rejectionDependsOn: () => 'election',
   },
 };

@@ -1,5 +1,5 @@
 /** Membership changes (§6, diss. §4): configuration entries, catching up, and servers that are not voters. */
-import { changeIndexOf, configurationAt, latestConfiguration } from '../../../raft/core/configuration.ts';
+import { latestConfigurationIndex, configurationAt, latestConfiguration } from '../../../raft/core/configuration.ts';
 import {
   configurationEntryUpTo,
   entryAt,
@@ -10,29 +10,29 @@ import {
 } from '../../../raft/core/log.ts';
 import type { Facts, Fired } from '../../../raft/core/reports.ts';
 import { rules } from '../../../raft/core/rules.ts';
-import { extrasIn } from '../../../raft/core/state.ts';
+import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { Configuration, Index, Server, ServerId, Term } from '../../../raft/core/types.ts';
 import { type ConfigurationStep, configurationStepOf } from '../../../raft/membership/changes.ts';
-import { advancesCommit } from '../../../raft/replication/commitment.ts';
+import { advancesCommitIndex } from '../../../raft/replication/commitment.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
+import { type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
 
 /** `after` must be the server's state before any log compaction in this event. */
-export function membershipHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+export function membershipOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   return [
-    ...event.fired.flatMap((report) => describeReport(event, report, before, after)),
-    ...learnedConfiguration(event, before, after),
+    ...event.firedRules.flatMap((report) => describeReport(event, report, before, after)),
+    ...learnedConfigurationOutcomes(event, before, after),
   ];
 }
 
-function describeReport(event: SimEvent, report: Fired, before: Server, after: Server): Happening[] {
+function describeReport(event: SimEvent, report: Fired, before: Server, after: Server): EventOutcome[] {
   const { rule, verdict, facts } = report;
   // `upTo` is the last entry of a catch-up round, and `givenUp` is 1 if the leader aborted the change.
-  const { index = 0, round = 0, upTo = 0, givenUp } = facts;
+  const { index = 0, round = 0, upTo: targetIndex = 0, givenUp } = facts;
   const step = configurationStepOf(report);
   if (step !== undefined) {
     const payload = entryAt(after.persistent.log, index)?.payload;
@@ -42,15 +42,20 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
   switch (rule) {
     case 'MC-4':
     case 'MC-5':
-      return [{ what: 'waitsToChange', rule, index }];
+      return [{ what: 'delaysMembershipChange', rule, index }];
     case 'MC-7': {
       if (givenUp === 1) {
         return [
-          { what: 'abortsChange', servers: failedServers(event, before), round, silent: event.envelope === null },
+          {
+            what: 'abortsChange',
+            servers: failedServers(event, before),
+            round,
+            stoppedResponding: event.envelope === null,
+          },
         ];
       }
       const servers = newServersOf(before) ?? newServersOf(after) ?? [];
-      return [{ what: verdict === 'acted' ? 'endsRounds' : 'beginsRound', servers, round, upTo }];
+      return [{ what: verdict === 'acted' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex }];
     }
     case 'MC-9':
       return [{ what: 'stepsDownAfterRemoval', index }];
@@ -63,18 +68,18 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
 
 function newServersOf(server: Server): readonly ServerId[] | undefined {
   const leader = leaderRoleIn(server);
-  return leader === null ? undefined : extrasIn(leader).catchUp?.servers;
+  return leader === null ? undefined : leaderExtrasOf(leader).catchUp?.servers;
 }
 
 /** The new servers that caused an abort: those that stalled, or the one whose late response ended the last round. */
 function failedServers({ envelope }: SimEvent, before: Server): readonly ServerId[] {
-  return envelope === null ? extrasIn(leaderRoleIn(before)!).catchUp!.lagging : [envelope.from];
+  return envelope === null ? leaderExtrasOf(leaderRoleIn(before)!).catchUp!.lagging : [envelope.from];
 }
 
-function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
+function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newServer' {
   const configuration = configurationUsedFor(event);
   // A new server has no configuration yet.
-  if (configuration.voters.length === 0) return 'newcomer';
+  if (configuration.voters.length === 0) return 'newServer';
   return memberStatusIn(configuration, event.server) === 'learner' ? 'learner' : 'removed';
 }
 
@@ -82,12 +87,12 @@ function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
  * Describes a change to the latest configuration in a follower's log. A leader's own change is `appendsConfiguration`
  * instead.
  */
-function learnedConfiguration({ options }: SimEvent, before: Server, after: Server): Happening[] {
+function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, after: Server): EventOutcome[] {
   const [logBefore, logAfter] = [before.persistent.log, after.persistent.log];
   if (logBefore === logAfter || after.volatile.role.name === 'leader') return [];
   const configuration = latestConfiguration(logAfter, options);
   if (sameConfiguration(latestConfiguration(logBefore, options), configuration)) return [];
-  const index = changeIndexOf(logAfter);
+  const index = latestConfigurationIndex(logAfter);
   const [entryBefore, entryAfter] = [entryAt(logBefore, index), entryAt(logAfter, index)];
   const isReverted =
     index === 0 || (entryBefore !== undefined && entryAfter !== undefined && sameEntry(entryBefore, entryAfter));
@@ -97,19 +102,20 @@ function learnedConfiguration({ options }: SimEvent, before: Server, after: Serv
 export const MEMBERSHIP_READERS: RuleReaders = {
   // A 'single' step changes the voters directly, and a 'both' step appends the joint configuration C_old,new.
   'MC-1': {
-    broken: onConfigurationChange(
-      ({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined),
+    findViolation: onConfigurationChange(
+      ({ index, oldConfiguration, newConfiguration }) =>
+        rules.needsBoth(oldConfiguration.voters, newConfiguration.voters) ? { index } : undefined,
       'single',
     ),
   },
   'MC-4': {
-    broken: onConfigurationChange(({ previous, committed }) =>
-      rules.mayChangeAfter(previous, committed) ? undefined : { index: previous, commitIndex: committed },
+    findViolation: onConfigurationChange(({ previousIndex, commitIndex }) =>
+      rules.mayChangeAfter(previousIndex, commitIndex) ? undefined : { index: previousIndex, commitIndex },
     ),
     reportedAs: 'JC-2',
   },
   'MC-5': {
-    broken: onConfigurationChange(
+    findViolation: onConfigurationChange(
       ({ committedTerm }, { after }) => {
         const { currentTerm } = after.persistent;
         return rules.mayChangeIn(currentTerm, committedTerm) ? undefined : { currentTerm };
@@ -120,13 +126,15 @@ export const MEMBERSHIP_READERS: RuleReaders = {
   },
   'MC-7': {
     refused: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
-    broken: onConfigurationChange(
-      ({ was, is }, scene) => {
-        const [newServer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
-        const leader = leaderRoleIn(scene.before);
+    findViolation: onConfigurationChange(
+      ({ oldConfiguration, newConfiguration }, context) => {
+        const [newServer] = newConfiguration.voters.filter(
+          (server) => server !== context.before.id && !oldConfiguration.voters.includes(server),
+        );
+        const leader = leaderRoleIn(context.before);
         // `isLevel` means that the new servers have caught up with the leader's log.
         const isCaughtUp =
-          (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
+          (leader && leaderExtrasOf(leader).catchUp?.isLevel) === true || reportOf(context, 'MC-7') !== undefined;
         return newServer === undefined || isCaughtUp ? undefined : { server: newServer };
       },
       'single',
@@ -134,11 +142,11 @@ export const MEMBERSHIP_READERS: RuleReaders = {
     ),
   },
   'MC-8': {
-    broken: (scene) => {
-      const report = reportOf(scene, 'MC-9');
+    findViolation: (context) => {
+      const report = reportOf(context, 'MC-9');
       if (report === undefined) return undefined;
       const { index = 0 } = report.facts;
-      return rules.leadsOnRemoved(index, committedBy(scene, report)) ? { index } : undefined;
+      return rules.leadsOnRemoved(index, commitIndexAt(context, report)) ? { index } : undefined;
     },
     reportedAs: 'MC-9',
   },
@@ -147,37 +155,37 @@ export const MEMBERSHIP_READERS: RuleReaders = {
 interface ConfigurationChange {
   /** The index of the new configuration entry, and of the previous one. */
   readonly index: Index;
-  readonly previous: Index;
-  readonly was: Configuration;
-  readonly is: Configuration;
+  readonly previousIndex: Index;
+  readonly oldConfiguration: Configuration;
+  readonly newConfiguration: Configuration;
   /** The leader's commitIndex when it appended the entry, and the term of the entry at that index. */
-  readonly committed: Index;
+  readonly commitIndex: Index;
   readonly committedTerm: Term;
 }
 
 /** Reads a configuration entry that a leader has just appended in one of these steps, or in any step if none is given. */
 function onConfigurationChange(
-  read: (change: ConfigurationChange, scene: EventScene) => Facts | undefined,
+  read: (change: ConfigurationChange, context: RuleContext) => Facts | undefined,
   ...steps: readonly ConfigurationStep[]
 ): FactReader {
-  return (scene) => {
-    for (const report of scene.fired) {
+  return (context) => {
+    for (const report of context.firedRules) {
       const { index } = report.facts;
       const step = configurationStepOf(report);
       if (step === undefined || index === undefined || (steps.length > 0 && !steps.includes(step))) continue;
-      const log = logAt(scene, index);
+      const log = logContainingEntry(context, index);
       const payload = entryAt(log, index)?.payload;
       if (payload?.kind !== 'configuration') continue;
-      const commitIndex = committedBy(scene, report);
+      const commitIndex = commitIndexAt(context, report);
       const change = {
         index,
-        previous: (configurationEntryUpTo(log, index - 1) ?? log.base).index,
-        was: configurationAt(log, index - 1, scene.options),
-        is: payload.configuration,
-        committed: commitIndex,
+        previousIndex: (configurationEntryUpTo(log, index - 1) ?? log.base).index,
+        oldConfiguration: configurationAt(log, index - 1, context.options),
+        newConfiguration: payload.configuration,
+        commitIndex,
         committedTerm: termAt(log, commitIndex),
       };
-      const facts = read(change, scene);
+      const facts = read(change, context);
       if (facts !== undefined) return facts;
     }
     return undefined;
@@ -185,12 +193,12 @@ function onConfigurationChange(
 }
 
 /** Returns a log that still contains the entry and its predecessors, which the same event may have compacted. */
-const logAt = ({ uncompacted, after }: EventScene, index: Index): Log =>
+const logContainingEntry = ({ uncompacted, after }: RuleContext, index: Index): Log =>
   (uncompacted !== null && entryAt(uncompacted.persistent.log, index) !== undefined ? uncompacted : after).persistent
     .log;
 
 /** Returns commitIndex at the time of the report, ignoring what the same event committed later. */
-function committedBy({ fired, before }: EventScene, report: Fired): Index {
-  const earlierCommits = fired.slice(0, fired.indexOf(report)).filter(advancesCommit);
+function commitIndexAt({ firedRules, before }: RuleContext, report: Fired): Index {
+  const earlierCommits = firedRules.slice(0, firedRules.indexOf(report)).filter(advancesCommitIndex);
   return earlierCommits.at(-1)?.facts['to'] ?? before.volatile.commitIndex;
 }

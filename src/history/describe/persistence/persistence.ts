@@ -3,7 +3,7 @@ import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type EventScene, leaderRoleIn } from '../core/scene.ts';
+import { didRuleAct, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 
 const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
   const lastLogIndex = lastIndex(persistent.log);
@@ -15,7 +15,7 @@ const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
 export const PERSISTENCE_READERS: RuleReaders = {
   'PS-1': {
     acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
-    broken: onRestart(({ persistent, volatile }, after) =>
+    findViolation: onRestart(({ persistent, volatile }, after) =>
       volatile.writes.term <= volatile.writes.written && after.persistent.currentTerm < persistent.currentTerm
         ? { term: persistent.currentTerm, currentTerm: after.persistent.currentTerm }
         : undefined,
@@ -27,7 +27,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
     }),
-    broken: onRestart(({ persistent, volatile }, after) => {
+    findViolation: onRestart(({ persistent, volatile }, after) => {
       const { currentTerm, votedFor } = persistent;
       const isVoteLost = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
       return volatile.writes.term <= volatile.writes.written && isVoteLost ? { votedFor, currentTerm } : undefined;
@@ -40,19 +40,19 @@ export const PERSISTENCE_READERS: RuleReaders = {
         ? { lastLogIndex: lastIndex(after.persistent.log) }
         : { matchIndex: leader.matchIndex[after.id] ?? 0 };
     },
-    broken: (scene) => lostEntriesReader(scene) ?? unwrittenCopy(scene),
+    findViolation: (context) => lostEntriesReader(context) ?? findUnpersistedReplica(context),
   },
   'PS-4': { acted: startupFacts },
 };
 
-function startupFacts({ after }: EventScene): Facts {
+function startupFacts({ after }: RuleContext): Facts {
   const { currentTerm, log } = after.persistent;
   return { currentTerm, lastLogIndex: lastIndex(log) };
 }
 
 /** Returns a reader for restarts. It skips restarts in which the user deliberately erased part of the disk. */
 function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
-  return ({ command, before, after }: EventScene): Facts | undefined =>
+  return ({ command, before, after }: RuleContext): Facts | undefined =>
     command?.name === 'restart' && (command.args['lose'] ?? 'none') === 'none' ? read(before, after) : undefined;
 }
 
@@ -60,10 +60,10 @@ function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
  * Detects a leader that counts its own replica before it is on disk. The pending write may be a snapshot instead of
  * entries.
  */
-function unwrittenCopy(scene: EventScene): Facts | undefined {
-  const { after, written: lastIndexOnDisk } = scene;
+function findUnpersistedReplica(context: RuleContext): Facts | undefined {
+  const { after, written: lastIndexOnDisk } = context;
   const { writes } = after.volatile;
   const ownMatchIndex = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
-  const isCountedEarly = didRuleAct(scene, 'PS-3') && writes.log > writes.written && ownMatchIndex > lastIndexOnDisk;
+  const isCountedEarly = didRuleAct(context, 'PS-3') && writes.log > writes.written && ownMatchIndex > lastIndexOnDisk;
   return isCountedEarly ? { matchIndex: ownMatchIndex } : undefined;
 }

@@ -4,59 +4,61 @@ import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import { rules } from '../../../raft/core/rules.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
-import { followsLeader, ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type EventScene, onAppendEntries, reportOf } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
+import { didRuleAct, type RuleContext, onAppendEntries, reportOf } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
 
-export function appendRequestHappenings(
+export function appendRequestOutcomes(
   delivery: MessageDelivery,
   { leaderId: leader, term, entries }: AppendEntriesRequest,
-): Happening[] {
+): EventOutcome[] {
   const { before, after } = delivery;
-  const rejection = rejectionBy(delivery, 'AE-1', 'AE-2');
-  const followHappenings = followsLeader(delivery, leader, term);
+  const rejection = rejectionByRules(delivery, 'AE-1', 'AE-2');
+  const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
   if (rejection !== null)
-    return [...followHappenings, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
-  if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
-  // A heartbeat changes the log, or identical entries are rewritten, only if a rule is broken.
-  const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(delivery, leader);
+    return [...followLeaderOutcomes, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+  if (rejectionByRules(delivery, 'RO-2') !== null) return ignoredMessageOutcomes(delivery);
+  // A heartbeat changes the log, or identical entries are rewritten, only if a rule is disabled.
+  const changes = before.persistent.log === after.persistent.log ? [] : logChangeOutcomes(delivery, leader);
   if (entries.length === 0) {
-    // `untimed` marks a server that has no election timer to reset, such as a learner.
-    const noTimerField = canCampaign(after, delivery.options) ? {} : { untimed: true as const };
-    return [...followHappenings, ...changes, { what: 'hearsHeartbeat', leader, term, ...noTimerField }];
+    const noTimerField = canCampaign(after, delivery.options) ? {} : { hasNoElectionTimer: true as const };
+    return [...followLeaderOutcomes, ...changes, { what: 'receivesHeartbeat', leader, term, ...noTimerField }];
   }
-  if (changes.length > 0) return [...followHappenings, ...changes];
-  return [...followHappenings, { what: 'alreadyHasEntries', leader, last: entries[entries.length - 1]!.index }];
+  if (changes.length > 0) return [...followLeaderOutcomes, ...changes];
+  return [
+    ...followLeaderOutcomes,
+    { what: 'alreadyHasEntries', leader, lastIndex: entries[entries.length - 1]!.index },
+  ];
 }
 
 /** Describes the entries that were deleted and stored, starting at the first index where the two logs differ. */
-function changesOfLog({ before, after }: MessageDelivery, leader: ServerId): Happening[] {
+function logChangeOutcomes({ before, after }: MessageDelivery, leader: ServerId): EventOutcome[] {
   const logBefore = before.persistent.log;
   const logAfter = after.persistent.log;
   let firstChangedIndex = Math.min(lastIndex(logBefore), lastIndex(logAfter)) + 1;
   while (firstChangedIndex > 1 && termAt(logBefore, firstChangedIndex - 1) !== termAt(logAfter, firstChangedIndex - 1))
     firstChangedIndex--;
-  const happenings: Happening[] = [];
+  const outcomes: EventOutcome[] = [];
   const terms = logBefore.entries
     .slice(firstChangedIndex - 1 - logBefore.base.index, logBefore.length)
     .map(({ term }) => term);
   if (terms.length > 0)
-    happenings.push({ what: 'removes', first: firstChangedIndex, last: lastIndex(logBefore), terms });
+    outcomes.push({ what: 'deletesEntries', firstIndex: firstChangedIndex, lastIndex: lastIndex(logBefore), terms });
   if (lastIndex(logAfter) >= firstChangedIndex)
-    happenings.push({ what: 'stores', leader, first: firstChangedIndex, last: lastIndex(logAfter) });
-  return happenings;
+    outcomes.push({ what: 'storesEntries', leader, firstIndex: firstChangedIndex, lastIndex: lastIndex(logAfter) });
+  return outcomes;
 }
 
 export const FOLLOWER_READERS: RuleReaders = {
   'AE-1': {
     refused: onAppendEntries(({ leaderId }) => ({ leaderId })),
-    broken: onAppendEntries(({ leaderId, term }, scene) => {
-      const { currentTerm } = scene.before.persistent;
+    findViolation: onAppendEntries(({ leaderId, term }, context) => {
+      const { currentTerm } = context.before.persistent;
       const mustReject = rules.refusesOldLeader(term, currentTerm);
-      return mustReject && reportOf(scene, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
+      return mustReject && reportOf(context, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
     }),
-    rejectedFor: () => 'term',
+    rejectionDependsOn: () => 'term',
   },
   'AE-2': {
     acted: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
@@ -64,31 +66,33 @@ export const FOLLOWER_READERS: RuleReaders = {
       // The consistency check skips entries that a snapshot covers (SN-9).
       return prevLogIndex < index ? { prevLogIndex, lastIncludedIndex: index } : { prevLogIndex, prevLogTerm };
     }),
-    broken: onAppendEntries((request, scene) => {
-      const { log } = scene.before.persistent;
-      if (!didRuleAct(scene, 'AE-2') || rules.consistent(log, request)) return undefined;
+    findViolation: onAppendEntries((request, context) => {
+      const { log } = context.before.persistent;
+      if (!didRuleAct(context, 'AE-2') || rules.consistent(log, request)) return undefined;
       const { prevLogIndex, prevLogTerm } = request;
       const ownLastIndex = lastIndex(log);
       return prevLogIndex > ownLastIndex
         ? { prevLogIndex, prevLogTerm, ownLastIndex }
         : { prevLogIndex, prevLogTerm, ownTerm: termAt(log, prevLogIndex) };
     }),
-    rejectedFor: () => 'prevEntry',
+    rejectionDependsOn: () => 'prevEntry',
   },
   'AE-3': {
-    broken: onAppendEntries((request, scene) => {
-      const conflictIndex = keptConflict(request, scene);
+    findViolation: onAppendEntries((request, context) => {
+      const conflictIndex = undeletedConflictIndex(request, context);
       if (conflictIndex > 0) return { kept: conflictIndex };
-      return deletesMatching(request, scene) ? reportOf(scene, 'AE-3')!.facts : undefined;
+      return deletesMatchingEntries(request, context) ? reportOf(context, 'AE-3')!.facts : undefined;
     }),
   },
   'AE-4': {
-    acted: ({ happenings }) => {
-      const storeHappening = happenings.find((happening) => happening.what === 'stores');
-      return storeHappening && { from: storeHappening.first, to: storeHappening.last };
+    acted: ({ outcomes }) => {
+      const storeOutcome = outcomes.find((outcome) => outcome.what === 'storesEntries');
+      return storeOutcome && { from: storeOutcome.firstIndex, to: storeOutcome.lastIndex };
     },
-    broken: onAppendEntries((request, scene) =>
-      didRuleAct(scene, 'AE-4') && deletesMatching(request, scene) ? { from: request.prevLogIndex + 1 } : undefined,
+    findViolation: onAppendEntries((request, context) =>
+      didRuleAct(context, 'AE-4') && deletesMatchingEntries(request, context)
+        ? { from: request.prevLogIndex + 1 }
+        : undefined,
     ),
   },
   'AE-5': {
@@ -96,7 +100,7 @@ export const FOLLOWER_READERS: RuleReaders = {
       leaderCommit,
       commitIndex: after.volatile.commitIndex,
     })),
-    broken: onAppendEntries(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
+    findViolation: onAppendEntries(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
       const lastVerifiedIndex = prevLogIndex + entries.length;
       const { commitIndex } = after.volatile;
       const maxCommitIndex = rules.followerCommitIndex(
@@ -113,20 +117,20 @@ export const FOLLOWER_READERS: RuleReaders = {
       from: prevLogIndex + 1,
       to: prevLogIndex + entries.length,
     })),
-    broken: onAppendEntries((request, scene) => {
-      const conflictIndex = keptConflict(request, scene);
-      return conflictIndex > 0 && didRuleAct(scene, 'AE-8') ? { kept: conflictIndex } : undefined;
+    findViolation: onAppendEntries((request, context) => {
+      const conflictIndex = undeletedConflictIndex(request, context);
+      return conflictIndex > 0 && didRuleAct(context, 'AE-8') ? { kept: conflictIndex } : undefined;
     }),
   },
 };
 
 /** Returns the index of the first conflicting entry that the follower failed to delete, or 0 if there is none. */
-function keptConflict(request: AppendEntriesRequest, scene: EventScene): number {
-  if (!didRuleAct(scene, 'AE-2') || didRuleAct(scene, 'AE-3')) return 0;
-  return rules.conflict(scene.before.persistent.log, request);
+function undeletedConflictIndex(request: AppendEntriesRequest, context: RuleContext): number {
+  if (!didRuleAct(context, 'AE-2') || didRuleAct(context, 'AE-3')) return 0;
+  return rules.conflict(context.before.persistent.log, request);
 }
 
-function deletesMatching(request: AppendEntriesRequest, scene: EventScene): boolean {
-  if (!didRuleAct(scene, 'AE-3')) return false;
-  return reportOf(scene, 'AE-3')!.facts['from'] !== rules.conflict(scene.before.persistent.log, request);
+function deletesMatchingEntries(request: AppendEntriesRequest, context: RuleContext): boolean {
+  if (!didRuleAct(context, 'AE-3')) return false;
+  return reportOf(context, 'AE-3')!.facts['from'] !== rules.conflict(context.before.persistent.log, request);
 }

@@ -1,60 +1,62 @@
 /** Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. */
-import { receiversOf } from '../../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Leader, Server } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { timeoutNowSent } from '../availability/transfer.ts';
-import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
+import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { type EventScene, leaderRoleIn, recipientsOf, senderFactReader } from '../core/scene.ts';
-import type { Happening } from '../happening.ts';
-import { countsCopy } from './commitment.ts';
+import { type RuleContext, leaderRoleIn, recipientsOf, senderFactReader } from '../core/rule-context.ts';
+import type { EventOutcome } from '../outcome.ts';
+import { countsReplica } from './commitment.ts';
 
-/** `entries` is the largest number of entries that any follower was sent in this round. */
-export function heartbeatHappenings({ after, options }: SimEvent): Happening[] {
+export function heartbeatOutcomes({ after, options }: SimEvent): EventOutcome[] {
   const { persistent, volatile, id } = after!;
   const { role } = volatile;
   if (role.name !== 'leader') return [];
-  const followers = receiversOf(after!, role, options).filter((server) => server !== id);
+  const followers = replicationTargetsOf(after!, role, options).filter((server) => server !== id);
   // `sentIndex` is the last entry that the leader has sent to each follower.
   const entryCounts = followers.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
   const heartbeat = {
     what: 'sendsHeartbeats',
     term: persistent.currentTerm,
-    entries: Math.max(0, ...entryCounts),
+    entryCount: Math.max(0, ...entryCounts),
   } as const;
-  return [followers.length === 0 ? { ...heartbeat, alone: true } : heartbeat];
+  return [followers.length === 0 ? { ...heartbeat, hasNoFollowers: true } : heartbeat];
 }
 
-export function appendResponseHappenings(
+export function appendResponseOutcomes(
   delivery: MessageDelivery,
   { success, matchIndex }: AppendEntriesResponse,
-): Happening[] {
+): EventOutcome[] {
   const { from, before, after } = delivery;
   const roleBefore = before.volatile.role;
   const roleAfter = after.volatile.role;
-  if (roleBefore.name !== 'leader' || roleAfter.name !== 'leader') return ignoredMessageHappenings(delivery);
-  if (isFromNonMember(delivery)) return ignoredMessageHappenings(delivery);
+  if (roleBefore.name !== 'leader' || roleAfter.name !== 'leader') return ignoredMessageOutcomes(delivery);
+  if (isFromNonMember(delivery)) return ignoredMessageOutcomes(delivery);
   if (success)
-    return [...timeoutNowSent(delivery), countsCopy(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!))];
+    return [
+      ...timeoutNowSentOutcomes(delivery),
+      countsReplica(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!)),
+    ];
   const nextIndex = roleAfter.nextIndex[from]!;
-  if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageHappenings(delivery);
-  return [{ what: 'lowersNextIndex', follower: from, nextIndex, was: roleBefore.nextIndex[from]! }];
+  if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageOutcomes(delivery);
+  return [{ what: 'lowersNextIndex', follower: from, nextIndex, previousNextIndex: roleBefore.nextIndex[from]! }];
 }
 
 /** Whether the leader ignored a response because its sender is not a member (MC-8). */
-export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionBy(delivery, 'MC-8') !== null;
+export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionByRules(delivery, 'MC-8') !== null;
 
 export const LEADER_READERS: RuleReaders = {
   'AE-6': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   'LR-3': {
-    acted: (scene) => {
-      const leader = leaderRoleIn(scene.after);
+    acted: (context) => {
+      const leader = leaderRoleIn(context.after);
       if (leader === null) return undefined;
       const { nextIndex, sentIndex } = leader;
-      const recipients = recipientsOf(scene, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
+      const recipients = recipientsOf(context, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
       if (recipients.length === 0) return undefined;
       return {
         nextIndex: Math.min(...recipients.map((id) => nextIndex[id]!)),
@@ -77,7 +79,7 @@ export const LEADER_READERS: RuleReaders = {
   'LR-6': { acted: backtrackFacts },
 };
 
-function backtrackFacts({ before, after, envelope }: EventScene): Facts | undefined {
+function backtrackFacts({ before, after, envelope }: RuleContext): Facts | undefined {
   const roleBefore = leaderRoleIn(before);
   if (roleBefore === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
   const { conflictTerm, conflictIndex } = envelope.body;

@@ -9,12 +9,12 @@ import type { History } from '../../record/history.ts';
 import { CLIENT, type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, isCommand } from '../lookup/faults.ts';
 import { arrivalOf } from '../lookup/operations.ts';
-import { creationOf, electionOf, eventOf, lastEventWhere, termAfter } from '../lookup/events.ts';
+import { entryCreationEvent, electionWinEvent, eventOf, lastEventWhere, termAfter } from '../lookup/events.ts';
 import { findMissingResponseCauses, findTimeoutCause } from './silence.ts';
 import { snapshotTransferStart } from './snapshots.ts';
 import type { CausalLink, CausalLinkKind } from '../types.ts';
 
-export interface CausalStep extends Pick<CausalLink, 'by' | 'lag'> {
+export interface CausalStep extends Pick<CausalLink, 'linkKind' | 'laggingServer'> {
   readonly event: SimEvent;
 }
 
@@ -26,11 +26,12 @@ const COMPLETING_COMMANDS = ['deliver', 'completeWrite'] as const;
  * `nextEvent` is the following event in the chain, or null if `event` is the one being explained.
  */
 export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
-  const { kind, command, lost, timer, written, envelope } = event;
+  const { kind, command, lossReason, timer, writtenIndex, envelope } = event;
   if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
-  if (lost !== null) return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
+  if (lossReason !== null)
+    return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
   // The 'silence' timer measures the time since the server last heard from a leader.
-  if (timer === 'silence') return causeOfSilence(history, event);
+  if (timer === 'silence') return causeOfLeaderContactTimeout(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
       ? causeOfLeaderTimeout(history, event)
@@ -38,8 +39,7 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   // `snapshotCauses` explains separately why a snapshot is sent.
   if (timer === 'heartbeat')
     return sendsSnapshot(event, nextEvent) ? null : causeOfHeartbeatRound(history, event, nextEvent);
-  // `written` is the last log index on disk if the event completed a disk write.
-  if (kind === 'written' || written > 0) return step(history, event.cause, 'write');
+  if (kind === 'written' || writtenIndex > 0) return stepToEventId(history, event.cause, 'write');
   if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, nextEvent);
   const type = envelope?.body.type;
   if (type === 'InstallSnapshotRequest') return causeOfSnapshot(history, event);
@@ -48,23 +48,22 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   return senderStep(history, event);
 }
 
-function step(history: History, id: EventId, linkKind: CausalLinkKind): CausalStep | null {
+function stepToEventId(history: History, id: EventId, linkKind: CausalLinkKind): CausalStep | null {
   const event = eventOf(history, id);
-  return event === null ? null : { event, by: linkKind };
+  return event === null ? null : { event, linkKind };
 }
 
 const stepTo = (event: SimEvent | null, linkKind: CausalLinkKind): CausalStep | null =>
-  event === null ? null : { event, by: linkKind };
+  event === null ? null : { event, linkKind };
 
 function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
-  // An 'act' link means that a user's command caused the next event.
-  return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
+  return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'command' : 'message');
 }
 
-const sendsSnapshot = ({ fired }: SimEvent, nextEvent: SimEvent | null): boolean =>
+const sendsSnapshot = ({ firedRules }: SimEvent, nextEvent: SimEvent | null): boolean =>
   nextEvent === null
-    ? fired.some(({ rule }) => rule === 'SN-3')
+    ? firedRules.some(({ rule }) => rule === 'SN-3')
     : nextEvent.envelope?.body.type === 'InstallSnapshotRequest';
 
 /** Each chunk triggers the next (SN-5), so all chunks are attributed to the event that started the transfer. */
@@ -75,37 +74,37 @@ function causeOfSnapshot(history: History, { cause, server }: SimEvent): CausalS
 
 /** A loss on a cut link is caused by the cut. Any other loss leads back to the sending of the message. */
 function causeOfLoss(history: History, event: SimEvent): CausalStep | null {
-  const cut = event.lost === 'cut' ? cutThatDropped(history, event) : null;
-  return stepTo(cut, 'act') ?? senderStep(history, event);
+  const cut = event.lossReason === 'cut' ? cutThatDropped(history, event) : null;
+  return stepTo(cut, 'command') ?? senderStep(history, event);
 }
 
 /** A loss that explains a timeout starts its chain, unless a command had cut the link. */
 function causeOfLostHeartbeat(history: History, event: SimEvent): CausalStep | null {
-  return event.lost === 'cut' ? causeOfLoss(history, event) : null;
+  return event.lossReason === 'cut' ? causeOfLoss(history, event) : null;
 }
 
 /** The event that set the timer is a useful cause only if it was not a routine heartbeat or a boot. */
 function causeOfElectionTimeout(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   if (wasCampaigning(event)) return causeOfRepeatedElection(history, event, nextEvent);
   const blockingFault = findTimeoutCause(history, event);
-  if (blockingFault !== null) return { event: blockingFault, by: 'silence' };
+  if (blockingFault !== null) return { event: blockingFault, linkKind: 'blockedMessage' };
   const timerReset = eventOf(history, event.cause);
   const isRoutine = timerReset?.envelope?.body.type === 'AppendEntriesRequest' || timerReset?.kind === 'boot';
   return isRoutine ? null : stepTo(timerReset, 'timer');
 }
 
 /** Finds why a server stopped hearing from its leader, which lets it grant votes again. */
-function causeOfSilence(history: History, event: SimEvent): CausalStep | null {
+function causeOfLeaderContactTimeout(history: History, event: SimEvent): CausalStep | null {
   // The server was waiting for a lease to expire, not for a leader (LL-2).
-  if (event.before?.volatile.leaderId === NOBODY) return step(history, event.cause, 'timer');
-  return stepTo(findTimeoutCause(history, event), 'silence');
+  if (event.before?.volatile.leaderId === NOBODY) return stepToEventId(history, event.cause, 'timer');
+  return stepTo(findTimeoutCause(history, event), 'blockedMessage');
 }
 
 /** A leader's election timer expires for a transfer timeout (LT-4) or a quorum check (CQ-1). */
 function causeOfLeaderTimeout(history: History, event: SimEvent): CausalStep | null {
-  if (event.fired.some(({ rule }) => rule === 'LT-4')) return step(history, event.cause, 'timer');
+  if (event.firedRules.some(({ rule }) => rule === 'LT-4')) return stepToEventId(history, event.cause, 'timer');
   const [blockingFault] = findMissingResponseCauses(history, event);
-  return blockingFault === undefined ? null : { event: blockingFault, by: 'silence' };
+  return blockingFault === undefined ? null : { event: blockingFault, linkKind: 'blockedMessage' };
 }
 
 /** A repeated election (EL-4) leads back to the previous one, and from there directly to the first of the series. */
@@ -129,14 +128,16 @@ const wasCampaigning = ({ before }: SimEvent): boolean => /andidate$/.test(befor
  */
 function causeOfHeartbeatRound(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   const content =
-    nextEvent === null ? null : (causeOfContent(history, event, nextEvent) ?? waitingReadStep(history, event));
-  return content ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
+    nextEvent === null
+      ? null
+      : (causeOfAppendEntriesContent(history, event, nextEvent) ?? waitingReadStep(history, event));
+  return content ?? stepTo(electionWinEvent(history, event.server, termAfter(event), event.id), 'timer');
 }
 
 /** Returns the arrival of the oldest read that is waiting for this heartbeat round (RI-3). */
-function waitingReadStep(history: History, { after, previous }: SimEvent): CausalStep | null {
+function waitingReadStep(history: History, { after, previousAtServer }: SimEvent): CausalStep | null {
   const read = waitingReadsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
-  return read === undefined ? null : stepTo(arrivalOf(history, previous, read.request), 'client');
+  return read === undefined ? null : stepTo(arrivalOf(history, previousAtServer, read.request), 'client');
 }
 
 /**
@@ -151,16 +152,20 @@ function causeOfResponse(history: History, event: SimEvent, nextEvent: SimEvent)
 /**
  * Returns the event in which the leader appended or committed what `nextEvent` received; null for a plain heartbeat.
  */
-function causeOfContent(history: History, { id, server }: SimEvent, nextEvent: SimEvent): CausalStep | null {
+function causeOfAppendEntriesContent(
+  history: History,
+  { id, server }: SimEvent,
+  nextEvent: SimEvent,
+): CausalStep | null {
   if (nextEvent.envelope?.body.type !== 'AppendEntriesRequest') return null;
   const { entries, leaderCommit } = nextEvent.envelope.body;
   const { before, after } = nextEvent;
   if (changedLog(nextEvent) && entries.length > 0) {
     const { index, term } = entries[entries.length - 1]!;
-    const creation = creationOf(history, index, term, id);
+    const creation = entryCreationEvent(history, index, term, id);
     // An entry inherited from an earlier leader is sent because this server was elected, so the caller uses the
     // election.
-    return creation?.server === server ? { event: creation, by: 'state' } : null;
+    return creation?.server === server ? { event: creation, linkKind: 'state' } : null;
   }
   if (before === null || after === null || after.volatile.commitIndex === before.volatile.commitIndex) return null;
   const reachesLeaderCommit = (event: SimEvent) =>
@@ -180,6 +185,6 @@ function changedLog({ before, after }: SimEvent): boolean {
 /** All attempts of a client lead back directly to the start of their operation. */
 function causeOfClientEvent(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   const { operation, kind, cause } = event;
-  if (nextEvent !== null && operation !== null) return step(history, operation.invokedBy, 'act');
-  return kind === 'client' ? step(history, cause, 'timer') : senderStep(history, event);
+  if (nextEvent !== null && operation !== null) return stepToEventId(history, operation.invokeEventId, 'command');
+  return kind === 'client' ? stepToEventId(history, cause, 'timer') : senderStep(history, event);
 }

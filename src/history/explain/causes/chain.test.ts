@@ -22,7 +22,7 @@ function settledHistory(run: Run = defaultRun(1)): History {
   return history;
 }
 
-/** Returns one line for each cause, oldest first, in the form "server happening: how it led to the next line". */
+/** Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". */
 const chainOf = (history: History, event: EventId): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 
@@ -33,12 +33,15 @@ describe('the causal chain of an election timeout', () => {
     issueCommand(history, 'partition', { sides: [[leader]] });
     const timeout = stepUntil(history, 'startsElection');
     const timedOutServer = timeout.server;
-    expect(chainOf(history, timeout.id)).toEqual(['partition: silence', `S${timedOutServer} startsElection: self`]);
+    expect(chainOf(history, timeout.id)).toEqual([
+      'partition: blockedMessage',
+      `S${timedOutServer} startsElection: explainedEvent`,
+    ]);
     const vote = stepUntil(history, 'votes', ({ server }) => server !== timedOutServer);
     expect(chainOf(history, vote.id)).toEqual([
-      'partition: silence',
+      'partition: blockedMessage',
       `S${timedOutServer} startsElection: message`,
-      `S${vote.server} votes: self`,
+      `S${vote.server} votes: explainedEvent`,
     ]);
   });
 
@@ -47,7 +50,7 @@ describe('the causal chain of an election timeout', () => {
     const leader = leaderOf(history.world);
     issueCommand(history, name, { server: leader });
     const { id } = stepUntil(history, 'startsElection');
-    expect(chainOf(history, id)[0]).toBe(`S${leader} ${name}: silence`);
+    expect(chainOf(history, id)[0]).toBe(`S${leader} ${name}: blockedMessage`);
   });
 
   test('starts at a one-way cut from the leader, not at a cut toward it', () => {
@@ -59,7 +62,7 @@ describe('the causal chain of an election timeout', () => {
     const event = stepUntil(history, 'startsElection');
     expect(event.server).toBe(nonReceivingServer);
     const { causes } = explain(history, { about: 'event', event: event.id });
-    expect(causes[0]!.row.happenings[0]).toMatchObject({
+    expect(causes[0]!.row.outcomes[0]).toMatchObject({
       name: 'cutOneWay',
       args: { from: leader, to: nonReceivingServer },
     });
@@ -89,15 +92,15 @@ describe('the causal chain of an election timeout', () => {
     const { id, server } = stepUntil(history, 'startsElection');
     const { causes } = explain(history, { about: 'event', event: id });
     expect(causes[0]).toMatchObject({
-      by: 'silence',
-      row: { kind: 'lost', happenings: [{ to: server, why: 'loss' }] },
+      linkKind: 'blockedMessage',
+      row: { kind: 'lost', outcomes: [{ to: server, lossReason: 'loss' }] },
     });
   });
 
   test('is only the timeout itself for the first election of a run', () => {
     const history = createHistory(defaultRun(1));
     const { id, server } = stepUntil(history, 'startsElection');
-    expect(chainOf(history, id)).toEqual([`S${server} startsElection: self`]);
+    expect(chainOf(history, id)).toEqual([`S${server} startsElection: explainedEvent`]);
   });
 
   test('starts at the crash of the candidate that the server had voted for', () => {
@@ -107,7 +110,10 @@ describe('the causal chain of an election timeout', () => {
     stepUntil(history, 'votes', ({ server }) => server !== firstCandidate);
     issueCommand(history, 'crash', { server: firstCandidate });
     const { id, server } = stepUntil(history, 'startsElection', (event) => event.server !== firstCandidate);
-    expect(chainOf(history, id)).toEqual([`S${firstCandidate} crash: silence`, `S${server} startsElection: self`]);
+    expect(chainOf(history, id)).toEqual([
+      `S${firstCandidate} crash: blockedMessage`,
+      `S${server} startsElection: explainedEvent`,
+    ]);
   });
 });
 
@@ -119,13 +125,16 @@ describe('the causal chain of a client write', () => {
     const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
     expect(chainOf(history, commit.id)).toEqual([
-      'write: act',
+      'write: command',
       `S${leader} appendsCommand: message`,
-      `S${follower} stores: message`,
-      `S${leader} commits: self`,
+      `S${follower} storesEntries: message`,
+      `S${leader} commits: explainedEvent`,
     ]);
-    const end = stepUntil(history, 'clientEnds');
-    expect(chainOf(history, end.id).slice(-2)).toEqual([`S${leader} commits: message`, 'clientEnds: self']);
+    const end = stepUntil(history, 'clientFinishesWrite');
+    expect(chainOf(history, end.id).slice(-2)).toEqual([
+      `S${leader} commits: message`,
+      'clientFinishesWrite: explainedEvent',
+    ]);
   });
 
   test('includes the disk write as a separate step when the disk is slow', () => {
@@ -135,9 +144,9 @@ describe('the causal chain of a client write', () => {
     const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
     expect(chainOf(history, commit.id).slice(2)).toEqual([
-      `S${follower} stores: write`,
+      `S${follower} storesEntries: write`,
       `S${follower} writesDisk: message`,
-      `S${leader} commits: self`,
+      `S${leader} commits: explainedEvent`,
     ]);
   });
 
@@ -149,9 +158,9 @@ describe('the causal chain of a client write', () => {
     expect(chainOf(history, id).slice(-3)).toEqual([
       `S${leader} commits: state`,
       `S${leader} sendsHeartbeats: message`,
-      `S${server} learnsCommit: self`,
+      `S${server} learnsCommit: explainedEvent`,
     ]);
-    expect(chainOf(history, id)[0]).toBe('write: act');
+    expect(chainOf(history, id)[0]).toBe('write: command');
   });
 
   test('omits attempts at servers that are not the leader', () => {
@@ -159,7 +168,11 @@ describe('the causal chain of a client write', () => {
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader === 1 ? 2 : 1 });
     const { id } = stepUntil(history, 'appendsCommand');
-    expect(chainOf(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} appendsCommand: self`]);
+    expect(chainOf(history, id)).toEqual([
+      'write: command',
+      'clientSends: message',
+      `S${leader} appendsCommand: explainedEvent`,
+    ]);
   });
 
   test('leads back to the write when a follower gets the entry in a later round', () => {
@@ -172,12 +185,12 @@ describe('the causal chain of a client write', () => {
       ({ from, to }) => from === leader && to === laggingFollower,
     )!;
     issueCommand(history, 'drop', { message: message.id });
-    const { id } = stepUntil(history, 'stores', ({ server }) => server === laggingFollower);
+    const { id } = stepUntil(history, 'storesEntries', ({ server }) => server === laggingFollower);
     expect(chainOf(history, id)).toEqual([
-      'write: act',
+      'write: command',
       `S${leader} appendsCommand: state`,
       `S${leader} sendsHeartbeats: message`,
-      `S${laggingFollower} stores: self`,
+      `S${laggingFollower} storesEntries: explainedEvent`,
     ]);
   });
 });
@@ -192,21 +205,25 @@ test('the causal chain of a log repair includes the rejection and the lower next
   issueCommand(history, 'crash', { server: leader });
   stepUntil(history, 'becomesLeader');
   issueCommand(history, 'restart', { server: laggingFollower });
-  const { id } = stepUntil(history, 'stores', ({ server }) => server === laggingFollower);
+  const { id } = stepUntil(history, 'storesEntries', ({ server }) => server === laggingFollower);
   const lines = chainOf(history, id);
-  expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['rejectsEntries:', 'lowersNextIndex:', 'stores:']);
-  expect(lines[0]).toMatch(/crash: silence$/);
+  expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual([
+    'rejectsEntries:',
+    'lowersNextIndex:',
+    'storesEntries:',
+  ]);
+  expect(lines[0]).toMatch(/crash: blockedMessage$/);
 });
 
 describe('heartbeats and elections', () => {
   test('a heartbeat leads directly back to the election, skipping earlier rounds', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
-    const heartbeatEvent = stepUntil(history, 'hearsHeartbeat');
+    const heartbeatEvent = stepUntil(history, 'receivesHeartbeat');
     expect(chainOf(history, heartbeatEvent.id).slice(-3)).toEqual([
       `S${leader} becomesLeader: timer`,
       `S${leader} sendsHeartbeats: message`,
-      `S${heartbeatEvent.server} hearsHeartbeat: self`,
+      `S${heartbeatEvent.server} receivesHeartbeat: explainedEvent`,
     ]);
   });
 
@@ -249,7 +266,7 @@ describe('the causal chain of a rejection or loss', () => {
       'S1 timeout: message',
       'S2 timeout: message',
       'S3 votes: state',
-      'S3 deniesVote: self',
+      'S3 deniesVote: explainedEvent',
     ]);
   });
 
@@ -259,13 +276,15 @@ describe('the causal chain of a rejection or loss', () => {
     const laggingFollower = leader === 1 ? 2 : 1;
     issueCommand(history, 'cut', { a: leader, b: laggingFollower });
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const rejection = stepUntil(history, 'deniesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
+    const rejection = stepUntil(history, 'deniesVote', ({ firedRules }) =>
+      firedRules.some(({ rule }) => rule === 'RV-3'),
+    );
     const lines = chainOf(history, rejection.id);
-    const appendHappening = rejection.server === leader ? 'appendsCommand' : 'stores';
-    expect(lines).toContain(`S${rejection.server} ${appendHappening}: state`);
+    const appendOutcome = rejection.server === leader ? 'appendsCommand' : 'storesEntries';
+    expect(lines).toContain(`S${rejection.server} ${appendOutcome}: state`);
     expect(lines.slice(-2)).toEqual([
       `S${laggingFollower} startsElection: message`,
-      `S${rejection.server} deniesVote: self`,
+      `S${rejection.server} deniesVote: explainedEvent`,
     ]);
   });
 
@@ -277,9 +296,9 @@ describe('the causal chain of a rejection or loss', () => {
     issueCommand(history, 'healAll', {});
     const rejection = stepUntil(history, 'rejectsEntries', ({ envelope }) => envelope?.from === oldLeader);
     const { causes } = explain(history, { about: 'event', event: rejection.id });
-    const termAdoption = causes.findLast(({ by }) => by === 'state')!.row;
+    const termAdoption = causes.findLast(({ linkKind }) => linkKind === 'state')!.row;
     expect(termAdoption.server).toBe(rejection.server);
-    expect(termAdoption.happenings.some(({ what }) => what === 'adoptsTerm' || what === 'startsElection')).toBe(true);
+    expect(termAdoption.outcomes.some(({ what }) => what === 'adoptsTerm' || what === 'startsElection')).toBe(true);
   });
 
   test('includes the cut or the crash that lost the message', () => {
@@ -288,13 +307,13 @@ describe('the causal chain of a rejection or loss', () => {
     const [crashedServer, disconnectedServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
     issueCommand(history, 'crash', { server: crashedServer });
     issueCommand(history, 'cut', { a: leader, b: disconnectedServer });
-    const lossOnCutLink = stepUntil(history, 'lost', ({ lost }) => lost === 'cut');
+    const lossOnCutLink = stepUntil(history, 'lost', ({ lossReason }) => lossReason === 'cut');
     expect(chainOf(history, lossOnCutLink.id)).toEqual([
-      'cut: act',
+      'cut: command',
       `S${leader} sendsHeartbeats: message`,
-      'lost: self',
+      'lost: explainedEvent',
     ]);
-    const lossAtCrashedServer = stepUntil(history, 'lost', ({ lost }) => lost === 'down');
+    const lossAtCrashedServer = stepUntil(history, 'lost', ({ lossReason }) => lossReason === 'down');
     expect(chainOf(history, lossAtCrashedServer.id)).toContain(`S${crashedServer} crash: state`);
   });
 });

@@ -22,8 +22,7 @@ type Links = Map<EventId, CausalStep>;
 
 /** Returns the chain oldest first, ending with `event`. It starts at a timer, a client, a fault or a command. */
 export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
-  // `by` says how each event led to the next one in the chain.
-  const links: Links = new Map([[event.id, { event, by: 'self' }]]);
+  const links: Links = new Map([[event.id, { event, linkKind: 'explainedEvent' }]]);
   const conflictingEvents = findViolationCauses(history, event);
   const rejectionCauses = findRejectionCauses(history, event);
   const clientEvents = conflictingEvents.length > 0 ? [] : relatedClientEvents(history, event);
@@ -33,16 +32,16 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   for (const step of snapshotCauses(history, [event, ...path.map((link) => link.event)]))
     if (!links.has(step.event.id)) links.set(step.event.id, step);
   for (const relatedEvent of conflictingEvents)
-    if (!links.has(relatedEvent.id)) links.set(relatedEvent.id, { event: relatedEvent, by: 'state' });
-  for (const relatedEvent of clientEvents) addIfRoom(links, { event: relatedEvent, by: 'client' }, 1);
+    if (!links.has(relatedEvent.id)) links.set(relatedEvent.id, { event: relatedEvent, linkKind: 'state' });
+  for (const relatedEvent of clientEvents) addIfRoom(links, { event: relatedEvent, linkKind: 'client' }, 1);
   ensureValidStart(history, links);
   for (const relatedEvent of conflictingEvents) addCauses(history, links, relatedEvent);
   for (const relatedEvent of [...rejectionCauses, ...decidingEvents(history, event)])
-    addBranch(history, links, relatedEvent);
+    addSideChain(history, links, relatedEvent);
   addContextEvent(history, links, event);
   for (const step of [...links.values()]) {
     const degradation = findDegradationCause(history, step.event);
-    if (degradation !== null) addIfRoom(links, { event: degradation, by: 'setting' }, 0);
+    if (degradation !== null) addIfRoom(links, { event: degradation, linkKind: 'degradation' }, 0);
   }
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));
 }
@@ -73,10 +72,10 @@ function pathTo(history: History, event: SimEvent): CausalStep[] {
  */
 function mainPath(history: History, event: SimEvent, isBrief: boolean, maxLength: number): readonly CausalStep[] {
   const path = truncatePath(pathTo(history, event), maxLength);
-  return isBrief ? upToStart(path) : path;
+  return isBrief ? upToNearestChainStart(path) : path;
 }
 
-const upToStart = (path: readonly CausalStep[]): readonly CausalStep[] =>
+const upToNearestChainStart = (path: readonly CausalStep[]): readonly CausalStep[] =>
   path.slice(0, path.findIndex(({ event }) => isChainStart(event)) + 1);
 
 /** Shortens a path to at most `maxLength` steps, so that its oldest event is still a valid start of a chain. */
@@ -86,14 +85,14 @@ function truncatePath(path: readonly CausalStep[], maxLength: number): readonly 
 }
 
 /** Adds another deciding event, with those of its causes that are not in the chain yet. */
-function addBranch(history: History, links: Links, event: SimEvent): void {
+function addSideChain(history: History, links: Links, event: SimEvent): void {
   if (links.has(event.id) || links.size === MAX_LINKS) return;
   const path = truncatePath(pathTo(history, event), MAX_LINKS);
   // For a routine event such as a received heartbeat, the nearest possible start is enough.
-  const branch = newSteps(links, event.marks === 0 ? upToStart(path) : path);
-  if (links.size + 1 + branch.length > MAX_LINKS && event.id < oldestOf(links).id) return;
-  links.set(event.id, { event, by: 'state' });
-  addSteps(links, branch);
+  const sideChain = newSteps(links, event.marks === 0 ? upToNearestChainStart(path) : path);
+  if (links.size + 1 + sideChain.length > MAX_LINKS && event.id < oldestOf(links).id) return;
+  links.set(event.id, { event, linkKind: 'state' });
+  addSteps(links, sideChain);
 }
 
 function addCauses(history: History, links: Links, event: SimEvent): void {
@@ -123,7 +122,7 @@ function newSteps(links: Links, path: readonly CausalStep[]): readonly CausalSte
  */
 function ensureValidStart(history: History, links: Links): void {
   for (let oldestEvent = oldestOf(links); links.size > 1 && !isChainStart(oldestEvent); oldestEvent = oldestOf(links)) {
-    const path = upToStart(pathTo(history, oldestEvent));
+    const path = upToNearestChainStart(pathTo(history, oldestEvent));
     if (path.length > 0 && links.size + path.length <= MAX_LINKS) addSteps(links, path);
     else links.delete(oldestEvent.id);
   }
@@ -139,16 +138,16 @@ function addContextEvent(history: History, links: Links, event: SimEvent): void 
     contextEvent.id < oldestOf(links).id
   )
     return;
-  links.set(contextEvent.id, { event: contextEvent, by: 'message' });
+  links.set(contextEvent.id, { event: contextEvent, linkKind: 'message' });
 }
 
 /**
  * Returns useful context: the sending of a message lost on a cut link, or the rejection that made a leader lower
  * nextIndex.
  */
-function contextEventOf(history: History, { lost, envelope }: SimEvent): SimEvent | null {
-  const sender = envelope === null ? null : eventOf(history, envelope.sentBy);
-  if (lost !== null || sender === null) return lost === 'cut' ? sender : null;
+function contextEventOf(history: History, { lossReason, envelope }: SimEvent): SimEvent | null {
+  const sender = envelope === null ? null : eventOf(history, envelope.sendEventId);
+  if (lossReason !== null || sender === null) return lossReason === 'cut' ? sender : null;
   const { body } = sender.envelope ?? {};
   const followsRejection = body?.type === 'AppendEntriesResponse' && !body.success;
   return followsRejection && envelope?.body.type === 'AppendEntriesRequest' ? eventOf(history, sender.cause) : null;
@@ -157,6 +156,6 @@ function contextEventOf(history: History, { lost, envelope }: SimEvent): SimEven
 const oldestOf = (links: Links): SimEvent => links.get(Math.min(...links.keys()))!.event;
 
 /** Whether a chain can start at this event: a timeout, a boot, a client request, a command or a random loss. */
-export function isChainStart({ kind, lost }: SimEvent): boolean {
-  return kind === 'timeout' || kind === 'boot' || kind === 'client' || kind === 'command' || lost === 'loss';
+export function isChainStart({ kind, lossReason }: SimEvent): boolean {
+  return kind === 'timeout' || kind === 'boot' || kind === 'client' || kind === 'command' || lossReason === 'loss';
 }

@@ -18,8 +18,15 @@ import {
   operationIn,
   operationSentIn,
 } from '../lookup/operations.ts';
-import { creationOf, electionOf, eventOf, lastEventAtServer, lastEventWhere, termAfter } from '../lookup/events.ts';
-import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
+import {
+  entryCreationEvent,
+  electionWinEvent,
+  eventOf,
+  lastEventAtServer,
+  lastEventWhere,
+  termAfter,
+} from '../lookup/events.ts';
+import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradations.ts';
 import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObservedBy } from '../lookup/reads.ts';
 
 type Candidates = readonly (SimEvent | null)[];
@@ -38,7 +45,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
     ...(isTimeout(event) ? timeoutCauses(history, event) : retryCauses(history, operation, event.id)),
     lastLeaseRenewal(history, serverEvent),
     timeoutNowEvent(history, response?.arrival ?? event),
-    ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
+    ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokeEventId)] : []),
   ];
   const earlierEvents = candidates.filter((other): other is SimEvent => other !== null && other.id < event.id);
   return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
@@ -46,12 +53,11 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
 
 function readCauses(history: History, response: ServerResponse): Candidates {
   const { event, arrival, operation } = response;
-  // `way` is the read mode, which is null for a write.
-  if (!operation?.way) return [];
-  const ownEvents = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
+  if (!operation?.readMode) return [];
+  const ownEvents = [arrival, eventOf(history, operation.invokeEventId), writeObservedBy(history, response)];
   const staleRead = explainStaleRead(history, response);
   if (staleRead === null) return ownEvents;
-  const { observed: observation, elected: election } = staleRead;
+  const { observationEvent: observation, electionEvent: election } = staleRead;
   const { id, server } = event;
   const upToDateServer = election?.server ?? event.after!.volatile.leaderId;
   const separation =
@@ -59,10 +65,10 @@ function readCauses(history: History, response: ServerResponse): Candidates {
       ? null
       : activeSeparation(history, (election ?? observation ?? event).id, server, upToDateServer);
   const leaseCauses =
-    election !== null && event.fired.some(isLeaseRead) ? leaseViolationCauses(history, event, election) : [];
+    election !== null && event.firedRules.some(isLeaseRead) ? leaseViolationCauses(history, event, election) : [];
   return [
     observation,
-    election ?? (upToDateServer === server ? electionOf(history, server, termAfter(event), id) : null),
+    election ?? (upToDateServer === server ? electionWinEvent(history, server, termAfter(event), id) : null),
     separation ??
       findLinkDegradationEvent(history, id, 'slowLink', upToDateServer, server) ??
       findLinkDegradationEvent(history, id, 'flakyLink', upToDateServer, server),
@@ -81,55 +87,61 @@ function leaseViolationCauses(history: History, read: SimEvent, election: SimEve
     if (name === 'restart') return !read.options.rules.waitsAfterRestart();
     return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
   });
-  const drifts = [read.server, election.server].map((server) => driftOf(history, election.id, server));
+  const drifts = [read.server, election.server].map((server) => activeDriftCommand(history, election.id, server));
   return [...drifts, commandEvent !== null && commandEvent.id > renewalEventId ? commandEvent : null];
 }
 
 /** Returns the last renewal of the lease that a read used or found expired (LL-1). */
-function lastLeaseRenewal(history: History, { fired, previous }: SimEvent): SimEvent | null {
+function lastLeaseRenewal(history: History, { firedRules, previousAtServer }: SimEvent): SimEvent | null {
   // Only the report of a read that checked the lease has a `now` fact.
-  const leaseExpiry = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
-  return leaseExpiry === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
+  const leaseExpiry = firedRules.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
+  return leaseExpiry === 0
+    ? null
+    : lastEventAtServer(history, previousAtServer, (other) => other.firedRules.some(isLeaseRenewal));
 }
 
 /** Returns the first TimeoutNow of the term, if it ended the lease that a read asked for (LT-5). */
 function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
   if (noLeaseReasonOf(arrival) !== 'sentTimeoutNow') return null;
-  return lastEventAtServer(history, arrival.previous, ({ before }) => before !== null && !hasSentTimeoutNow(before));
+  return lastEventAtServer(
+    history,
+    arrival.previousAtServer,
+    ({ before }) => before !== null && !hasSentTimeoutNow(before),
+  );
 }
 
 /**
  * For a skipped command, returns the duplicate that was executed (CL-3) or the event that expired its session (CL-4).
  */
 function skippedCommandCauses(history: History, event: SimEvent): Candidates {
-  const skipHappening = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
-  if (skipHappening === undefined) return [];
-  const reason = sessionEventOf({ rule: skipHappening.rule, verdict: 'refused' });
+  const skipOutcome = describeEvent(event).outcomes.find((outcome) => outcome.what === 'skipsCommand');
+  if (skipOutcome === undefined) return [];
+  const reason = sessionEventOf({ rule: skipOutcome.rule, verdict: 'refused' });
   if (reason === 'refuses') {
-    const expiresSession = ({ fired }: SimEvent) =>
-      fired.some(
-        (report) => sessionEventOf(report) === 'expires' && report.facts['clientId'] === skipHappening.session,
+    const expiresSession = ({ firedRules }: SimEvent) =>
+      firedRules.some(
+        (report) => sessionEventOf(report) === 'expires' && report.facts['clientId'] === skipOutcome.session,
       );
     return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expiresSession)];
   }
-  const firstIndex = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipHappening.index) : 0;
+  const firstIndex = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipOutcome.index) : 0;
   return firstIndex === 0
     ? []
-    : [creationOf(history, firstIndex, termAt(logBeforeCompaction(event), firstIndex), event.id)];
+    : [entryCreationEvent(history, firstIndex, termAt(logBeforeCompaction(event), firstIndex), event.id)];
 }
 
 /** Whether the event is a client's request timeout. */
 const isTimeout = ({ kind, operation }: SimEvent): boolean =>
-  kind === 'client' && (operation?.search === 'repeats' || operation?.outcome === 'unknown');
+  kind === 'client' && (operation?.pendingStep === 'retrying' || operation?.outcome === 'unknown');
 
 /** Returns the operation's most recent retry and the events that caused it. */
 function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
   if (operation === null || operation.retries === 0) return [];
-  // Searches all servers (0), back to the start of the operation. `askedBy` is the event that sent the request, and
-  // `search` is 'repeats' for a retry.
+  // Searches all servers (0), back to the start of the operation.
   const retry = lastEventWhere(history, before, EventMark.client, 0, ({ id, operation: other }) => {
     return (
-      id <= operation.invokedBy || (other?.id === operation.id && other.search === 'repeats' && other.askedBy === id)
+      id <= operation.invokeEventId ||
+      (other?.id === operation.id && other.pendingStep === 'retrying' && other.lastRequestEventId === id)
     );
   });
   return [retry, ...(retry !== null && isTimeout(retry) ? timeoutCauses(history, retry) : [])];
@@ -137,7 +149,7 @@ function retryCauses(history: History, operation: SimOperation | null, before: E
 
 /** Returns the events that handled a request that timed out, and the fault that stopped it. */
 function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Candidates {
-  const { request, asked: targetServer } = operationSentIn(
+  const { request, contactedServer: targetServer } = operationSentIn(
     history,
     cause,
     (sentOperation) => sentOperation.id === operation!.id,
@@ -146,7 +158,7 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Ca
   lastEventWhere(
     history,
     id,
-    EventMark.client | EventMark.lost | EventMark.queuedWhilePaused | EventMark.userAction,
+    EventMark.client | EventMark.messageLost | EventMark.queuedWhilePaused | EventMark.userAction,
     0,
     (other) => {
       if (isAboutRequest(other.envelope, request)) requestEvents.push(other);
@@ -155,8 +167,8 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Ca
   );
   const [latestEvent] = requestEvents;
   if (latestEvent === undefined) return [];
-  if (latestEvent.lost !== null)
-    return [...requestEvents, latestEvent.lost === 'cut' ? cutThatDropped(history, latestEvent) : null];
+  if (latestEvent.lossReason !== null)
+    return [...requestEvents, latestEvent.lossReason === 'cut' ? cutThatDropped(history, latestEvent) : null];
   return [
     ...requestEvents,
     ...awaitedBy(history, latestEvent).map((other) => activeSeparation(history, id, targetServer, other)),

@@ -10,8 +10,8 @@ import { lastCommand, lastCrash } from '../lookup/faults.ts';
 import { findMissingResponseCauses } from './silence.ts';
 import {
   becameLeader,
-  creationOf,
-  electionOf,
+  entryCreationEvent,
+  electionWinEvent,
   eventOf,
   gainedEntry,
   lastEventAtServer,
@@ -24,10 +24,10 @@ const MAX_VOTERS = 4;
 
 /** Returns the events in order of importance. They need not be connected to `event` by any message. */
 export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
-  const { envelope, lost, kind, at, id, server } = event;
+  const { envelope, lossReason, kind, at, id, server } = event;
   const wasQueued = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
   const events = [
-    lost === 'down' ? lastCrash(history, id, envelope!.to) : null,
+    lossReason === 'down' ? lastCrash(history, id, envelope!.to) : null,
     wasQueued ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
     ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
     committedEntryCreation(history, event),
@@ -38,7 +38,7 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
 
 /** For each rule that rejected something in the event, returns the event that produced the state the rule checked. */
 export function findRejectionCauses(history: History, event: SimEvent): SimEvent[] {
-  return event.fired
+  return event.firedRules
     .filter(({ verdict }) => verdict === 'refused')
     .map((fired) => causeOfRejection(history, event, fired))
     .filter((other) => other !== null);
@@ -49,19 +49,19 @@ function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Fi
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;
-  switch (RULE_READERS[rule]?.rejectedFor?.(facts, before.persistent)) {
+  switch (RULE_READERS[rule]?.rejectionDependsOn?.(facts, before.persistent)) {
     case 'term':
-      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
+      return lastEventWhere(history, id, EventMark.termChange, server, (other) => termAfter(other) === currentTerm);
     case 'role':
-      return lastEventWhere(history, id, EventMark.role, server, () => true);
+      return lastEventWhere(history, id, EventMark.roleChange, server, () => true);
     case 'vote':
       return lastEventWhere(history, id, EventMark.vote, server, (other) => castsVoteFor(other, votedFor));
     case 'lastEntry':
-      return writerOf(history, event, lastIndex(log));
+      return appendEventOf(history, event, lastIndex(log));
     case 'prevEntry':
-      return writerOf(history, event, Math.min(facts['prevLogIndex']!, lastIndex(log)));
+      return appendEventOf(history, event, Math.min(facts['prevLogIndex']!, lastIndex(log)));
     case 'election':
-      return electionOf(history, server, currentTerm, id);
+      return electionWinEvent(history, server, currentTerm, id);
     case 'leaderContact':
       return lastLeaderContact(history, event, facts['leaderId']!);
     case 'transfer':
@@ -77,14 +77,14 @@ function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Fi
  */
 function lastLeaderContact(
   history: History,
-  { id, server, previous, before }: SimEvent,
+  { id, server, previousAtServer, before }: SimEvent,
   leader: ServerId,
 ): SimEvent | null {
-  if (leader === server) return electionOf(history, server, before!.persistent.currentTerm, id);
-  if (leader === NOBODY) return lastEventAtServer(history, previous, startsHonoringLease);
+  if (leader === server) return electionWinEvent(history, server, before!.persistent.currentTerm, id);
+  if (leader === NOBODY) return lastEventAtServer(history, previousAtServer, startsHonoringLease);
   return lastEventAtServer(
     history,
-    previous,
+    previousAtServer,
     ({ envelope }) => envelope?.from === leader && /^(AppendEntries|InstallSnapshot)Request$/.test(envelope.body.type),
   );
 }
@@ -98,7 +98,7 @@ function castsVoteFor({ before, after }: SimEvent, candidate: ServerId): boolean
 }
 
 /** Returns the event in which the server appended the entry that it has at `index`. */
-function writerOf(history: History, { before, id, server }: SimEvent, index: number): SimEvent | null {
+function appendEventOf(history: History, { before, id, server }: SimEvent, index: number): SimEvent | null {
   if (index === 0) return null;
   const term = termAt(before!.persistent.log, index);
   return lastEventWhere(history, id, EventMark.append, server, (other) => gainedEntry(other, index, term));
@@ -107,14 +107,14 @@ function writerOf(history: History, { before, id, server }: SimEvent, index: num
 /** Returns the events that granted the votes of an election, newest first, without the deciding vote. */
 export function voteEventsOf(history: History, election: SimEvent): SimEvent[] {
   const events: SimEvent[] = [];
-  let event = eventOf(history, election.previous);
+  let event = eventOf(history, election.previousAtServer);
   while (event?.after?.volatile.role.name === 'candidate' && event.timer !== 'election') {
-    const { body, sentBy } = event.envelope ?? {};
+    const { body, sendEventId } = event.envelope ?? {};
     if (body?.type === 'RequestVoteResponse' && body.voteGranted && (event.marks & EventMark.vote) !== 0) {
-      const voteEvent = eventOf(history, voteGrantEvent(history, sentBy!));
+      const voteEvent = eventOf(history, voteGrantEvent(history, sendEventId!));
       if (voteEvent !== null) events.push(voteEvent);
     }
-    event = eventOf(history, event.previous);
+    event = eventOf(history, event.previousAtServer);
   }
   return events;
 }
@@ -122,9 +122,9 @@ export function voteEventsOf(history: History, election: SimEvent): SimEvent[] {
 /**
  * Returns the event that cast a vote. If the response waited for a disk write, that is the event that issued the write.
  */
-export function voteGrantEvent(history: History, sentBy: number): number {
-  const event = eventOf(history, sentBy);
-  return event !== null && (event.kind === 'written' || event.written > 0) ? event.cause : sentBy;
+export function voteGrantEvent(history: History, sendEventId: number): number {
+  const event = eventOf(history, sendEventId);
+  return event !== null && (event.kind === 'written' || event.writtenIndex > 0) ? event.cause : sendEventId;
 }
 
 /** If a leader advanced commitIndex, returns the event that created the newly committed entry. */
@@ -133,5 +133,5 @@ function committedEntryCreation(history: History, { before, after, id }: SimEven
   if (after.volatile.commitIndex <= before.volatile.commitIndex) return null;
   const { log } = after.persistent;
   const index = Math.min(after.volatile.commitIndex, lastIndex(log));
-  return index === 0 ? null : creationOf(history, index, termAt(log, index) || lastTerm(log), id);
+  return index === 0 ? null : entryCreationEvent(history, index, termAt(log, index) || lastTerm(log), id);
 }

@@ -18,7 +18,7 @@ const MAX_TIMEOUTS = 4;
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const effects: EventRow[] = [];
   // Only a command or a lost message can cause a timeout, so other events start at the limit and check none.
-  let timeoutsChecked = (event.marks & (EventMark.userAction | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
+  let timeoutsChecked = (event.marks & (EventMark.userAction | EventMark.messageLost)) === 0 ? MAX_TIMEOUTS : 0;
   for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && effects.length < MAX_EFFECTS; id++) {
     const laterEvent = eventOf(history, id);
     if (laterEvent === null) break;
@@ -35,7 +35,7 @@ export function effectsOf(history: History, event: SimEvent): EventRow[] {
 /** Returns the messages that the event sent and that are still in flight at the present. */
 export function messagesStillInFlight({ world }: History, event: SimEvent): Explanation['inFlight'] {
   return messagesInFlight(world)
-    .filter(({ sentBy }) => sentBy === event.id)
+    .filter(({ sendEventId }) => sendEventId === event.id)
     .map((envelope) => ({
       message: envelope.id,
       kind: messageKind(envelope),

@@ -13,7 +13,7 @@ import { type EventId, EventMark, type MessageId, type SimEvent } from '../../..
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { isCommand, stopsServer } from '../lookup/faults.ts';
 import { isAboutRequest, operationOf } from '../lookup/operations.ts';
-import { electionOf, eventOf, gainedEntry, holdsEntry, lastEventWhere } from '../lookup/events.ts';
+import { electionWinEvent, eventOf, gainedEntry, holdsEntry, lastEventWhere } from '../lookup/events.ts';
 import { leaderOf } from '../lookup/leaders.ts';
 import { snapshotTransferStart, compactionOf } from './snapshots.ts';
 import type { ExplanationQuery } from '../types.ts';
@@ -106,10 +106,10 @@ const roundDownTo = (events: number, interval: number): number => Math.floor(eve
 
 /** Returns the last event in which a leader appended a configuration entry or aborted a membership change. */
 function originOfChange(history: History): SimEvent | null {
-  const isChange = ({ fired }: SimEvent) =>
-    fired.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
+  const isChange = ({ firedRules }: SimEvent) =>
+    firedRules.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
   // Server 0 means any server.
-  return lastEventWhere(history, history.world.events, EventMark.append | EventMark.refusal, 0, isChange);
+  return lastEventWhere(history, history.world.events, EventMark.append | EventMark.ruleRejection, 0, isChange);
 }
 
 /**
@@ -132,11 +132,11 @@ function originOfRole(history: History, server: ServerId): SimEvent | null {
     return findLast(EventMark.userAction, (event) => stopsServer(event, server)) ?? bootOf(history, server);
   const affectsRole = (event: SimEvent) => (event.marks & ELECTION_MARKS) !== 0 || isCommand(event, 'restart');
   const roleChange = findLast(ELECTION_MARKS | EventMark.userAction, affectsRole) ?? bootOf(history, server);
-  return (roleChange && leaderHeardSince(history, roleChange)) ?? roleChange;
+  return (roleChange && firstLeaderContactAfter(history, roleChange)) ?? roleChange;
 }
 
 /** The marks of events that change a server's role, currentTerm or votedFor. */
-const ELECTION_MARKS = EventMark.role | EventMark.term | EventMark.vote;
+const ELECTION_MARKS = EventMark.roleChange | EventMark.termChange | EventMark.vote;
 /** The number of events that are searched for something that follows soon, such as a new leader's first heartbeat. */
 const MAX_LOOKAHEAD = 5000;
 
@@ -144,7 +144,7 @@ const MAX_LOOKAHEAD = 5000;
  * Finds the first contact with the leader after the given event. Such events have no mark, so they are scanned one by
  * one.
  */
-function leaderHeardSince(history: History, { id, server }: SimEvent): SimEvent | null {
+function firstLeaderContactAfter(history: History, { id, server }: SimEvent): SimEvent | null {
   const { world } = history;
   const { leaderId, role } = nodeOf(world, server).server.volatile;
   if (leaderId === NOBODY || role.name !== 'follower') return null;
@@ -166,7 +166,7 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
     return isBoot(boot) ? boot : null;
   }
   for (const [position, commandEvent] of history.commandEvents.entries()) {
-    if (!ADDS_SERVERS.has(commands[position]!.name)) continue;
+    if (!SERVER_ADDING_COMMANDS.has(commands[position]!.name)) continue;
     for (const event of eventsFrom(history, commandEvent)) {
       if (isBoot(event)) return event;
       if (event.id > commandEvent + MAX_LOOKAHEAD) break;
@@ -174,7 +174,7 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
   }
   return null;
 }
-const ADDS_SERVERS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembers']);
+const SERVER_ADDING_COMMANDS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembers']);
 
 /**
  * Returns the event that sent the message. Ids increase over time, so a binary search finds one that is no longer in
@@ -183,41 +183,46 @@ const ADDS_SERVERS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceSer
 function originOfMessage(history: History, message: MessageId): SimEvent | null {
   const { world } = history;
   const inFlight = messageInFlight(world, message);
-  if (inFlight !== null) return eventOf(history, inFlight.sentBy);
-  const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.world.nextMessage <= message);
+  if (inFlight !== null) return eventOf(history, inFlight.sendEventId);
+  const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.world.nextMessageId <= message);
   let low: EventId = history.checkpoints[earlierCheckpoints - 1]?.world.events ?? 0;
   let high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.world.events ?? Infinity, world.events) - 1;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
     const event = eventOf(history, middle);
-    if (event !== null && event.firstSent <= message) low = middle;
+    if (event !== null && event.firstSentMessageId <= message) low = middle;
     else high = middle - 1;
   }
   const event = eventOf(history, low);
-  // An event sends `sent` messages with consecutive ids, starting at `firstSent`.
-  return event !== null && message >= event.firstSent && message < event.firstSent + event.sent ? event : null;
+  // An event sends messages with consecutive ids.
+  return event !== null &&
+    message >= event.firstSentMessageId &&
+    message < event.firstSentMessageId + event.sentMessageCount
+    ? event
+    : null;
 }
 
 /** Returns the event that ended the operation or, while it is pending, the latest event that handled its request. */
 function originOfOperation(history: History, operation: SimOperation | undefined): SimEvent | null {
   if (operation === undefined) return null;
-  // `returnedBy` is the event that ended the operation, and `askedBy` is the event that sent its latest request.
-  const { outcome, returnedBy, askedBy, request } = operation;
-  if (outcome !== 'pending') return eventOf(history, returnedBy);
+  const { outcome, returnEventId, lastRequestEventId, request } = operation;
+  if (outcome !== 'pending') return eventOf(history, returnEventId);
   const latestRequestEvent = lastEventWhere(
     history,
     history.world.events,
-    EventMark.client | EventMark.lost | EventMark.queuedWhilePaused,
+    EventMark.client | EventMark.messageLost | EventMark.queuedWhilePaused,
     0,
-    (event) => event.id <= askedBy || isAboutRequest(event.envelope, request),
+    (event) => event.id <= lastRequestEventId || isAboutRequest(event.envelope, request),
   );
-  return latestRequestEvent !== null && latestRequestEvent.id > askedBy
+  return latestRequestEvent !== null && latestRequestEvent.id > lastRequestEventId
     ? latestRequestEvent
-    : eventOf(history, askedBy);
+    : eventOf(history, lastRequestEventId);
 }
 
 function originOfLeader(history: History): SimEvent | null {
   const { world } = history;
   const leader = leaderOf(world);
-  return leader === null ? null : electionOf(history, leader.id, leader.server.persistent.currentTerm, world.events);
+  return leader === null
+    ? null
+    : electionWinEvent(history, leader.id, leader.server.persistent.currentTerm, world.events);
 }

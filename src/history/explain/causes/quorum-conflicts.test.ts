@@ -11,9 +11,12 @@ import { explain } from '../index.ts';
 import type { QuorumConflict } from '../types.ts';
 
 /** Returns a history with the manual clock, so that the test chooses every event. */
-function manualHistory(servers: number, ...unsafe: MutantId[]): History {
+function manualHistory(servers: number, ...extraDisabledRules: MutantId[]): History {
   const run = defaultRun(1, servers);
-  const history = createHistory({ ...run, clock: 'manual', options: { ...run.options, noop: false } }, { unsafe });
+  const history = createHistory(
+    { ...run, clock: 'manual', options: { ...run.options, noop: false } },
+    { extraDisabledRules },
+  );
   advance(history, 1000);
   return history;
 }
@@ -32,12 +35,12 @@ function elect(history: History, server: ServerId, voters: readonly ServerId[]):
   }
 }
 
-/** Returns the first random run in which the broken rule causes a violation, recorded up to that violation. */
-function firstViolatingRun(mutant: MutantId): History {
+/** Returns the first random run in which the disabled rule causes a violation, recorded up to that violation. */
+function firstViolatingRun(disabledRule: MutantId): History {
   for (let seed = 1; seed <= 100; seed++) {
-    const { run, violations } = simulateFaultRun(seed, { unsafe: [mutant] });
+    const { run, violations } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
     if (violations.length === 0) continue;
-    const history = createHistory(run, { unsafe: [mutant] });
+    const history = createHistory(run, { extraDisabledRules: [disabledRule] });
     advance(history, 1e12, { stopOnViolation: true });
     return history;
   }
@@ -63,8 +66,14 @@ test('Figure 10: reports two elections in one term with disjoint majorities', ()
   const [conflict, ...otherConflicts] = conflictsOf(history, violation!);
   expect(otherConflicts).toEqual([]);
   expect(conflict!.decisions).toMatchObject([
-    { kind: 'election', server: 2, term: 2, configuration: configurationWith([1, 2, 3]), agreed: [2, 3] },
-    { kind: 'election', server: 4, term: 2, configuration: configurationWith([1, 2, 3, 4, 5]), agreed: [1, 4, 5] },
+    { kind: 'election', server: 2, term: 2, configuration: configurationWith([1, 2, 3]), agreeingServers: [2, 3] },
+    {
+      kind: 'election',
+      server: 4,
+      term: 2,
+      configuration: configurationWith([1, 2, 3, 4, 5]),
+      agreeingServers: [1, 4, 5],
+    },
   ]);
   expect(conflict!.overlap).toEqual([]);
 });
@@ -92,8 +101,8 @@ test('the 2015 membership bug: reports a commit and an election under competing 
   const [conflict] = conflictsOf(history, violation);
   expect(conflict).toMatchObject({
     decisions: [
-      { kind: 'commit', server: 2, term: 2, configuration: configurationWith([2, 3, 4]), agreed: [2, 4] },
-      { kind: 'election', server: 1, term: 3, configuration: configurationWith([1, 3, 4]), agreed: [1, 3] },
+      { kind: 'commit', server: 2, term: 2, configuration: configurationWith([2, 3, 4]), agreeingServers: [2, 4] },
+      { kind: 'election', server: 1, term: 3, configuration: configurationWith([1, 3, 4]), agreeingServers: [1, 3] },
     ],
     overlap: [],
   });
@@ -110,7 +119,7 @@ const hasMajorities = ({ voters, outgoing }: Configuration, agreeingServers: rea
     return group.length === 0 || group.filter((id) => agreeingServers.includes(id)).length >= majorityOf(group);
   });
 
-/** The expected reason for each broken rule. `short` means that a decision had fewer servers than a majority. */
+/** The expected reason for each disabled rule. `short` means that a decision had fewer servers than a majority. */
 const REASONS: readonly (readonly [MutantId, string])[] = [
   ['votesTwice', 'votedTwice'],
   ['votesForAnyLog', 'olderLog'],
@@ -120,12 +129,12 @@ const REASONS: readonly (readonly [MutantId, string])[] = [
 ];
 
 test.each(REASONS)(
-  'with broken rule %s, the conflict is explained by the reason "%s"',
-  (mutant, reason) => {
-    const history = firstViolatingRun(mutant);
+  'with disabled rule %s, the conflict is explained by the reason "%s"',
+  (disabledRule, reason) => {
+    const history = firstViolatingRun(disabledRule);
     const conflicts = toArray(history.world.violations).flatMap((violation) => conflictsOf(history, violation));
     const reasons = conflicts.flatMap(({ decisions, overlap }) => {
-      const hasQuorums = decisions.every(({ configuration, agreed: agreeingServers }) =>
+      const hasQuorums = decisions.every(({ configuration, agreeingServers }) =>
         hasMajorities(configuration, agreeingServers),
       );
       const [firstDecision, secondDecision] = decisions;

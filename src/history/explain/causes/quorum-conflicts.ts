@@ -7,7 +7,7 @@ import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../
 import { rules as published } from '../../../raft/core/rules.ts';
 import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
 import { bySeverity } from '../../../sim/checks/severity.ts';
-import { allLeaders, termGhost } from '../../../sim/state/ghost.ts';
+import { allLeaders, findTermRecord } from '../../../sim/state/ghost.ts';
 import { leaderAdvancesCommit, type QuorumDecision, quorumDecisionIn } from '../../../sim/analysis/quorum-decisions.ts';
 import type { History } from '../../record/history.ts';
 import { worldAt } from '../../record/replay.ts';
@@ -24,7 +24,7 @@ export function findQuorumConflicts(history: History, event: SimEvent): readonly
 
 /** Returns null if no quorum decision explains the violation. */
 function quorumConflictOf(history: History, violation: Violation): QuorumConflict | null {
-  const decisions = decisionsBehind(history, violation)
+  const decisions = quorumDecisionsFor(history, violation)
     .filter((decision) => decision !== null)
     .sort((a, b) => a.event - b.event);
   const [firstDecision, secondDecision] = decisions;
@@ -39,26 +39,28 @@ function quorumConflictOf(history: History, violation: Violation): QuorumConflic
   return { violation, decisions, overlap: sharedServers.map(toOverlap) };
 }
 
-const quorumOf = ({ agreed: agreeingServers, configuration }: QuorumDecision): readonly ServerId[] =>
+const quorumOf = ({ agreeingServers, configuration }: QuorumDecision): readonly ServerId[] =>
   votersAmong(configuration, agreeingServers);
 
-const hasMajority = ({ agreed: agreeingServers, configuration }: QuorumDecision): boolean =>
+const hasMajority = ({ agreeingServers, configuration }: QuorumDecision): boolean =>
   isMajority(configuration, (id) => agreeingServers.includes(id));
 
-function decisionsBehind(history: History, violation: Violation): readonly (QuorumDecision | null)[] {
-  const { check, event, against: conflictingEvent, index, term, facts } = violation;
+function quorumDecisionsFor(history: History, violation: Violation): readonly (QuorumDecision | null)[] {
+  const { check, event, conflictingEvent, index, term, facts } = violation;
   switch (check) {
     case 'electionSafety':
       return [electionIn(history, conflictingEvent), electionIn(history, event)];
     case 'logMatching': {
       // Two leaders of the same term each created a different entry at this index.
-      // `ghost` is the safety checker's record of the run, and its `ledger` lists the committed entries.
-      const leaders = history.end.ghost === null ? [] : (termGhost(history.end.ghost, term)?.leaders ?? []);
-      const [firstDecision, secondDecision] = leaders.map(({ electedBy }) => electionIn(history, electedBy));
+      const leaders =
+        history.end.ghostState === null ? [] : (findTermRecord(history.end.ghostState, term)?.leaders ?? []);
+      const [firstDecision, secondDecision] = leaders.map(({ electionEventId }) =>
+        electionIn(history, electionEventId),
+      );
       return secondDecision === undefined ? [] : [firstDecision!, secondDecision];
     }
     case 'leaderCompleteness': {
-      const ledgerRow = history.end.ghost && itemAt(history.end.ghost.ledger, index - 1);
+      const ledgerRow = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, index - 1);
       if (!ledgerRow) return [];
       const electionEvent = ledgerRow.event === conflictingEvent ? event : conflictingEvent;
       return [commitOf(history, ledgerRow.entry, ledgerRow.event), electionIn(history, electionEvent)];
@@ -67,10 +69,10 @@ function decisionsBehind(history: History, violation: Violation): readonly (Quor
     case 'stateMachineSafety': {
       // A violation that was found in a snapshot has no single entry to trace.
       if (facts['snapshot'] !== undefined) return [];
-      const { ghost } = history.end;
-      const committedEntry = ghost && itemAt(ghost.ledger, index - 1)?.entry;
-      const { uncompacted = null, after = null } = eventOf(history, event) ?? {};
-      const log = (uncompacted ?? after)?.persistent.log;
+      const { ghostState } = history.end;
+      const committedEntry = ghostState && itemAt(ghostState.committedRecords, index - 1)?.entry;
+      const { beforeCompaction = null, after = null } = eventOf(history, event) ?? {};
+      const log = (beforeCompaction ?? after)?.persistent.log;
       const localEntry = log && entryAt(log, index);
       const entries = [committedEntry, localEntry].filter((entry) => entry !== undefined && entry !== null);
       const distinctEntries = entries.length === 2 && sameEntry(entries[0]!, entries[1]!) ? entries.slice(1) : entries;
@@ -91,15 +93,14 @@ function electionIn(history: History, id: EventId): QuorumDecision | null {
  * Returns the decision by which a leader committed `entry`, rightly or not, up to `lastEventId`; null if there is none.
  */
 function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumDecision | null {
-  const ledgerRow = history.end.ghost && itemAt(history.end.ghost.ledger, entry.index - 1);
-  // A `claimed` entry was treated as committed by a server, but is not really committed.
-  if (ledgerRow && !ledgerRow.claimed && sameEntry(ledgerRow.entry, entry))
+  const ledgerRow = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, entry.index - 1);
+  if (ledgerRow && !ledgerRow.isOnlyTreatedAsCommitted && sameEntry(ledgerRow.entry, entry))
     return actualCommitOf(history, entry, ledgerRow.event);
   const commitsEntry = (event: SimEvent) =>
     leaderAdvancesCommit(event) &&
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
-    hasEntry((event.uncompacted ?? event.after!).persistent, entry.index, entry.term);
+    hasEntry((event.beforeCompaction ?? event.after!).persistent, entry.index, entry.term);
   const event = lastEventWhere(history, lastEventId + 1, EventMark.commit, 0, commitsEntry);
   return event && quorumDecisionIn(event);
 }
@@ -109,14 +110,19 @@ function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumD
  * receives the acknowledgment later or never.
  */
 function actualCommitOf(history: History, entry: Entry, event: EventId): QuorumDecision | null {
-  const { ghost } = worldAt(history, { events: event + 1, now: 0 });
-  for (const { server, term, log, committed: committedIndex, acked: ackedIndexes, configuration } of ghost === null
-    ? []
-    : allLeaders(ghost)) {
+  const { ghostState } = worldAt(history, { events: event + 1, now: 0 });
+  for (const {
+    server,
+    term,
+    log,
+    lastCommittedIndex: committedIndex,
+    ackedIndex: ackedIndexes,
+    configuration,
+  } of ghostState === null ? [] : allLeaders(ghostState)) {
     const leaderEntry = entryAt(log, entry.index);
     if (committedIndex < entry.index || leaderEntry === undefined || !sameEntry(leaderEntry, entry)) continue;
     const agreeingServers = [...ackedIndexes].flatMap((index, id) => (id > 0 && index >= committedIndex ? [id] : []));
-    return { kind: 'commit', event, server, term, index: entry.index, configuration, agreed: agreeingServers };
+    return { kind: 'commit', event, server, term, index: entry.index, configuration, agreeingServers };
   }
   return null;
 }
@@ -130,16 +136,16 @@ function whyOverlapFailed(
 ): OverlapFailure {
   const elections = [firstDecision, secondDecision].filter(({ kind }) => kind === 'election');
   const votes = elections.map((election) => voteFor(history, server, election));
-  if (votes.includes(null)) return 'notVoted';
+  if (votes.includes(null)) return 'didNotVote';
   if (elections.length === 2) return 'votedTwice';
   if (elections.length === 0) return 'replacedEntry';
   const entryTerm = facts['entryTerm'] ?? term;
   const [vote] = votes as readonly SimEvent[];
   const { persistent } = vote!.before!;
   if (hasEntry(persistent, index, entryTerm)) return isUpToDate(vote!, persistent) ? 'newerLog' : 'olderLog';
-  const hadEntryBefore = (before: EventId) => gotEntry(history, server, index, entryTerm, before);
+  const hadEntryBefore = (before: EventId) => everHadEntry(history, server, index, entryTerm, before);
   if (hadEntryBefore(vote!.id)) return 'lostEntry';
-  return hadEntryBefore(history.end.events) ? 'votedBefore' : 'neverHad';
+  return hadEntryBefore(history.end.events) ? 'votedBeforeReceiving' : 'neverHadEntry';
 }
 
 function voteFor(history: History, voter: ServerId, { event, server, term }: QuorumDecision): SimEvent | null {
@@ -157,7 +163,7 @@ function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   return published.upToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
 }
 
-function gotEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
+function everHadEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
   const initialNode = history.checkpoints[0]!.world.nodes[server - 1];
   if (initialNode !== undefined && hasEntry(initialNode.server.persistent, index, term)) return true;
   const storesEntry = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);

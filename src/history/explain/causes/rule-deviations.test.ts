@@ -8,15 +8,20 @@ import { defaultRun, messagesInFlight, type SimEvent, toArray } from '../../../s
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 
-/** Returns the first random run in which the broken rule causes a violation, recorded up to that violation. */
-function firstViolatingRun(mutant: MutantId): History {
+/** Returns the first random run in which the disabled rule causes a violation, recorded up to that violation. */
+function firstViolatingRun(disabledRule: MutantId): History {
   for (let seed = 1; seed <= 400; seed++) {
-    const options = { unsafe: [mutant] };
-    // A small cluster without any extensions changes leaders often enough to expose the broken rule.
-    const { run, violations } = simulateFaultRun(seed, { ...options, on: [], servers: 3 + (seed % 2), steps: 120 });
+    const options = { extraDisabledRules: [disabledRule] };
+    // A small cluster without any extensions changes leaders often enough to expose the disabled rule.
+    const { run, violations } = simulateFaultRun(seed, {
+      ...options,
+      enabledOptions: [],
+      servers: 3 + (seed % 2),
+      steps: 120,
+    });
     if (violations.length === 0) continue;
     const history = createHistory(run, options);
-    expect(advance(history, 1e12, { stopOnViolation: true }).stopped).toBe('violation');
+    expect(advance(history, 1e12, { stopOnViolation: true }).stopReason).toBe('violation');
     return history;
   }
   throw new Error('No random run violates a safety property.');
@@ -30,7 +35,7 @@ function chainOfViolation(history: History): SimEvent[] {
 
 const logOf = (server: SimEvent['before']) => server!.persistent.log;
 
-/** Recognizes the faulty step of each broken rule, independently of the rule implementations. */
+/** Recognizes the faulty step of each disabled rule, independently of the rule implementations. */
 const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = {
   votesTwice: ({ before, after }) => {
     const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
@@ -40,9 +45,9 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
       stateBefore?.votedFor !== stateAfter?.votedFor
     );
   },
-  halfIsEnough: ({ after, before, fired }) => {
+  halfIsEnough: ({ after, before, firedRules }) => {
     const majority = ((after?.volatile.role.name === 'leader' ? after.volatile.role.nextIndex.length : 1) + 1) >>> 1;
-    const decisionReport = fired.find(
+    const decisionReport = firedRules.find(
       ({ rule, verdict }) => (rule === 'EL-3' || rule === 'CM-1') && verdict === 'acted',
     );
     return (
@@ -81,7 +86,7 @@ function votesForOlderLog({ envelope, before, after }: SimEvent): boolean {
 }
 
 describe('the causal chain of a violation includes the faulty step', () => {
-  test.each(Object.keys(IS_FAULTY_STEP) as MutantId[])('with broken rule %s', { timeout: 120_000 }, (name) => {
+  test.each(Object.keys(IS_FAULTY_STEP) as MutantId[])('with disabled rule %s', { timeout: 120_000 }, (name) => {
     const history = firstViolatingRun(name);
     expect(chainOfViolation(history).filter(IS_FAULTY_STEP[name]!).length).toBeGreaterThan(0);
   });
@@ -90,7 +95,7 @@ describe('the causal chain of a violation includes the faulty step', () => {
 /** The voter loses its vote in the crash, so its second vote looks correct from its own state. */
 test('the chain of a forgotten vote includes both votes and the restart between them', () => {
   const run = { ...defaultRun(1, 3), clock: 'manual' as const };
-  const history = createHistory(run, { unsafe: ['forgetsVote'] });
+  const history = createHistory(run, { extraDisabledRules: ['forgetsVote'] });
   advance(history, 1000);
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(history.world).find((other) => other.from === from && other.to === to)!;
@@ -108,5 +113,5 @@ test('the chain of a forgotten vote includes both votes and the restart between 
   const ids = causes.map(({ row }) => row.id);
   // Events 0 to 2 are the boots, and events 3 and 4 are the two timeouts.
   expect(ids).toEqual([3, 4, firstVote, firstWin, restart, secondVote, secondWin]);
-  expect(causes.at(-1)!.row.happenings[0]!.what).toBe('violates');
+  expect(causes.at(-1)!.row.outcomes[0]!.what).toBe('violates');
 });

@@ -14,12 +14,11 @@ const MAX_LOOKBACK = 5000;
 const MAX_STEPS = 3;
 
 /**
- * Returns the deviations newest first, or none if all rules were on and no disk lost data. `roots` are the conflicting
- * events.
+ * Returns the deviations newest first, or none if no rule was disabled and no disk lost data. `roots` are the
+ * conflicting events.
  */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
-  // `guaranteesVoid` is set once a rule has been turned off or a disk has lost data.
-  if (!history.world.guaranteesVoid) return [];
+  if (!history.world.hasLostSafetyGuarantees) return [];
   const deviations: SimEvent[] = [];
   const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
   const newestId = Math.max(...causalPast);
@@ -28,16 +27,17 @@ export function findRuleDeviations(history: History, roots: readonly EventId[]):
     const event = eventOf(history, id);
     if (event === null) continue;
     // An event depends on its direct cause and on the previous event at the same server.
-    causalPast.add(event.cause).add(event.previous);
-    if (isBroken(event)) deviations.push(event);
+    causalPast.add(event.cause).add(event.previousAtServer);
+    if (deviatesFromRaft(event)) deviations.push(event);
   }
   return deviations;
 }
 
-/** Whether the command turns a rule off or restarts a server with data loss. */
-const isUnsafe = ({ name, args }: RunCommand): boolean => /^(setRule|restart)$/.test(name) && isFault(name, args);
+/** Whether the command disables a rule or restarts a server with data loss. */
+const voidsGuarantees = ({ name, args }: RunCommand): boolean =>
+  /^(setRule|restart)$/.test(name) && isFault(name, args);
 
 /** Whether the event is an unsafe command, or has a rule report that deviates from the published rule. */
-const isBroken = (event: SimEvent): boolean =>
-  (event.command !== null && event.refusal === null && isUnsafe(event.command)) ||
-  describeEvent(event).fired.some(({ off: deviates }) => deviates);
+const deviatesFromRaft = (event: SimEvent): boolean =>
+  (event.command !== null && event.rejection === null && voidsGuarantees(event.command)) ||
+  describeEvent(event).firedRules.some(({ isViolated: deviates }) => deviates);

@@ -11,7 +11,7 @@ import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
 import { cutsLink, isCommand, lastCommand, lastCut, reconnects, separates, stopsServer } from '../lookup/faults.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
-import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
+import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradations.ts';
 
 /**
  * Returns the event that kept the server from receiving a message that would have reset its timer; null if there is
@@ -25,7 +25,7 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
   const removal = removalOf(history, timeout, lastContact);
   if (removal !== null) return removal;
   const faults = { separation: NO_FAULT, messageFault: NO_FAULT, stepDown: NO_FAULT };
-  lastEventWhere(history, id, EventMark.userAction | EventMark.lost | EventMark.role, 0, (event) => {
+  lastEventWhere(history, id, EventMark.userAction | EventMark.messageLost | EventMark.roleChange, 0, (event) => {
     if (event.id <= lastContact) return true;
     if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
     else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;
@@ -35,7 +35,7 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
   const { separation, messageFault, stepDown } = faults;
   // The link may have been cut before the last message arrived. Such a cut is found through a message that it dropped
   // later.
-  if (separation === null && messageFault?.lost === 'cut')
+  if (separation === null && messageFault?.lossReason === 'cut')
     return lastCut(history, messageFault.id, awaitedServer, server) ?? messageFault;
   return (
     separation ??
@@ -56,10 +56,10 @@ function removalOf(history: History, { id, server }: SimEvent, lastContact: Even
     id,
     EventMark.append,
     0,
-    ({ id: other, before, after, fired, options }) => {
+    ({ id: other, before, after, firedRules, options }) => {
       if (other <= lastContact) return true;
       // Only a single-server change or the C_new entry of joint consensus can remove a server.
-      if (!fired.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
+      if (!firedRules.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
       return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
     },
   );
@@ -71,9 +71,9 @@ function removalOf(history: History, { id, server }: SimEvent, lastContact: Even
  * first. If there are none, returns a message loss since the previous check.
  */
 export function findMissingResponseCauses(history: History, event: SimEvent): readonly SimEvent[] {
-  const { before, server, id, since: previousCheckAt, fired } = event;
+  const { before, server, id, waitStartedAt: previousCheckAt, firedRules } = event;
   const role = before?.volatile.role;
-  if (role?.name !== 'leader' || !fired.some(isQuorumLoss)) return [];
+  if (role?.name !== 'leader' || !firedRules.some(isQuorumLoss)) return [];
   const { heard: respondingServers } = role.extras;
   const silentServers = [...role.nextIndex.keys()].filter(
     (other) => other !== 0 && other !== server && !respondingServers.includes(other),
@@ -87,7 +87,7 @@ export function findMissingResponseCauses(history: History, event: SimEvent): re
   });
   if (faults.length > 0)
     return [...new Map(faults.map((fault) => [fault.id, fault])).values()].sort((a, b) => b.id - a.id);
-  const lossEvent = lastEventWhere(history, id, EventMark.lost, 0, ({ at, envelope }) => {
+  const lossEvent = lastEventWhere(history, id, EventMark.messageLost, 0, ({ at, envelope }) => {
     return (
       at < previousCheckAt || (envelope !== null && silentServers.includes(envelope.from) && envelope.to === server)
     );
@@ -109,14 +109,14 @@ function awaitedBy({ persistent, volatile }: NonNullable<SimEvent['before']>): S
 function lastContactWith(history: History, { cause }: SimEvent, awaitedServer: ServerId): EventId {
   const timerReset = eventOf(history, cause);
   if (timerReset === null) return NO_EVENT;
-  return timerReset.envelope?.from === awaitedServer ? timerReset.envelope.sentBy : timerReset.id;
+  return timerReset.envelope?.from === awaitedServer ? timerReset.envelope.sendEventId : timerReset.id;
 }
 
 /** Whether the event lost, dropped, held or delayed a single message on this link. */
 function stopsMessage(event: SimEvent, from: ServerId, to: ServerId): boolean {
-  const { envelope, lost } = event;
+  const { envelope, lossReason } = event;
   if (envelope === null || envelope.from !== from || envelope.to !== to) return false;
-  return lost !== null || isCommand(event, 'hold', 'delay');
+  return lossReason !== null || isCommand(event, 'hold', 'delay');
 }
 
 /** Whether a leader stepped down in this event, which ends its heartbeats. */
@@ -125,15 +125,15 @@ const wasDeposed = ({ before, after }: SimEvent): boolean =>
 
 /** Returns the command that slowed the sender's clock, which also slows its heartbeats. */
 function slowClock(history: History, before: EventId, sender: ServerId): SimEvent | null {
-  const drift = driftOf(history, before, sender);
-  return Number(drift?.command!.args['rate']) < ACCURATE_CLOCK.rate ? drift : null;
+  const drift = activeDriftCommand(history, before, sender);
+  return Number(drift?.command!.args['rate']) < ACCURATE_CLOCK.ratePercent ? drift : null;
 }
 
 /**
  * Returns the last change to the heartbeat interval, latency or jitter, if its value is at least the time the server
  * waited.
  */
-function slowSettingChange(history: History, { id, at, since: timerSetAt }: SimEvent): SimEvent | null {
+function slowSettingChange(history: History, { id, at, waitStartedAt: timerSetAt }: SimEvent): SimEvent | null {
   const waitTime: Micros = at - timerSetAt;
   const matchingEvent = lastCommand(
     history,

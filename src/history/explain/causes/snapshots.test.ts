@@ -31,27 +31,27 @@ describe('explaining an unsent entry', () => {
     const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const explainUnsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
-    const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, last: 8, isLeader: true };
+    const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, lastIncludedIndex: 8, isLeader: true };
     // `missing` lists the followers that lack the entry. `at: Infinity` means that it is not on its way to them.
     expect(explainUnsent().diagnosis).toEqual({
       ...compactedDiagnosis,
       missing: [{ server: follower, because: 'cut', at: Infinity }],
     });
-    expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    expect(explainUnsent().causes[0]!.lag).toEqual({ server: follower, last: 1 });
+    expect(summarizeCauses(explainUnsent())).toEqual(['partition: causedLag', `S${leader} compact: explainedEvent`]);
+    expect(explainUnsent().causes[0]!.laggingServer).toEqual({ server: follower, lastIndex: 1 });
     issueCommand(history, 'healAll', {});
-    expect(summarizeCauses(explainUnsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    expect(summarizeCauses(explainUnsent())).toEqual(['partition: causedLag', `S${leader} compact: explainedEvent`]);
     const sendEvent = stepUntil(history, 'sendsChunk');
-    const chain = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
-    expect(summarizeCauses(explainUnsent())).toEqual([...chain, `S${leader} sendsChunk: self`]);
+    const chain = ['partition: causedLag', `S${leader} compact: state`, 'healAll: command'];
+    expect(summarizeCauses(explainUnsent())).toEqual([...chain, `S${leader} sendsChunk: explainedEvent`]);
     expect(explainUnsent().event!.id).toBe(sendEvent.id);
     expect(explainUnsent().diagnosis).toEqual({
       ...compactedDiagnosis,
-      missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
+      missing: [{ server: follower, because: 'needsSnapshotFirst', at: Infinity }],
     });
 
-    const { id } = stepUntil(history, 'installs');
-    const installChain = [...chain, `S${leader} sendsChunk: message`, `S${follower} installs: self`];
+    const { id } = stepUntil(history, 'installsSnapshot');
+    const installChain = [...chain, `S${leader} sendsChunk: message`, `S${follower} installsSnapshot: explainedEvent`];
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installChain);
     // The explanation stays the same long afterward, and the follower's entry 3 is traced to the installation.
     advance(history, history.world.now + 1000 * MS);
@@ -81,14 +81,14 @@ describe('explaining an unsent entry', () => {
     issueCommand(history, 'setDial', { dial: 'compactAfter', value: 4 });
     write(history, 1);
     issueCommand(history, 'healAll', {});
-    const { id } = stepUntil(history, 'installs');
+    const { id } = stepUntil(history, 'installsSnapshot');
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual([
-      'partition: behind',
-      'setDial: act',
+      'partition: causedLag',
+      'setDial: command',
       `S${leader} compacts: state`,
-      'healAll: act',
+      'healAll: command',
       `S${leader} sendsChunk: message`,
-      `S${follower} installs: self`,
+      `S${follower} installsSnapshot: explainedEvent`,
     ]);
   });
 });
@@ -104,9 +104,12 @@ test('reports where a lagging follower’s log really ended, regardless of a new
   issueCommand(history, 'compact', { server: newLeader, upTo: 0 });
   write(history, 1);
   issueCommand(history, 'healAll', {});
-  stepUntil(history, 'installs');
+  stepUntil(history, 'installsSnapshot');
   const { causes } = explain(history, { about: 'unsent', server: newLeader, index: 3 });
-  expect(causes.find(({ by }) => by === 'behind')!.lag).toEqual({ server: follower, last: 1 });
+  expect(causes.find(({ linkKind }) => linkKind === 'causedLag')!.laggingServer).toEqual({
+    server: follower,
+    lastIndex: 1,
+  });
 });
 
 test('reports that a follower needs the snapshot before it can store a newer entry', () => {
@@ -122,7 +125,7 @@ test('reports that a follower needs the snapshot before it can store a newer ent
   const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
   const missing = [
     { server: otherFollower, because: 'paused', at: Infinity },
-    { server: follower, because: 'snapshotFirst', at: Infinity },
+    { server: follower, because: 'needsSnapshotFirst', at: Infinity },
   ];
   expect(diagnosis).toMatchObject({ kind: 'notCommitted', copies: 1 });
   expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing).toEqual(missing.sort((a, b) => a.server - b.server));

@@ -8,9 +8,9 @@ import type { History } from '../../record/history.ts';
 import { entryHeldAt } from '../../../sim/analysis/commitment.ts';
 import { EventMark, NO_EVENT, type RunCommand, type SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, reconnects, separates } from '../lookup/faults.ts';
-import { creationOf, eventOf, lastEventWhere, logEndOf } from '../lookup/events.ts';
+import { entryCreationEvent, eventOf, lastEventWhere, lastLogIndexBefore } from '../lookup/events.ts';
 import type { CausalStep } from './cause.ts';
-import type { CausalLinkKind, MissingCopy } from '../types.ts';
+import type { CausalLinkKind, MissingReplica } from '../types.ts';
 
 /** The most leader events that are searched for the start of a snapshot transfer. */
 const MAX_EVENTS = 4000;
@@ -36,7 +36,7 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
     scannedCount++
   ) {
     if (!isSending(currentEvent.before, to)) return currentEvent;
-    currentEvent = eventOf(history, currentEvent.previous);
+    currentEvent = eventOf(history, currentEvent.previousAtServer);
   }
   return null;
 }
@@ -77,7 +77,7 @@ function causesOfTransfer(history: History, { id, server, after }: SimEvent, to:
   const separation = lastCommand(history, id, (command) => separates(command, to, server));
   const reconnection = lastCommand(history, id, (command) => reconnects(command, to, server));
   const term = entryHeldAt(history.world, after!.persistent.log, neededIndex)?.term ?? 0;
-  const creationId = creationOf(history, neededIndex, term, id)?.id ?? NO_EVENT;
+  const creationId = entryCreationEvent(history, neededIndex, term, id)?.id ?? NO_EVENT;
   const laterReconnection =
     separation !== null && reconnection !== null && reconnection.id > separation.id ? reconnection : null;
   // If the servers were connected again before the entry was created, this separation is not why the follower missed
@@ -86,13 +86,13 @@ function causesOfTransfer(history: History, { id, server, after }: SimEvent, to:
   // An automatic compaction is traced to the command that changed the compaction setting.
   const settingChange = compaction?.command === null ? lastCommand(history, compaction.id, setsCompaction) : null;
   const steps: readonly (readonly [SimEvent | null, CausalLinkKind])[] = [
-    [settingChange, 'act'],
+    [settingChange, 'command'],
     [compaction, 'state'],
-    [wasSeparated ? laterReconnection : null, 'act'],
+    [wasSeparated ? laterReconnection : null, 'command'],
   ];
   return [
     ...(wasSeparated && separation !== null ? [fallsBehindStep(history, separation, to)] : []),
-    ...steps.flatMap(([event, linkKind]) => (event === null ? [] : [{ event, by: linkKind }])),
+    ...steps.flatMap(([event, linkKind]) => (event === null ? [] : [{ event, linkKind }])),
   ];
 }
 
@@ -100,7 +100,7 @@ function causesOfTransfer(history: History, { id, server, after }: SimEvent, to:
 export function findFaultCausingLag(
   history: History,
   compaction: SimEvent,
-  laggingServers: readonly MissingCopy[],
+  laggingServers: readonly MissingReplica[],
 ): CausalStep | null {
   for (const { server } of laggingServers) {
     const separation = lastCommand(history, compaction.id, (command) => separates(command, server, compaction.server));
@@ -115,9 +115,8 @@ export function findFaultCausingLag(
 
 const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): CausalStep => ({
   event,
-  by: 'behind',
-  // `last` is the end of the server's log when it was disconnected.
-  lag: { server, last: logEndOf(history, server, event.id) },
+  linkKind: 'causedLag',
+  laggingServer: { server, lastIndex: lastLogIndexBefore(history, server, event.id) },
 });
 
 const setsCompaction = ({ name, args }: RunCommand): boolean => name === 'setDial' && args['dial'] === 'compactAfter';

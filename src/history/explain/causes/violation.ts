@@ -13,8 +13,8 @@ const MAX_EVENTS = 6;
 export function findViolationCauses(history: History, event: SimEvent): SimEvent[] {
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
-  const conflictingEvents = violations.map((violation) => eventOf(history, violation.against));
-  const rootIds = violations.flatMap(({ event: id, against: other }) => [id, other]);
+  const conflictingEvents = violations.map((violation) => eventOf(history, violation.conflictingEvent));
+  const rootIds = violations.flatMap(({ event: id, conflictingEvent: other }) => [id, other]);
   const candidates = [
     ...findRuleDeviations(history, rootIds),
     ...violations.flatMap((violation) => doubleVotes(history, violation)),
@@ -25,7 +25,7 @@ export function findViolationCauses(history: History, event: SimEvent): SimEvent
 }
 
 /** For an Election Safety violation, returns both votes of every server that voted in both elections. */
-function doubleVotes(history: History, { check, event, against: conflictingId }: Violation): SimEvent[] {
+function doubleVotes(history: History, { check, event, conflictingEvent: conflictingId }: Violation): SimEvent[] {
   const elections = [eventOf(history, conflictingId), eventOf(history, event)];
   if (check !== 'electionSafety' || elections.includes(null)) return [];
   const [firstVotes, secondVotes] = elections.map((election) => allVotes(history, election!));
@@ -38,6 +38,6 @@ function doubleVotes(history: History, { check, event, against: conflictingId }:
 /** Returns the events of all votes that an election counted, except the winner's own. */
 function allVotes(history: History, election: SimEvent): SimEvent[] {
   const { envelope } = election;
-  const decidingVote = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sentBy));
+  const decidingVote = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sendEventId));
   return [...(decidingVote === null ? [] : [decidingVote]), ...voteEventsOf(history, election)];
 }

@@ -34,7 +34,7 @@ test('an entry that an electable server lacks is not safe, even on a majority', 
   expect(safetyAt(startFrom(FIGURE_8C_LOGS), 1, 2, 2)).toBe('unsafe');
 });
 
-test('nothing is claimed for impossible logs, or after a rule was turned off', () => {
+test('nothing is claimed for impossible logs, or after a rule was disabled', () => {
   expect(safetyAt(startFrom(['2 1', '2 1', '1']), 1, 1, 2)).toBe('undecided');
   const history = startFrom(DIVERGENT_LOGS);
   issueCommand(history, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
@@ -52,7 +52,7 @@ test('once an entry is called safe, every later leader has it', { tags: ['slow']
       if (step % 12 === 0) issueCommand(history, 'timeout', { server: ((mixBits(seed * 1000 + step) >>> 0) % 5) + 1 });
       stepEvent(history);
       // This is the event that has just run, with the server's state before and after it.
-      const { before, after } = history.world.draft;
+      const { before, after } = history.world.currentEvent;
       if (after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader') {
         for (const [, index, term] of safeEntries) expect(termAt(after.persistent.log, index)).toBe(term);
       }

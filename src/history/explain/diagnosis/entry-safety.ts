@@ -9,8 +9,8 @@ import { entriesOfFormerLeaders, isOnEveryServer } from './full-replication.ts';
 import type { EntrySafety } from '../types.ts';
 
 export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafety {
-  // Raft's guarantees no longer apply once a rule has been off or a disk has lost data.
-  if (world.guaranteesVoid) return 'undecided';
+  // Raft's guarantees no longer apply once a rule has been disabled or a disk has lost data.
+  if (world.hasLostSafetyGuarantees) return 'undecided';
   const hasEntry = ({ log }: ServerLog): boolean => log[index - 1] === term;
   // An entry that was safe at the start stays safe.
   if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(hasEntry))
@@ -19,9 +19,10 @@ export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafe
   if (leaders === null) return 'undecided';
   if (!leaders.every(hasEntry)) return 'unsafe';
   // The logs on disk do not show votes already granted or entries still in flight, and either could change the outcome.
-  const isSettled = ({ id, status, server, writes }: SimNode): boolean =>
+  const isSettled = ({ id, status, server, pendingWrites }: SimNode): boolean =>
     status === 'down' ||
-    (writes.length === 0 && (server.volatile.role.name === 'follower' || leaders.some((leader) => leader.id === id)));
+    (pendingWrites.length === 0 &&
+      (server.volatile.role.name === 'follower' || leaders.some((leader) => leader.id === id)));
   return world.nodes.every(isSettled) && entriesOfFormerLeaders(world).length === 0 ? 'safe' : 'undecided';
 }
 

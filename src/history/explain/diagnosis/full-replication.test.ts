@@ -13,7 +13,7 @@ import {
 } from '../../../sim/index.ts';
 import { leaderOf } from '../../../sim/testing/fixtures.ts';
 import { simulateLeaderChurn } from '../../testing/random-histories.ts';
-import { cases } from '../../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 
 const fullyReplicatedEntries = (world: World) => {
   const { entries, length } = world.nodes[0]!.durable.log;
@@ -22,15 +22,14 @@ const fullyReplicatedEntries = (world: World) => {
 
 test('an entry reported as being on every server is never lost in random runs', { timeout: 60_000 }, () => {
   let uncommittedCount = 0;
-  for (let seed = 1; seed <= cases(30); seed++) {
+  for (let seed = 1; seed <= scaledCaseCount(30); seed++) {
     const termsByIndex = new Map<number, number>();
     simulateLeaderChurn(seed, ({ world }) => {
       for (const { durable } of world.nodes)
         for (const [index, term] of termsByIndex)
           expect([seed, index, entryHeldAt(world, durable.log, index)?.term]).toEqual([seed, index, term]);
       for (const { index, term } of fullyReplicatedEntries(world)) {
-        // The safety checker's ledger lists the committed entries.
-        if (index > world.ghost!.ledger.length) uncommittedCount++;
+        if (index > world.ghostState!.committedRecords.length) uncommittedCount++;
         termsByIndex.set(index, term);
       }
     });

@@ -12,9 +12,11 @@ import { logMatchesAt } from '../lookup/events.ts';
 
 /** Whether every server has the entry and no pending write or message can remove it. */
 export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
-  // `guaranteesVoid` is set once a rule has been off or a disk has lost data.
-  const { nodes, guaranteesVoid } = world;
-  if (guaranteesVoid || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
+  const { nodes, hasLostSafetyGuarantees } = world;
+  if (
+    hasLostSafetyGuarantees ||
+    !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term)))
+  )
     return false;
   const { log } = nodes[0]!.durable;
   return !entriesOfFormerLeaders(world).some(
@@ -32,8 +34,10 @@ export const entriesOfFormerLeaders = (world: World): readonly Entry[] =>
   );
 
 /** Returns every persistent state that the server could have after a crash, as well as its state in memory. */
-function versionsOf({ status, server, durable, writes }: SimNode): readonly Persistent[] {
-  return status === 'down' ? [durable] : [durable, ...writes.map(({ persistent }) => persistent), server.persistent];
+function versionsOf({ status, server, durable, pendingWrites }: SimNode): readonly Persistent[] {
+  return status === 'down'
+    ? [durable]
+    : [durable, ...pendingWrites.map(({ persistent }) => persistent), server.persistent];
 }
 
 /**
@@ -45,7 +49,7 @@ function unhandledMessages(world: World): readonly { readonly from: ServerId; re
   return [
     // Skips client messages, which have no term, and messages that the network is going to lose.
     ...envelopes.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),
-    ...nodes.flatMap(({ id: from, held: heldOutputs }) =>
+    ...nodes.flatMap(({ id: from, sendsAwaitingDisk: heldOutputs }) =>
       heldOutputs.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),
     ),
   ];

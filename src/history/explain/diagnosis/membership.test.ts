@@ -30,8 +30,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'crash', { server: 5 });
     runFor(history, 400);
     const { event } = explain(history, { about: 'change' });
-    // `silent` means that the server stopped responding, rather than being too slow.
-    expect(event!.happenings[0]).toMatchObject({ what: 'abortsChange', servers: [5], silent: true });
+    expect(event!.outcomes[0]).toMatchObject({ what: 'abortsChange', servers: [5], stoppedResponding: true });
   });
 
   test('reports a new server’s catch-up, and the abort when that server stops responding', () => {
@@ -40,12 +39,17 @@ describe('the diagnosis of a pending membership change', () => {
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
     expect(diagnose(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
     // An empty `disruption` means that the server starts no elections.
-    expect(diagnose(history, voterQuery(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disruption: '' });
+    expect(diagnose(history, voterQuery(4))).toMatchObject({
+      kind: 'nonVoter',
+      nonVoterKind: 'newServer',
+      wait,
+      disruption: '',
+    });
     issueCommand(history, 'crash', { server: 4 });
     runFor(history, 400);
     const { diagnosis, event } = explain(history, { about: 'change' });
     expect(diagnosis).toBeNull();
-    expect(event!.happenings[0]).toMatchObject({ what: 'abortsChange', servers: [4], silent: true });
+    expect(event!.outcomes[0]).toMatchObject({ what: 'abortsChange', servers: [4], stoppedResponding: true });
   });
 
   test('reports an uncommitted previous change and the servers that block it', () => {
@@ -87,8 +91,8 @@ describe('the diagnosis of a non-voter', () => {
     issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
     runFor(history, 200);
     expect(diagnose(history, voterQuery(4))).toEqual({
-      kind: 'noVoter',
-      ...{ server: 4, as: 'learner', wait: null, disruption: '' },
+      kind: 'nonVoter',
+      ...{ server: 4, nonVoterKind: 'learner', wait: null, disruption: '' },
     });
     expect(diagnose(history, voterQuery(2))).toBeNull();
   });
@@ -102,12 +106,12 @@ describe('the diagnosis of a non-voter', () => {
     issueCommand(history, 'removeServer', { server: 3, leader: 0 });
     runFor(history, 50);
     issueCommand(history, 'healAll', {});
-    expect(diagnose(history, voterQuery(3))).toMatchObject({ as: 'removed', disruption });
+    expect(diagnose(history, voterQuery(3))).toMatchObject({ nonVoterKind: 'removed', disruption });
     const { currentTerm } = history.world.nodes[0]!.server.persistent;
     runFor(history, 1500);
     // The removal is the root cause of the server's election timeouts.
     const { causes } = explain(history, { about: 'role', server: 3 });
-    expect(causes[0]!.row.happenings.map(({ what }) => what)).toContain('appendsConfiguration');
+    expect(causes[0]!.row.outcomes.map(({ what }) => what)).toContain('appendsConfiguration');
     const isTermUnchanged = history.world.nodes[0]!.server.persistent.currentTerm === currentTerm;
     expect(isTermUnchanged).toBe(disruption === 'ignored');
   });
@@ -122,7 +126,7 @@ test('reports that a follower uses an older configuration while the new entry is
     ...{ entryIndex: 0, leader: 1, leaderEntryIndex: 2, because: 'behind' },
     ownConfiguration: { voters: [1, 2, 3] },
     leaderConfiguration: { voters: [1, 2] },
-    missing: { server: 2, because: 'onItsWay' },
+    missing: { server: 2, because: 'requestInFlight' },
   });
   runFor(history, 100);
   expect(diagnose(history, { about: 'members', server: 2 })).toBeNull();

@@ -4,7 +4,7 @@
  */
 import { catchUpBlockerOf, laggingServers } from '../../../raft/membership/catch-up.ts';
 import {
-  changeIndexOf,
+  latestConfigurationIndex,
   configurationOf,
   activeConfigurationIndex,
   isJoint,
@@ -19,9 +19,9 @@ import { currentConfiguration, newestLeader, memberStatusIn } from '../../../sim
 import type { SimNode } from '../../../sim/state/node.ts';
 import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
-import { missingCopies } from './progress.ts';
+import { missingReplicas } from './progress.ts';
 import { stillHearsLeader } from './missing-votes.ts';
-import { diagnoseMissingCopy } from './missing-acks.ts';
+import { diagnoseMissingReplica } from './missing-acks.ts';
 import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 
@@ -31,13 +31,18 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   if (leader === null) return waitWithoutLeader(world);
   const { extras } = leaderStateOf(leader)!;
   const { log } = leader.server.persistent;
-  const index = changeIndexOf(log);
+  const index = latestConfigurationIndex(log);
   const commonFields = { leader: leader.id, round: 0, servers: [] };
   // No requested change is waiting to start, but the latest one may be uncommitted or still in joint consensus.
   if (extras.changes.length === 0) {
     const latestMembers = latestConfiguration(log, world.options);
     if (!isJoint(latestMembers) && index <= leader.server.volatile.commitIndex) return null;
-    return { ...commonFields, rule: commitRuleOf(latestMembers), index, missing: missingCopies(world, leader, index) };
+    return {
+      ...commonFields,
+      rule: commitRuleOf(latestMembers),
+      index,
+      missing: missingReplicas(world, leader, index),
+    };
   }
   const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
   if (catchUpRule !== null) {
@@ -45,22 +50,21 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
     // In this round, the new `servers` must catch up to entry `upTo`.
     const { round, upTo, servers } = catchUp;
     const laggingIds = laggingServers(leaderStateOf(leader)!, catchUp);
-    const missing = laggingIds.map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), upTo));
+    const missing = laggingIds.map((id) => diagnoseMissingReplica(world, leader, nodeOf(world, id), upTo));
     return { leader: leader.id, rule: catchUpRule, index: upTo, round, servers, missing };
   }
   const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
   const awaitedEntry = awaitedEntryOf(rule);
   if (awaitedEntry === 'configuration')
-    return { ...commonFields, rule, index, missing: missingCopies(world, leader, index) };
+    return { ...commonFields, rule, index, missing: missingReplicas(world, leader, index) };
   const progress = progressOfLeader(world, leader);
-  // `progress.next` is the next entry that the leader can commit, if it has one.
-  const ownTermIndex = awaitedEntry === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
+  const ownTermIndex = awaitedEntry === 'ownTerm' && 'nextToCommit' in progress ? progress.nextToCommit.index : 0;
   return {
     ...commonFields,
     rule,
     index: ownTermIndex,
-    missing: ownTermIndex === 0 ? [] : missingCopies(world, leader, ownTermIndex),
+    missing: ownTermIndex === 0 ? [] : missingReplicas(world, leader, ownTermIndex),
   };
 }
 
@@ -85,11 +89,11 @@ export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null 
   const leader = newestLeader(world);
   const requestedChanges = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
   const isRequested = requestedChanges.some(({ voters }) => voters.includes(node.id));
-  const nonVoterKind = memberStatus === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
+  const nonVoterKind = memberStatus === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newServer';
   return {
-    kind: 'noVoter',
+    kind: 'nonVoter',
     server: node.id,
-    as: nonVoterKind,
+    nonVoterKind,
     wait: isRequested ? membershipChangeWait(world) : null,
     disruption: nonVoterKind === 'removed' ? disruptionBy(world, node) : '',
   };
@@ -161,6 +165,6 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   return {
     ...commonFields,
     because: reason,
-    missing: reason === 'behind' ? diagnoseMissingCopy(world, leader, node, leaderEntryIndex) : null,
+    missing: reason === 'behind' ? diagnoseMissingReplica(world, leader, node, leaderEntryIndex) : null,
   };
 }

@@ -1,6 +1,6 @@
 /** Explains why a leader is missing an acknowledgment, using the global state that no single server can see. */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
-import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, Persistent, Term } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
@@ -9,16 +9,16 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { isCut, type World } from '../../../sim/state/world.ts';
 import { leaderStateOf } from '../lookup/leaders.ts';
 import { logMatchesAt } from '../lookup/events.ts';
-import type { MissingCopy, MissingCopyReason } from '../types.ts';
+import type { MissingReplica, MissingReplicaReason } from '../types.ts';
 
-export interface WaitReason<Because extends string = MissingCopyReason> {
+export interface WaitReason<Because extends string = MissingReplicaReason> {
   readonly because: Because;
   /** The time at which the wait ends; Infinity if no end is scheduled. */
   readonly at: Micros;
 }
 
 /** Explains why `leader` has no acknowledgment of entry `index` from `node`. */
-export const diagnoseMissingCopy = (world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy => ({
+export const diagnoseMissingReplica = (world: World, leader: SimNode, node: SimNode, index: Index): MissingReplica => ({
   server: node.id,
   ...whyNotAcknowledged(world, leader, node, index),
 });
@@ -32,7 +32,7 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
       body.term === currentTerm &&
       body.installed &&
       body.lastIncludedIndex >= index);
-  const obstacle = whyNotHeard(world, leader, node, acknowledges);
+  const obstacle = whyNoResponse(world, leader, node, acknowledges);
   if (obstacle !== null) return obstacle;
   const hasEntry = logMatchesAt(node.server.persistent.log, index, termAt(log, index));
   const writeWait = hasEntry ? diskWriteWait(world, node, index) : null;
@@ -40,10 +40,11 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
   const requestArrival = nextArrivalTime(world, leader, node, (envelope) => {
     return coversIndex(envelope, currentTerm, index) && passesConsistencyCheck(node, envelope);
   });
-  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
+  if (requestArrival !== null) return { because: 'requestInFlight', at: requestArrival };
   const rejection = whyRejected(leader, node);
   if (rejection !== null) return rejection;
-  const wasSent = leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
+  const wasSent =
+    leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.sendsAwaitingDisk.every(({ to }) => to !== node.id);
   return indefiniteWait(wasSent ? 'lost' : 'notSent');
 }
 
@@ -52,19 +53,19 @@ export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimN
   const { currentTerm, log } = leader.server.persistent;
   const isAwaitedResponse = (body: Envelope['body']) =>
     'round' in body && body.term === currentTerm && body.round >= round;
-  const obstacle = whyNotHeard(world, leader, node, isAwaitedResponse);
+  const obstacle = whyNoResponse(world, leader, node, isAwaitedResponse);
   if (obstacle !== null) return obstacle;
   const requestArrival = nextArrivalTime(world, leader, node, ({ body }) => isAwaitedResponse(body));
-  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
-  if (leaderStateOf(leader)!.nextIndex[node.id]! <= log.base.index) return indefiniteWait('snapshotFirst');
-  return indefiniteWait(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
+  if (requestArrival !== null) return { because: 'requestInFlight', at: requestArrival };
+  if (leaderStateOf(leader)!.nextIndex[node.id]! <= log.base.index) return indefiniteWait('needsSnapshotFirst');
+  return indefiniteWait(heartbeatRoundsOf(leader.server).round < round ? 'heartbeatRoundNotStarted' : 'lost');
 }
 
 /**
  * Reports that a matching response is coming or cannot come. Returns null if that depends on what the leader sends
  * next.
  */
-function whyNotHeard(
+function whyNoResponse(
   world: World,
   leader: SimNode,
   node: SimNode,
@@ -72,23 +73,21 @@ function whyNotHeard(
 ): WaitReason | null {
   // A response in flight counts even if its sender has crashed or changed terms since.
   const responseTime = nextArrivalTime(world, node, leader, ({ body }) => isAwaitedResponse(body));
-  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
+  if (responseTime !== null) return { because: 'responseInFlight', at: responseTime };
   const canReachLeader = !isCut(world, node.id, leader.id);
-  // A held message is sent once the disk write with the sequence number `after` completes.
-  const heldResponse = node.held.find(
+  const heldResponse = node.sendsAwaitingDisk.find(
     ({ to, message }) => to === leader.id && message !== null && isAwaitedResponse(message),
   );
   if (node.status === 'up' && canReachLeader && heldResponse !== undefined)
-    return waitForWrite(world, node, ({ write }) => write >= heldResponse.after);
+    return waitForWrite(world, node, ({ write }) => write >= heldResponse.requiredWriteId);
   const reachProblem = whyUnreachable(world, leader, node);
   if (reachProblem !== null) return reachProblem;
   if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return indefiniteWait('newerTerm');
-  // 'unheard' means that the link back to the leader is cut.
-  return canReachLeader ? null : indefiniteWait('unheard');
+  return canReachLeader ? null : indefiniteWait('returnLinkCut');
 }
 
 /** Explains why `node` has not yet learned from `leader` that entry `index` is committed. */
-export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy {
+export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, index: Index): MissingReplica {
   if (leader.status !== 'up') return { server: leader.id, ...indefiniteWait(leader.status) };
   return { server: node.id, ...whyCommitIndexBehind(world, leader, node, index) };
 }
@@ -103,10 +102,10 @@ function whyCommitIndexBehind(world: World, leader: SimNode, node: SimNode, inde
     const carriesCommit = body.type === 'AppendEntriesRequest' && body.leaderCommit >= index;
     return carriesCommit && coversIndex(envelope, currentTerm, index) && passesConsistencyCheck(node, envelope);
   });
-  if (arrivalTime !== null) return { because: 'onItsWay', at: arrivalTime };
+  if (arrivalTime !== null) return { because: 'requestInFlight', at: arrivalTime };
   const rejection = whyRejected(leader, node);
-  if (rejection !== null) return isCut(world, node.id, leader.id) ? indefiniteWait('unheard') : rejection;
-  return { because: 'nextRound', at: world.manual ? Infinity : leader.heartbeat.deadline };
+  if (rejection !== null) return isCut(world, node.id, leader.id) ? indefiniteWait('returnLinkCut') : rejection;
+  return { because: 'awaitsNextHeartbeat', at: world.isClockManual ? Infinity : leader.heartbeatTimer.deadline };
 }
 
 export const indefiniteWait = <Because extends string>(because: Because): WaitReason<Because> => ({
@@ -127,7 +126,7 @@ export function diskWriteWait(world: World, node: SimNode, index: Index): WaitRe
     index === 0
       ? disk.currentTerm === currentTerm && disk.votedFor === votedFor
       : termAt(disk.log, index) === termAt(log, index);
-  if (isOnDisk(node.durable) || !node.writes.some(({ persistent }) => isOnDisk(persistent))) return null;
+  if (isOnDisk(node.durable) || !node.pendingWrites.some(({ persistent }) => isOnDisk(persistent))) return null;
   return waitForWrite(world, node, ({ persistent }) => isOnDisk(persistent));
 }
 
@@ -135,12 +134,12 @@ export function diskWriteWait(world: World, node: SimNode, index: Index): WaitRe
  * Returns a wait until the first matching write completes. If none is pending, the write is done and the wait ends now.
  */
 function waitForWrite(
-  { manual, now }: World,
-  { writes }: SimNode,
+  { isClockManual, now }: World,
+  { pendingWrites }: SimNode,
   matches: (write: DiskWrite) => boolean,
 ): WaitReason<'writing'> {
-  const write = writes.find(matches);
-  return { because: 'writing', at: manual ? Infinity : (write?.dueAt ?? now) };
+  const write = pendingWrites.find(matches);
+  return { because: 'writing', at: isClockManual ? Infinity : (write?.dueAt ?? now) };
 }
 
 /**
@@ -189,8 +188,7 @@ function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const index = nextIndex[node.id]! - 1;
   const followerLog = node.server.persistent.log;
   const { log } = leader.server.persistent;
-  if (index < log.base.index) return indefiniteWait('snapshotFirst');
+  if (index < log.base.index) return indefiniteWait('needsSnapshotFirst');
   if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
-  // 'lacksConfirmed' means that the follower has lost entries that it had acknowledged.
-  return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lacksConfirmed');
+  return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lostAcknowledgedEntries');
 }

@@ -35,7 +35,7 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   });
   const grantingVoters = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
   // During joint consensus, `group` says whether the counts refer to C_old or C_new.
-  const { agreed: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
+  const { agreedCount: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
   const possibleVoters = missing
     .filter(({ because, at }) => !BLOCKING_REASONS.has(because) || at < Infinity)
     .map((vote) => vote.server);
@@ -47,21 +47,30 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
 }
 /** The reasons for which the vote will not come unless something changes. */
 const BLOCKING_REASONS: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
-  ...(['down', 'paused', 'cut', 'unheard', 'newerTerm', 'votedFor', 'log', 'logRuleOff'] as const),
-  ...(['votedUnheard', 'voteLost', 'lost', 'sticky', 'unanswered', 'saidNo'] as const),
+  ...([
+    'down',
+    'paused',
+    'cut',
+    'returnLinkCut',
+    'newerTerm',
+    'votedFor',
+    'logNotUpToDate',
+    'electionRestrictionDisabled',
+  ] as const),
+  ...(['voteBlockedByCut', 'voteLost', 'lost', 'leaderStickiness', 'unanswered', 'preVoteWasDenied'] as const),
 ]);
 
 function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> {
   const responseTime = nextArrivalTime(world, node, candidate, ({ body }) => {
     return body.type === 'RequestVoteResponse' && body.voteGranted && body.term === term;
   });
-  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
+  if (responseTime !== null) return { because: 'responseInFlight', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
   const voterState = node.server.persistent;
   // The server has voted for the candidate, but its reply is blocked by a cut, is waiting for the disk, or was lost.
   if (voterState.currentTerm === term && voterState.votedFor === candidate.id)
     return isCut(world, node.id, candidate.id)
-      ? indefiniteWait('votedUnheard')
+      ? indefiniteWait('voteBlockedByCut')
       : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
   return (
     whyCannotVote(world, candidate, node, term) ?? whyNotRequested(world, candidate, node, term, 'RequestVoteRequest')
@@ -78,11 +87,13 @@ function whyNoPreVote(
   const responseTime = nextArrivalTime(world, node, preCandidate, ({ body }) => {
     return body.type === 'PreVoteResponse' && body.voteGranted && body.term === term;
   });
-  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
+  if (responseTime !== null) return { because: 'responseInFlight', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
   const obstacle = whyCannotVote(world, preCandidate, node, term);
   if (obstacle !== null) return obstacle;
-  return wasDenied ? indefiniteWait('saidNo') : whyNotRequested(world, preCandidate, node, term, 'PreVoteRequest');
+  return wasDenied
+    ? indefiniteWait('preVoteWasDenied')
+    : whyNotRequested(world, preCandidate, node, term, 'PreVoteRequest');
 }
 
 /** Returns what currently prevents `node` from voting for the candidate in `term`, or null if nothing does. */
@@ -98,12 +109,13 @@ function whyCannotVote(
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
   if (voterState.currentTerm > term) return indefiniteWait('newerTerm');
   const stickyEnd = stickyUntil(world, candidate, node, term);
-  if (stickyEnd !== null) return { because: 'sticky', at: stickyEnd };
+  if (stickyEnd !== null) return { because: 'leaderStickiness', at: stickyEnd };
   if (voterState.currentTerm === term && !rules.mayVote(voterState.votedFor, candidate.id))
     return indefiniteWait('votedFor');
   const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
-  if (!rules.upToDate(...logEnds)) return indefiniteWait(published.upToDate(...logEnds) ? 'logRuleOff' : 'log');
-  return isCut(world, node.id, candidate.id) ? indefiniteWait('unheard') : null;
+  if (!rules.upToDate(...logEnds))
+    return indefiniteWait(published.upToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate');
+  return isCut(world, node.id, candidate.id) ? indefiniteWait('returnLinkCut') : null;
 }
 
 function whyNotRequested(
@@ -116,9 +128,9 @@ function whyNotRequested(
   const requestArrival = nextArrivalTime(world, candidate, node, (envelope) => {
     return envelope.body.type === type && messageTerm(envelope) === term;
   });
-  if (requestArrival !== null) return { because: 'onItsWay', at: requestArrival };
+  if (requestArrival !== null) return { because: 'requestInFlight', at: requestArrival };
   const pendingWrite = diskWriteWait(world, candidate, 0);
-  if (pendingWrite !== null) return { because: 'notAsked', at: pendingWrite.at };
+  if (pendingWrite !== null) return { because: 'requestNotSentYet', at: pendingWrite.at };
   // With leader stickiness, the server may have ignored the request without replying (CQ-3).
   return indefiniteWait(world.options.stickiness === true ? 'unanswered' : 'lost');
 }
@@ -139,8 +151,8 @@ function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term
   if (!hasRecentLeaderContact(node.server)) {
     return isPreVote && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
   }
-  // The `silence` timer expires when the server has not heard from its leader for the minimum election timeout.
-  return world.manual || stillHearsLeader(world, node) ? Infinity : node.silence.deadline;
+  // This timer expires when the server has not heard from its leader for the minimum election timeout.
+  return world.isClockManual || stillHearsLeader(world, node) ? Infinity : node.minElectionTimer.deadline;
 }
 
 /** Whether the server's leader is up, in the same term and able to keep sending to it. */

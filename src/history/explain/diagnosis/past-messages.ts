@@ -9,11 +9,11 @@ import { messageTerm } from '../../../sim/network/message-kind.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { indefiniteWait, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
-import { creationOf, holdsEntry, lastEventWhere } from '../lookup/events.ts';
-import type { MissingCopy } from '../types.ts';
+import { entryCreationEvent, holdsEntry, lastEventWhere } from '../lookup/events.ts';
+import type { MissingReplica } from '../types.ts';
 
 /** Explains why a server has not stored an entry that no leader is sending to it. */
-export function whyEntryNeverArrived(history: History, node: SimNode, index: Index, term: Term): MissingCopy {
+export function whyEntryNeverArrived(history: History, node: SimNode, index: Index, term: Term): MissingReplica {
   const { world } = history;
   const { id: server, status } = node;
   if (status !== 'up') return { server, ...indefiniteWait(status) };
@@ -27,19 +27,21 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
     node,
     (envelope) => carriesEntry(envelope) && isAccepted(node, envelope),
   );
-  if (arrival !== null) return { server, because: 'onItsWay', at: arrival };
+  if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
   if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('refused') };
   const lastMessage = lastMessageTo(history, node, index, term, carriesEntry);
   if (lastMessage === null) return { server, ...indefiniteWait('notSent') };
-  if (lastMessage.lost !== null) return { server, ...indefiniteWait('lost') };
+  if (lastMessage.lossReason !== null) return { server, ...indefiniteWait('lost') };
   return {
     server,
-    ...indefiniteWait(lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'gone' : 'refused'),
+    ...indefiniteWait(
+      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'refused',
+    ),
   };
 }
 
 /** Explains why a server does not know that an entry is committed, when no leader is going to tell it. */
-export function whyCommitNeverArrived(history: History, node: SimNode, index: Index, term: Term): MissingCopy {
+export function whyCommitNeverArrived(history: History, node: SimNode, index: Index, term: Term): MissingReplica {
   const { world } = history;
   const { id: server, status } = node;
   if (status !== 'up') return { server, ...indefiniteWait(status) };
@@ -55,15 +57,19 @@ export function whyCommitNeverArrived(history: History, node: SimNode, index: In
     node,
     (envelope) => carriesCommit(envelope) && isAccepted(node, envelope),
   );
-  if (arrival !== null) return { server, because: 'onItsWay', at: arrival };
+  if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
   const earlierCommit = lastEventWhere(history, world.events, EventMark.commit, server, ({ after }) => {
     return after !== null && after.volatile.commitIndex >= index && holdsEntry(after, index, term);
   });
   // The server knew of the commit, but lost its commitIndex in a crash.
-  if (earlierCommit !== null) return { server, ...indefiniteWait('forgotten') };
+  if (earlierCommit !== null) return { server, ...indefiniteWait('commitIndexLostInCrash') };
   const lastMessage = lastMessageTo(history, node, index, term, carriesCommit);
-  // The new commitIndex was either never sent ('untold') or lost on the way ('newsLost').
-  return { server, ...indefiniteWait(lastMessage === null || lastMessage.lost === null ? 'untold' : 'newsLost') };
+  return {
+    server,
+    ...indefiniteWait(
+      lastMessage === null || lastMessage.lossReason === null ? 'commitIndexNotSent' : 'commitIndexMessageLost',
+    ),
+  };
 }
 
 /** A request from an earlier term is rejected on arrival (AE-1). */
@@ -82,8 +88,8 @@ function lastMessageTo(
   matches: (envelope: Envelope) => boolean,
 ): SimEvent | null {
   const { events } = history.world;
-  const creationId = creationOf(history, index, term, events)?.id ?? 0;
-  const endMarks = EventMark.lost | EventMark.append | EventMark.refusal;
+  const creationId = entryCreationEvent(history, index, term, events)?.id ?? 0;
+  const endMarks = EventMark.messageLost | EventMark.append | EventMark.ruleRejection;
   // Server 0 means any server. The search stops at the creation of the entry.
   const matchingEvent = lastEventWhere(history, events, endMarks, 0, ({ id, envelope }) => {
     return id <= creationId || (envelope !== null && envelope.to === node.id && matches(envelope));

@@ -1,7 +1,7 @@
 /** Explains why a client has no response yet, using the global state that no single server can see. */
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { WaitingRead } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { clientOf } from '../../../sim/state/clients.ts';
@@ -11,10 +11,10 @@ import type { History } from '../../record/history.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
-import { DueKind } from '../../../sim/state/event-queue.ts';
+import { ScheduledKind } from '../../../sim/state/event-queue.ts';
 import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
-import { missingCopies } from './progress.ts';
+import { missingReplicas } from './progress.ts';
 import { lastCrash } from '../lookup/faults.ts';
 import { whyNoHeartbeatResponse, whyCommitUnknown } from './missing-acks.ts';
 import { isAboutRequest } from '../lookup/operations.ts';
@@ -23,28 +23,27 @@ import { lastEventWhere } from '../lookup/events.ts';
 import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
 export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
-  // `asked` is the server that the client contacted, and `registers` says whether it is requesting a session.
-  const { client, command, asked, registers } = operation;
+  const { client, command, contactedServer, needsSession } = operation;
   const timeoutAt = timeoutOf(history.world, operation);
   const wait = waitOf(history, operation);
-  // `way` is the read mode. A lease read waits for a heartbeat round only if it could not use the lease.
-  const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
+  // A lease read waits for a heartbeat round only if it could not use the lease.
+  const arrival = operation.readMode === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
   const noLeaseReason = arrival && noLeaseReasonOf(arrival);
   return {
-    kind: 'noAnswer',
+    kind: 'operationPending',
     client,
     command: clientCommandText(command),
-    asked,
-    registers,
+    targetServer: contactedServer,
+    isOpeningSession: needsSession,
     wait,
-    ...(noLeaseReason && { noLease: noLeaseReason }),
-    until: timeoutAt,
+    ...(noLeaseReason && { noLeaseReason }),
+    timeoutAt,
   };
 }
 
 /** The event in which the server handled the operation's current request. */
-const arrivalOf = (history: History, { asked, request }: SimOperation): SimEvent | null =>
-  lastEventWhere(history, history.world.events, EventMark.client, asked, ({ envelope }) =>
+const arrivalOf = (history: History, { contactedServer, request }: SimOperation): SimEvent | null =>
+  lastEventWhere(history, history.world.events, EventMark.client, contactedServer, ({ envelope }) =>
     isAboutRequest(envelope, request),
   );
 
@@ -52,37 +51,39 @@ function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request
   // The event queue is a heap of slots, which index the parallel arrays `kind`, `data` and `time`.
   const slot = heap
     .slice(0, size)
-    .find((candidate) => kind[candidate] === DueKind.clientTimeout && data[candidate] === request);
+    .find((candidate) => kind[candidate] === ScheduledKind.clientTimeout && data[candidate] === request);
   return slot === undefined ? Infinity : time[slot]!;
 }
 
 function waitOf(
   history: History,
-  { client, asked: server, request, search: clientPhase, askedBy }: SimOperation,
+  { client, contactedServer: server, request, pendingStep: clientPhase, lastRequestEventId }: SimOperation,
 ): OperationWait {
   const { world } = history;
   const node = nodeOf(world, server);
-  if (clientPhase === 'queued') return { server, for: 'session' };
+  if (clientPhase === 'waitingForSession') return { server, for: 'session' };
   // After a rejection, the client pauses before it tries another server.
-  if (clientPhase === 'looks') return { server, for: 'pause' };
-  if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
+  if (clientPhase === 'waitingToRetry') return { server, for: 'retryDelay' };
+  if (clientOf(world.clients, client).disconnectedServers.includes(server)) return { server, for: 'cut' };
   const message = messageWait(world, request, 'ClientAnswer') ?? messageWait(world, request, 'ClientRequest');
   if (message !== null) return message;
-  // The server does not have the request, so it crashed after the client sent it (event `askedBy`) or a message was
-  // lost.
+  // The server does not have the request, so it crashed after the client sent it or a message was lost.
   if (!node.requests.some((openRequest) => openRequest.request === request))
-    return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
+    return {
+      server,
+      for: (lastCrash(history, world.events, server)?.id ?? 0) > lastRequestEventId ? 'crashed' : 'lost',
+    };
   const read = waitingReadsOf(node.server).find((candidate) => candidate.request === request);
   if (read !== undefined) return readWait(world, node, read);
   if (node.status === 'paused') return { server, for: 'resume' };
   const { index } = leaderStateOf(node)!.pending.find((candidate) => candidate.request === request)!;
-  return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
+  return { server, for: 'entry', indexOrRound: index, leader: server, missing: missingReplicas(world, node, index) };
 }
 
 const WAIT_KIND_BY_MESSAGE = {
   ClientRequest: 'request',
-  ClientAnswer: 'answer',
-  ReadIndexRequest: 'question',
+  ClientAnswer: 'response',
+  ReadIndexRequest: 'readIndexRequest',
   ReadIndexResponse: 'readIndex',
 } as const;
 
@@ -100,7 +101,7 @@ function messageWait(world: World, request: number, type: keyof typeof WAIT_KIND
     const queuedMessage = messagesWaiting(world, node).find(isMatch);
     if (queuedMessage !== undefined)
       return node.status === 'paused' ? { server: node.id, for: 'resume' } : waitForMessage(queuedMessage, world.now);
-    if (node.held.some(({ message }) => message?.type === type && message.request === request))
+    if (node.sendsAwaitingDisk.some(({ message }) => message?.type === type && message.request === request))
       return { server: node.id, for: 'disk' };
   }
   return null;
@@ -111,28 +112,27 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
   if (node.status === 'paused') return { server, for: 'resume' };
   switch (waitsFor) {
     case 'commit': {
-      // `progress.next` is the next entry that the leader can commit, if it has one.
       const progress = progressOfLeader(world, node);
-      const entryIndex = 'next' in progress ? progress.next.index : 0;
+      const entryIndex = 'nextToCommit' in progress ? progress.nextToCommit.index : 0;
       return {
         server,
         for: 'commit',
-        number: entryIndex,
+        indexOrRound: entryIndex,
         leader: server,
-        missing: entryIndex === 0 ? [] : missingCopies(world, node, entryIndex),
+        missing: entryIndex === 0 ? [] : missingReplicas(world, node, entryIndex),
       };
     }
     case 'round': {
-      const { answered: lastRoundByServer } = roundsOf(node.server);
+      const { answered: lastRoundByServer } = heartbeatRoundsOf(node.server);
       const missing = allVotersIn(configurationOf(node.server, world.options))
         .filter((id) => id !== server && (lastRoundByServer[id] ?? 0) < round)
         .map((id) => ({ server: id, ...whyNoHeartbeatResponse(world, node, nodeOf(world, id), round) }));
-      return { server, for: 'round', number: round, leader: server, missing };
+      return { server, for: 'round', indexOrRound: round, leader: server, missing };
     }
     case 'apply': {
       const leader = leadersOf(world).find((candidate) => candidate.server.volatile.commitIndex >= readIndex);
       const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
-      return { server, for: 'apply', number: readIndex, leader: leader?.id ?? 0, missing };
+      return { server, for: 'apply', indexOrRound: readIndex, leader: leader?.id ?? 0, missing };
     }
     case 'leader':
       return readIndexWait(world, node, request);
@@ -149,5 +149,5 @@ function readIndexWait(world: World, node: SimNode, request: number): OperationW
     );
     if (read !== undefined) return readWait(world, leader, read);
   }
-  return messageWait(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };
+  return messageWait(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'readIndexRequestLost' };
 }

@@ -4,7 +4,7 @@ import { advance, createHistory, type History, issueCommand, stepEvent } from '.
 import { defaultRun, messagesInFlight, nodeOf, type Run } from '../../../sim/index.ts';
 import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { explain } from '../index.ts';
-import type { Diagnosis, MissingCopy } from '../types.ts';
+import type { Diagnosis, MissingReplica } from '../types.ts';
 
 type NoLeader = Extract<Diagnosis, { kind: 'noLeader' }>;
 
@@ -63,7 +63,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       isOnEveryServer: false,
       leader,
       leaderTerm: 1,
-      blocked: 'unreached',
+      obstacle: 'cannotReachMajority',
       ownTermIndex: 0,
       missing: [
         { server: crashedServer, because: 'down', at: Infinity },
@@ -80,9 +80,9 @@ describe('the diagnosis of an uncommitted entry', () => {
     write(history, leader);
     wait(history, 60 * MS);
     issueCommand(history, 'crash', { server: nearFollower });
-    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: 'unreached' });
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, obstacle: 'cannotReachMajority' });
     issueCommand(history, 'healAll', {});
-    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: '' });
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, obstacle: '' });
     wait(history, 100 * MS);
     expect(diagnoseLastEntry(history, leader)).toBeNull();
   });
@@ -101,19 +101,19 @@ describe('the diagnosis of an uncommitted entry', () => {
       const { because, at } = diagnosis.missing.find(({ server }) => server === follower) ?? { because: '', at: 0 };
       if (because !== reasons.at(-1)) reasons.push(because);
       if (because !== '') expect(at).toBeGreaterThanOrEqual(history.world.now);
-      expect(diagnosis.blocked).toBe('');
+      expect(diagnosis.obstacle).toBe('');
       stepEvent(history);
       diagnosis = diagnoseLastEntry(history, leader);
     }
-    expect(reasons.filter(Boolean)).toEqual(['onItsWay', 'writing', 'answerOnItsWay']);
+    expect(reasons.filter(Boolean)).toEqual(['requestInFlight', 'writing', 'responseInFlight']);
   });
 
   test('reports the leader’s own pending disk write', () => {
     const { history, leader } = settledCluster(runWith({ diskLatency: 50 * MS, heartbeatInterval: 20 * MS }));
     write(history, leader);
-    while (nodeOf(history.world, leader).writes.length === 0) stepEvent(history);
+    while (nodeOf(history.world, leader).pendingWrites.length === 0) stepEvent(history);
     const diagnosis = diagnoseLastEntry(history, leader);
-    const { dueAt } = nodeOf(history.world, leader).writes[0]!;
+    const { dueAt } = nodeOf(history.world, leader).pendingWrites[0]!;
     expect(diagnosis).toMatchObject({
       copies: 0,
       missing: expect.arrayContaining([{ server: leader, because: 'writing', at: dueAt }]),
@@ -129,7 +129,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     write(history, leader);
     wait(history, 60 * MS);
     const diagnosis = diagnoseLastEntry(history, leader);
-    expect(diagnosis).toMatchObject({ blocked: 'unreached', copies: 2 });
+    expect(diagnosis).toMatchObject({ obstacle: 'cannotReachMajority', copies: 2 });
     expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map((missing) => missing.because)).toEqual(
       Array(3).fill(because),
     );
@@ -157,7 +157,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     write(history, leader);
     while (diagnoseLastEntry(history, leader)?.kind !== 'notCommitted') stepEvent(history);
     expect(diagnoseLastEntry(history, leader)).toMatchObject({
-      missing: expect.arrayContaining([{ server: wipedFollower, because: 'lacksConfirmed', at: Infinity }]),
+      missing: expect.arrayContaining([{ server: wipedFollower, because: 'lostAcknowledgedEntries', at: Infinity }]),
     });
     wait(history, 1000 * MS);
     expect(nodeOf(history.world, wipedFollower).server.persistent.log.length).toBe(0);
@@ -170,8 +170,8 @@ describe('the diagnosis of an uncommitted entry', () => {
     issueCommand(history, 'pause', { server: leader });
     wait(history, 60 * MS);
     const waitingForResponses = (at: number) => ({
-      ...{ kind: 'commitUnknown', leader, blocked: 'answers' },
-      missing: expect.arrayContaining([expect.objectContaining({ because: 'answerOnItsWay', at })]),
+      ...{ kind: 'commitUnknown', leader, obstacle: 'awaitingResponses' },
+      missing: expect.arrayContaining([expect.objectContaining({ because: 'responseInFlight', at })]),
     });
     expect(diagnoseLastEntry(history, leader)).toMatchObject(waitingForResponses(Infinity));
     issueCommand(history, 'resume', { server: leader });
@@ -192,7 +192,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     while (termAtTwo() === 1) stepEvent(history);
     expect(s3.durable.log.entries[1]!.term).toBe(1);
     expect(diagnoseLastEntry(history, leaderOf(history.world))).toMatchObject({
-      missing: expect.arrayContaining([{ server: 3, because: 'writing', at: s3.writes.at(-1)!.dueAt }]),
+      missing: expect.arrayContaining([{ server: 3, because: 'writing', at: s3.pendingWrites.at(-1)!.dueAt }]),
     });
   });
 
@@ -205,7 +205,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     // The leader is S1 or S2, and this is the other of the two.
     const other = 3 - leader;
     expect(diagnoseLastEntry(history, leader)).toMatchObject({
-      missing: expect.arrayContaining([expect.objectContaining({ server: other, because: 'onItsWay' })]),
+      missing: expect.arrayContaining([expect.objectContaining({ server: other, because: 'requestInFlight' })]),
     });
   });
 
@@ -229,18 +229,18 @@ describe('the diagnosis of an uncommitted entry', () => {
       copies: 3,
       needed: 3,
       leader,
-      blocked: 'olderTerm',
+      obstacle: 'olderTerm',
       ownTermIndex: 0,
       // The entry has enough replicas, so none is reported as missing.
       missing: [],
     });
     write(history, leader);
     expect(explain(history, { about: 'entry', server: 3, index: 2, term: 2 }).diagnosis).toMatchObject({
-      blocked: 'olderTerm',
+      obstacle: 'olderTerm',
     });
   });
 
-  test('reports no missing replicas for an earlier-term entry when that commit rule is off', () => {
+  test('reports no missing replicas for an earlier-term entry when that commit rule is disabled', () => {
     const run = defaultRun(1, 3);
     const initialStates = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: [1, 2] }));
     const options = { ...run.options, noop: false, unsafe: ['commitsByCount'] as const };
@@ -249,7 +249,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       history.world.nodes.find(({ server }) => server.volatile.commitIndex === 2)?.id ?? 0;
     while (findServerWithCommit() === 0) stepEvent(history);
     const leader = findServerWithCommit();
-    const diagnosis = { kind: 'notCommitted', copies: 3, leader, blocked: 'ruleOff', missing: [] };
+    const diagnosis = { kind: 'notCommitted', copies: 3, leader, obstacle: 'ruleDisabled', missing: [] };
     expect(diagnoseLastEntry(history, (leader % 3) + 1)).toMatchObject(diagnosis);
   });
 
@@ -268,7 +268,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       leader,
       leaderTerm: 2,
       term: 1,
-      blocked: 'olderTerm',
+      obstacle: 'olderTerm',
       ownTermIndex: 0,
       missing: [],
     };
@@ -295,9 +295,9 @@ describe('the diagnosis of an uncommitted entry', () => {
     while (nodeOf(history.world, nearFollower).server.persistent.log.length === 0) stepEvent(history);
     issueCommand(history, 'crash', { server: leader });
     expect(diagnoseLastEntry(history, nearFollower)).toMatchObject({
-      ...{ kind: 'commitUnknown', leader: 0, blocked: 'noLeader' },
+      ...{ kind: 'commitUnknown', leader: 0, obstacle: 'noLeader' },
       missing: [
-        { server: nearFollower, because: 'untold' },
+        { server: nearFollower, because: 'commitIndexNotSent' },
         { server: farFollower, because: 'lost' },
       ],
     });
@@ -314,8 +314,8 @@ describe('the diagnosis of an uncommitted entry', () => {
     issueCommand(history, 'timeout', { server: 3 });
     deliver(history, [3, 4], [3, 5], [4, 3], [5, 3]);
     expect(diagnoseLastEntry(history, 1)).toMatchObject({
-      ...{ blocked: 'leaderLacksIt', leader: 3 },
-      missing: [{ because: 'onItsWay' }, ...[3, 4, 5].map((server) => ({ server, because: 'refused' }))],
+      ...{ obstacle: 'leaderLacksEntry', leader: 3 },
+      missing: [{ because: 'requestInFlight' }, ...[3, 4, 5].map((server) => ({ server, because: 'refused' }))],
     });
   });
 
@@ -329,7 +329,7 @@ describe('the diagnosis of an uncommitted entry', () => {
       index: 1,
       term: 1,
       copies: 1,
-      blocked: 'leaderLacksIt',
+      obstacle: 'leaderLacksEntry',
     });
     write(history, leaderIn(history, 2));
     wait(history, 100 * MS);
@@ -370,7 +370,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     wait(history, 60 * MS);
     issueCommand(history, 'crash', { server: leader });
     const diagnosis = diagnoseLastEntry(history, leader);
-    expect(diagnosis).toMatchObject({ leader: 0, leaderTerm: 0, blocked: 'noLeader', copies: 1 });
+    expect(diagnosis).toMatchObject({ leader: 0, leaderTerm: 0, obstacle: 'noLeader', copies: 1 });
     expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map(({ server }) => server)).toEqual(followers);
   });
 });
@@ -388,11 +388,11 @@ describe('the diagnosis of a committed entry that a server does not know is comm
       if (diagnosis === null) break;
       if (diagnosis.kind !== 'commitUnknown') continue;
       expect(diagnosis).toMatchObject({ server: follower, index: 2, leader });
-      const [{ because, at }] = diagnosis.missing as [MissingCopy];
+      const [{ because, at }] = diagnosis.missing as [MissingReplica];
       expect(at).toBeLessThan(Infinity);
       if (reasons.at(-1) !== because) reasons.push(because);
     }
-    expect(reasons).toEqual(['answerOnItsWay', 'nextRound', 'onItsWay']);
+    expect(reasons).toEqual(['responseInFlight', 'awaitsNextHeartbeat', 'requestInFlight']);
   });
 
   test('reports that commitIndex was lost in a crash', () => {
@@ -401,8 +401,8 @@ describe('the diagnosis of a committed entry that a server does not know is comm
       for (const server of ALL_SERVERS) issueCommand(history, name, { server });
     for (const server of ALL_SERVERS)
       expect(diagnoseLastEntry(history, server)).toMatchObject({
-        ...{ kind: 'commitUnknown', blocked: 'noLeader' },
-        missing: [{ server, because: 'forgotten' }],
+        ...{ kind: 'commitUnknown', obstacle: 'noLeader' },
+        missing: [{ server, because: 'commitIndexLostInCrash' }],
       });
   });
 
@@ -416,10 +416,10 @@ describe('the diagnosis of a committed entry that a server does not know is comm
     deliver(history, [0, 1], [1, 2], [2, 1], [1, 3]);
     issueCommand(history, 'timeout', { server: 2 });
     deliver(history, [2, 4], [2, 5], [4, 2], [5, 2], [3, 1]);
-    expect(diagnoseLastEntry(history, 2)).toMatchObject({ kind: 'commitUnknown', leader: 2, blocked: 'olderTerm' });
+    expect(diagnoseLastEntry(history, 2)).toMatchObject({ kind: 'commitUnknown', leader: 2, obstacle: 'olderTerm' });
     expect(diagnoseLastEntry(history, 3)).toMatchObject({
-      ...{ kind: 'commitUnknown', leader: 1, blocked: '' },
-      missing: [{ server: 3, because: 'nextRound' }],
+      ...{ kind: 'commitUnknown', leader: 1, obstacle: '' },
+      missing: [{ server: 3, because: 'awaitsNextHeartbeat' }],
     });
   });
 
@@ -446,13 +446,16 @@ describe('the diagnosis of a missing leader', () => {
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event).toBeNull();
     expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, upCount: 2, maxConnected: 2, candidates: [] });
-    const { next: nextToTimeOut, at } = diagnosis as NoLeader;
+    const { nextToTimeOut, at } = diagnosis as NoLeader;
     wait(history, at - history.world.now);
     const candidacy = explain(history, { about: 'role', server: nextToTimeOut }).diagnosis;
     expect(candidacy).toMatchObject({ candidates: [{ server: nextToTimeOut, term: 2, votes: 1 }] });
     const { missing } = (candidacy as NoLeader).candidates[0]!;
     expect(missing.map(({ server, because }) => [server, because])).toEqual(
-      ALL_SERVERS.filter((id) => id !== nextToTimeOut).map((id) => [id, survivors.includes(id) ? 'onItsWay' : 'down']),
+      ALL_SERVERS.filter((id) => id !== nextToTimeOut).map((id) => [
+        id,
+        survivors.includes(id) ? 'requestInFlight' : 'down',
+      ]),
     );
   });
 
@@ -478,12 +481,12 @@ describe('the diagnosis of a missing leader', () => {
     const { history, leader, others: followers } = settledCluster();
     const [nearFollower, ...farFollowers] = followers as [number, number, number, number];
     issueCommand(history, 'partition', { sides: [[leader, nearFollower]] });
-    const { next: nextToTimeOut, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
+    const { nextToTimeOut, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     wait(history, at - history.world.now);
     expect(nodeOf(history.world, nextToTimeOut).server.volatile.role.name).toBe('candidate');
     expect(history.world.nodes.filter(({ server }) => server.persistent.currentTerm > 1)).toHaveLength(1);
     for (const server of farFollowers) issueCommand(history, 'crash', { server });
-    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ leader, next: 0, at: Infinity });
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ leader, nextToTimeOut: 0, at: Infinity });
   });
 
   test('reports for a split vote which servers voted otherwise and which have a newer log', () => {
@@ -494,7 +497,7 @@ describe('the diagnosis of a missing leader', () => {
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const { candidates, next: nextToTimeOut, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
+    const { candidates, nextToTimeOut, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(candidates).toEqual([
       {
         server: 1,
@@ -505,7 +508,7 @@ describe('the diagnosis of a missing leader', () => {
         mayWin: false,
         missing: [
           { server: 2, because: 'votedFor', at: Infinity, votedFor: 2, leader: 0 },
-          { server: 3, because: 'log', at: Infinity, votedFor: 0, leader: 0 },
+          { server: 3, because: 'logNotUpToDate', at: Infinity, votedFor: 0, leader: 0 },
         ],
       },
       {
@@ -517,7 +520,7 @@ describe('the diagnosis of a missing leader', () => {
         mayWin: false,
         missing: [
           { server: 1, because: 'votedFor', at: Infinity, votedFor: 1, leader: 0 },
-          { server: 3, because: 'log', at: Infinity, votedFor: 0, leader: 0 },
+          { server: 3, because: 'logNotUpToDate', at: Infinity, votedFor: 0, leader: 0 },
         ],
       },
     ]);
@@ -525,7 +528,7 @@ describe('the diagnosis of a missing leader', () => {
     expect([nextToTimeOut, at, manual]).toEqual([0, Infinity, true]);
   });
 
-  test('applies the broken voting rules when those are in use', () => {
+  test('applies the faulty voting behavior of disabled rules', () => {
     const baseRun = defaultRun(1, 4);
     const history = createHistory({
       ...baseRun,
@@ -538,17 +541,20 @@ describe('the diagnosis of a missing leader', () => {
     const { needed, candidates } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(needed).toBe(2);
     const missing = candidates.flatMap((candidate) => candidate.missing.map(({ because }) => because));
-    expect(new Set(missing)).toEqual(new Set(['onItsWay']));
+    expect(new Set(missing)).toEqual(new Set(['requestInFlight']));
   });
 
-  test('blames the broken rule when an up-to-date candidate is denied a vote', () => {
+  test('blames the disabled rule when an up-to-date candidate is denied a vote', () => {
     const baseRun = defaultRun(1, 3);
     const options = { ...baseRun.options, unsafe: ['wantsLongerLog'] as const };
     const history = createHistory({ ...baseRun, clock: 'manual', options });
     advance(history, 0);
     issueCommand(history, 'timeout', { server: 1 });
     const { candidates } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
-    expect(candidates[0]!.missing.map(({ because }) => because)).toEqual(['logRuleOff', 'logRuleOff']);
+    expect(candidates[0]!.missing.map(({ because }) => because)).toEqual([
+      'electionRestrictionDisabled',
+      'electionRestrictionDisabled',
+    ]);
   });
 
   test('reports granted votes that a one-way cut keeps from the candidate', () => {
@@ -564,7 +570,7 @@ describe('the diagnosis of a missing leader', () => {
         {
           server: nonReceivingServer,
           votes: 1,
-          missing: otherServers.map((server) => ({ server, because: 'votedUnheard' })),
+          missing: otherServers.map((server) => ({ server, because: 'voteBlockedByCut' })),
         },
       ],
     });
@@ -575,7 +581,7 @@ describe('the diagnosis of a missing leader', () => {
     wait(history, 5000 * MS);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
       // A vote round takes two disk writes and a round trip. The other two times are the election timeout range.
-      slowVoteRound: { round: 420 * MS, shortest: 150 * MS, longest: 300 * MS },
+      slowVoteRound: { roundTime: 420 * MS, minElectionTimeout: 150 * MS, maxElectionTimeout: 300 * MS },
     });
   });
 

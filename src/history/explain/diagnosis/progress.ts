@@ -22,7 +22,7 @@ import { reachabilityOf } from '../../../sim/analysis/reachability.ts';
 import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { entrySafetyOf } from './entry-safety.ts';
 import { isOnEveryServer } from './full-replication.ts';
-import { indefiniteWait, diagnoseMissingCopy, whyCommitUnknown } from './missing-acks.ts';
+import { indefiniteWait, diagnoseMissingReplica, whyCommitUnknown } from './missing-acks.ts';
 import { candidacyOf, stillHearsLeader } from './missing-votes.ts';
 import {
   clusterQuorumStatus,
@@ -35,7 +35,7 @@ import {
   replicatesTo,
 } from '../lookup/leaders.ts';
 import { whyEntryNeverArrived, whyCommitNeverArrived } from './past-messages.ts';
-import type { Diagnosis, MissingCopy, MissingCopyReason } from '../types.ts';
+import type { Diagnosis, MissingReplica, MissingReplicaReason } from '../types.ts';
 
 /**
  * Explains what `server` is waiting for with an entry. Returns null if the server knows that the entry is committed.
@@ -52,13 +52,14 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
     .flatMap((item) => [item.server.persistent.log, item.durable.log])
     .find((item) => hasTerm(entryHeldAt(world, item, index)));
   // No server has the entry anymore.
-  if (log === undefined) return notCommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
+  if (log === undefined)
+    return diagnoseUncommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
   const entry = entryHeldAt(world, log, index)!;
-  if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
+  if (isCommitted(world, entry)) return diagnoseUnknownCommit(history, node, entry);
   const conflictIndex = committedConflictIn(world, log, index);
   if (conflictIndex === index || willBeOverwritten(world, log, index))
-    return { kind: 'superseded', index, term, conflictIndex, maySurvive: world.guaranteesVoid };
-  const diagnosis = notCommitted(history, leaderOf(world), entry);
+    return { kind: 'superseded', index, term, conflictIndex, maySurvive: world.hasLostSafetyGuarantees };
+  const diagnosis = diagnoseUncommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return diagnosis;
   // The entry may have been sent before the run began.
   const missing = diagnosis.missing.filter(({ because }) => because !== 'notSent');
@@ -84,10 +85,10 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
     kind: 'compacted',
     server: node.id,
     index,
-    last: log.base.index,
+    lastIncludedIndex: log.base.index,
     isLeader,
     missing: isLeader
-      ? world.nodes.filter(lacksEntry).map((other) => diagnoseMissingCopy(world, node, other, index))
+      ? world.nodes.filter(lacksEntry).map((other) => diagnoseMissingReplica(world, node, other, index))
       : [],
   };
 }
@@ -105,13 +106,13 @@ export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null 
     kind: 'transfersLeadership',
     leader: node.id,
     to,
-    at: world.manual ? Infinity : node.election.deadline,
-    missing: isUpToDate ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), lastLogIndex),
+    at: world.isClockManual ? Infinity : node.electionTimer.deadline,
+    missing: isUpToDate ? null : diagnoseMissingReplica(world, node, nodeOf(world, to), lastLogIndex),
   };
 }
 
 /** Diagnoses a committed entry that this server does not yet know is committed. */
-function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis {
+function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): Diagnosis {
   const { world } = history;
   const { index, term } = entry;
   // A deposed leader that knows of the commit can still pass it on to its followers.
@@ -130,19 +131,18 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
       whyCommitNeverArrived(history, node, index, term),
       ...laggingVoters.map((item) => whyEntryNeverArrived(history, item, index, term)),
     ];
-    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
+    return { ...commonFields, obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
-    // `blocked` names what keeps the server from learning of the commit; '' means that nothing does.
-    const blocked = willInform(world, leader, node, entry) ? '' : 'unreached';
-    return { ...commonFields, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
+    const obstacle = willInform(world, leader, node, entry) ? '' : 'unreached';
+    return { ...commonFields, obstacle, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
   return {
     ...commonFields,
-    blocked: ownTermIndex === null ? 'answers' : 'olderTerm',
+    obstacle: ownTermIndex === null ? 'awaitingResponses' : 'olderTerm',
     ownTermIndex: ownTermIndex ?? 0,
-    missing: ownTermIndex === 0 ? [] : missingCopies(world, leader, ownTermIndex ?? index),
+    missing: ownTermIndex === 0 ? [] : missingReplicas(world, leader, ownTermIndex ?? index),
   };
 }
 
@@ -150,19 +150,19 @@ function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis
 function willInform(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
   const { persistent, volatile } = leader.server;
   if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
-  return ['onItsWay', 'nextRound', 'mismatch', 'snapshotFirst'].includes(
+  return ['requestInFlight', 'awaitsNextHeartbeat', 'mismatch', 'needsSnapshotFirst'].includes(
     whyCommitUnknown(world, leader, node, entry.index).because,
   );
 }
 
-function notCommitted(
+function diagnoseUncommitted(
   history: History,
   leader: SimNode | null,
   entry: Entry,
 ): Extract<Diagnosis, { kind: 'notCommitted' }> {
   const { world } = history;
   const { index, term } = entry;
-  const { agreed: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
+  const { agreedCount: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
   const commonFields = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
     ...leaderFields(leader),
@@ -172,19 +172,22 @@ function notCommitted(
     const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
       .map((node) => whyEntryNeverArrived(history, node, index, term));
-    return { ...commonFields, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', ownTermIndex: 0, missing };
+    return { ...commonFields, obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry', ownTermIndex: 0, missing };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
   const stuckReason =
-    ownTermIndex !== 0 && mayConfirm(world, leader, ownTermIndex ?? index) ? '' : whyLeaderIsStuck(world, leader);
-  const isRuleOff = term < commonFields.leaderTerm && world.unsafe.includes('commitsByCount');
+    ownTermIndex !== 0 && canMajorityAcknowledge(world, leader, ownTermIndex ?? index)
+      ? ''
+      : whyLeaderIsStuck(world, leader);
+  const isRuleDisabled = term < commonFields.leaderTerm && world.disabledRules.includes('commitsByCount');
   // If the entry has enough replicas, report the missing replicas of the leader's own entry instead.
-  const countedIndex = copies < needed ? index : isRuleOff ? 0 : (ownTermIndex ?? index);
+  const countedIndex = copies < needed ? index : isRuleDisabled ? 0 : (ownTermIndex ?? index);
   return {
     ...commonFields,
-    blocked: stuckReason !== '' ? stuckReason : isRuleOff ? 'ruleOff' : ownTermIndex === null ? '' : 'olderTerm',
+    obstacle:
+      stuckReason !== '' ? stuckReason : isRuleDisabled ? 'ruleDisabled' : ownTermIndex === null ? '' : 'olderTerm',
     ownTermIndex: ownTermIndex ?? 0,
-    missing: countedIndex === 0 ? [] : missingCopies(world, leader, countedIndex),
+    missing: countedIndex === 0 ? [] : missingReplicas(world, leader, countedIndex),
   };
 }
 
@@ -199,38 +202,38 @@ const leaderFields = (leader: SimNode | null) => ({
  */
 function ownTermEntryIndex(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
-  if (progress.needs === 'ownEntry') return 0;
-  return 'next' in progress && progress.next.index > index ? progress.next.index : null;
+  if (progress.needs === 'currentTermEntry') return 0;
+  return 'nextToCommit' in progress && progress.nextToCommit.index > index ? progress.nextToCommit.index : null;
 }
 
 /**
  * Whether a majority has acknowledged the entry or still can. That may be true even if a new entry could not be
  * committed.
  */
-function mayConfirm(world: World, leader: SimNode, index: Index): boolean {
-  const blockedCopies = missingCopies(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
-  const ableServers = world.nodes
+function canMajorityAcknowledge(world: World, leader: SimNode, index: Index): boolean {
+  const blockedCopies = missingReplicas(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
+  const unblockedServers = world.nodes
     .filter(({ id }) => blockedCopies.every(({ server }) => server !== id))
     .map(({ id }) => id);
-  return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, ableServers));
+  return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, unblockedServers));
 }
-const BLOCKING_REASONS: ReadonlySet<MissingCopyReason> = new Set([
+const BLOCKING_REASONS: ReadonlySet<MissingReplicaReason> = new Set([
   'down',
   'paused',
   'cut',
-  'unheard',
+  'returnLinkCut',
   'newerTerm',
-  'lacksConfirmed',
+  'lostAcknowledgedEntries',
 ]);
 
 /** Lists the voters whose acknowledgment the leader is missing, and the learners, which never count. */
-export function missingCopies(world: World, leader: SimNode, index: Index): MissingCopy[] {
+export function missingReplicas(world: World, leader: SimNode, index: Index): MissingReplica[] {
   const { matchIndex } = leaderStateOf(leader)!;
   const members = configurationOf(leader.server, world.options);
   return [
     ...allVotersIn(members)
       .filter((id) => (matchIndex[id] ?? 0) < index)
-      .map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), index)),
+      .map((id) => diagnoseMissingReplica(world, leader, nodeOf(world, id), index)),
     ...members.learners.map((server) => ({ server, ...indefiniteWait('learner' as const) })),
   ];
 }
@@ -246,7 +249,7 @@ export function diagnoseLeadership(world: World): Diagnosis | null {
  * candidate.
  */
 export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnosis {
-  const { manual } = world;
+  const { isClockManual } = world;
   const network = connectivityOf(world);
   const upNodes = world.nodes.filter(({ status }) => status === 'up');
   const nodes = onlyCandidate === undefined ? world.nodes : [onlyCandidate];
@@ -254,7 +257,7 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
   const leader = leaderOf(world);
   const stuckLeader = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const nextNode = nextToTimeOut(world, upNodes);
-  const { agreed: upCount, needed, group } = clusterQuorumStatus(world, idsOf(upNodes), world.options.rules);
+  const { agreedCount: upCount, needed, group } = clusterQuorumStatus(world, idsOf(upNodes), world.options.rules);
   const reachableQuorums = upNodes.map((node) =>
     quorumStatusAt(world, node, reachabilityOf(network, node.id).responding),
   );
@@ -264,31 +267,32 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
     ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
     ...leaderFields(leader),
     upCount,
-    maxConnected: Math.max(0, ...reachableQuorums.map(({ agreed }) => agreed)),
+    maxConnected: Math.max(0, ...reachableQuorums.map(({ agreedCount }) => agreedCount)),
     candidates,
     stickyVoters: idsOf(upNodes.filter((node) => sticksToLeader(world, node, stuckLeader))),
-    checksQuorum: stuckLeader !== null && isOvertaken(world, stuckLeader) ? 'newerTerm' : checksQuorum(world),
+    checksQuorum:
+      stuckLeader !== null && canReachNewerTerm(world, stuckLeader) ? 'newerTerm' : checkQuorumStatus(world),
     slowVoteRound: candidates.length === 0 ? null : slowVoteRound(world),
-    next: manual ? 0 : (nextNode?.id ?? 0),
-    at: manual ? Infinity : (nextNode?.election.deadline ?? Infinity),
-    manual,
+    nextToTimeOut: isClockManual ? 0 : (nextNode?.id ?? 0),
+    at: isClockManual ? Infinity : (nextNode?.electionTimer.deadline ?? Infinity),
+    manual: isClockManual,
   };
 }
 
 const idsOf = (nodes: readonly SimNode[]): readonly ServerId[] => nodes.map(({ id }) => id);
 
-function checksQuorum({ options, unsafe }: World) {
+function checkQuorumStatus({ options, disabledRules }: World) {
   if (options.checkQuorum !== true) return 'off';
-  // With this broken rule, a leader does not step down even if no majority responds.
-  return unsafe.includes('leadsUnheard') ? 'ruleOff' : 'on';
+  // With this disabled rule, a leader does not step down even if no majority responds.
+  return disabledRules.includes('leadsUnheard') ? 'ruleDisabled' : 'on';
 }
 
 /** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */
-function isOvertaken(world: World, leader: SimNode): boolean {
+function canReachNewerTerm(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
   const { responding: responders } = reachabilityOf(connectivityOf(world), leader.id);
   const isNewer = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm > currentTerm;
-  return responders.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
+  return responders.some(isNewer) && !world.disabledRules.includes('ignoresTermOfReplies');
 }
 
 /** Whether the server keeps hearing from this leader, and therefore rejects other candidates (PV-2, CQ-3). */
@@ -303,14 +307,21 @@ const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): bo
  * Reports a vote round (two disk writes and a round trip) that can outlast the minimum election timeout (EL-7). Returns
  * null if it cannot.
  */
-function slowVoteRound({ dials: settings, run, manual }: World) {
-  const { latency, jitter, diskLatency, electionTimeoutMin: shortest, electionTimeoutMax, timerJitter } = settings;
+function slowVoteRound({ settings, run, isClockManual }: World) {
+  const {
+    latency,
+    jitter,
+    diskLatency,
+    electionTimeoutMin: minElectionTimeout,
+    electionTimeoutMax,
+    timerJitter,
+  } = settings;
   const writeTime = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
   // `askWithin`, if set, replaces the time that a candidate takes to persist its vote before it sends its requests.
   const roundTime = (run.options.askWithin ?? writeTime) + writeTime + 2 * (latency + jitter);
-  return manual || roundTime <= shortest
+  return isClockManual || roundTime <= minElectionTimeout
     ? null
-    : { round: roundTime, shortest, longest: electionTimeoutMax + timerJitter };
+    : { roundTime, minElectionTimeout, maxElectionTimeout: electionTimeoutMax + timerJitter };
 }
 
 /** Skips servers that hear from a leader, because heartbeats keep resetting their timers. */
@@ -325,8 +336,10 @@ function nextToTimeOut(world: World, upNodes: readonly SimNode[]): SimNode | nul
       );
     });
   // For equal deadlines, `seq` gives the order in which the timers fire.
-  const waitingNodes = upNodes.filter((node) => node.election.deadline !== Infinity && !hearsLeader(node));
+  const waitingNodes = upNodes.filter((node) => node.electionTimer.deadline !== Infinity && !hearsLeader(node));
   return (
-    waitingNodes.sort((a, b) => a.election.deadline - b.election.deadline || a.election.seq - b.election.seq)[0] ?? null
+    waitingNodes.sort(
+      (a, b) => a.electionTimer.deadline - b.electionTimer.deadline || a.electionTimer.seq - b.electionTimer.seq,
+    )[0] ?? null
   );
 }

@@ -11,20 +11,20 @@ import { lastCommand, reconnects } from './faults.ts';
  */
 export function findDegradationCause(
   history: History,
-  { id, kind, server, envelope, lost }: SimEvent,
+  { id, kind, server, envelope, lossReason }: SimEvent,
 ): SimEvent | null {
-  if (kind === 'timeout') return driftOf(history, id, server);
+  if (kind === 'timeout') return activeDriftCommand(history, id, server);
   if (envelope === null) return null;
-  const { sentBy, from, to } = envelope;
+  const { sendEventId, from, to } = envelope;
   // 'loss' means that the network dropped the message at random.
-  if (lost === 'loss') return findLinkDegradationEvent(history, sentBy, 'flakyLink', from, to);
-  return kind === 'deliver' ? findLinkDegradationEvent(history, sentBy, 'slowLink', from, to) : null;
+  if (lossReason === 'loss') return findLinkDegradationEvent(history, sendEventId, 'flakyLink', from, to);
+  return kind === 'deliver' ? findLinkDegradationEvent(history, sendEventId, 'slowLink', from, to) : null;
 }
 
 /** Returns the drift command that was in effect just before `before`; null if the server's clock was accurate. */
-export function driftOf(history: History, before: EventId, server: ServerId): SimEvent | null {
+export function activeDriftCommand(history: History, before: EventId, server: ServerId): SimEvent | null {
   const event = lastCommand(history, before, ({ name, args }) => name === 'drift' && args['server'] === server);
-  return event?.command!.args['rate'] === ACCURATE_CLOCK.rate ? null : event;
+  return event?.command!.args['rate'] === ACCURATE_CLOCK.ratePercent ? null : event;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Helpers that look up events by id, or search backward by event marks. */
-import { allLeaders, allTerms, createdAt } from '../../../sim/state/ghost.ts';
+import { allLeaders, allTerms, findCreatedEntry } from '../../../sim/state/ghost.ts';
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
 import { eventById, segmentOf } from '../../record/replay.ts';
@@ -50,36 +50,34 @@ export function lastEventAtServer(
   let event = eventOf(history, from);
   for (let scannedCount = 0; event !== null && scannedCount < MAX_SCANNED_EVENTS; scannedCount++) {
     if (matches(event)) return event;
-    // `previous` is the preceding event at the same server.
-    event = eventOf(history, event.previous);
+    event = eventOf(history, event.previousAtServer);
   }
   return null;
 }
 
 /** Returns the event before `before` in which `server` became the leader of `term`. */
-export function electionOf(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
-  // `ghost` is the safety checker's record of the run. It is null if the checks are off.
-  const { ghost } = history.end;
-  for (const leader of ghost === null ? [] : allLeaders(ghost)) {
-    // `electedBy` is the event in which the leader won its election.
-    if (leader.term === term && leader.server === server && leader.electedBy < before) {
-      return eventOf(history, leader.electedBy);
+export function electionWinEvent(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
+  // The ghost state is null if the checks are off.
+  const { ghostState } = history.end;
+  for (const leader of ghostState === null ? [] : allLeaders(ghostState)) {
+    if (leader.term === term && leader.server === server && leader.electionEventId < before) {
+      return eventOf(history, leader.electionEventId);
     }
   }
   return lastEventWhere(
     history,
     before,
-    EventMark.role,
+    EventMark.roleChange,
     server,
     (event) => becameLeader(event) && termAfter(event) === term,
   );
 }
 
 /** Returns the event in which the leader of `term` created the entry; null for entries from the starting logs. */
-export function creationOf(history: History, index: Index, term: Term, before: EventId): SimEvent | null {
-  const { ghost } = history.end;
-  for (const record of ghost === null ? [] : allTerms(ghost)) {
-    const creation = record.term === term ? createdAt(record, index) : undefined;
+export function entryCreationEvent(history: History, index: Index, term: Term, before: EventId): SimEvent | null {
+  const { ghostState } = history.end;
+  for (const record of ghostState === null ? [] : allTerms(ghostState)) {
+    const creation = record.term === term ? findCreatedEntry(record, index) : undefined;
     if (creation !== undefined) return creation.event < before ? eventOf(history, creation.event) : null;
   }
   return lastEventWhere(history, before, EventMark.append, 0, (event) => gainedEntry(event, index, term));
@@ -95,7 +93,7 @@ export function holdsEntry({ persistent }: NonNullable<SimEvent['after']>, index
 }
 
 /** Returns the server's last log index just before the event `before`. */
-export function logEndOf(history: History, server: ServerId, before: EventId): Index {
+export function lastLogIndexBefore(history: History, server: ServerId, before: EventId): Index {
   const lastLogChange = lastEventWhere(
     history,
     before,

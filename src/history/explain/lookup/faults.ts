@@ -8,7 +8,7 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { eventOf } from './events.ts';
 
 /** Whether the event is a command that cut the link from one server to another. */
-export function cutsLink({ command, refusal: rejection }: SimEvent, from: ServerId, to: ServerId): boolean {
+export function cutsLink({ command, rejection }: SimEvent, from: ServerId, to: ServerId): boolean {
   return command !== null && rejection === null && cutsBetween(command, from, to);
 }
 
@@ -63,7 +63,7 @@ export function stopsServer(event: SimEvent, server: ServerId): boolean {
 }
 
 /** Whether the event is one of the named commands and was not rejected. */
-export function isCommand({ command, refusal: rejection }: SimEvent, ...names: readonly string[]): boolean {
+export function isCommand({ command, rejection }: SimEvent, ...names: readonly string[]): boolean {
   return command !== null && rejection === null && names.includes(command.name);
 }
 
@@ -112,7 +112,7 @@ export function lastCommand(
   const { end, commandEvents } = history;
   for (let position = countWhile(commandEvents, (id) => id < before) - 1; position >= 0; position--) {
     const event = matches(end.run.commands[position]!) ? eventOf(history, commandEvents[position]!) : null;
-    if (event !== null && event.refusal === null) return event;
+    if (event !== null && event.rejection === null) return event;
   }
   return null;
 }

@@ -1,5 +1,5 @@
 /** Finds the leaders and what they need in order to commit, using the global state that no single server can see. */
-import { allVotersIn, receiversOf } from '../../../raft/core/configuration.ts';
+import { allVotersIn, replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import { entryAt, lastIndex, termAt } from '../../../raft/core/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { type Rules, rules as published } from '../../../raft/core/rules.ts';
@@ -56,7 +56,7 @@ export function leaderStateOf({ server }: SimNode): Leader | null {
 /** Whether the leader sends to the server. It sends nothing to non-members (MC-8). */
 export function replicatesTo({ options }: World, leader: SimNode, server: ServerId): boolean {
   const role = leaderStateOf(leader);
-  return role !== null && receiversOf(leader.server, role, options).includes(server);
+  return role !== null && replicationTargetsOf(leader.server, role, options).includes(server);
 }
 
 /** Returns what a leader needs before it can commit more entries. */
@@ -68,8 +68,8 @@ export function progressOfLeader(world: World, leader: SimNode): CommitProgress 
     commitIndex: server.volatile.commitIndex,
     lastIndex: lastIndex(log),
     termAt: (index) => termAt(log, index),
-    copiesAt: (index) => quorumStatusAt(world, leader, holdersOf(world, entryAt(log, index)!)),
-    // With this broken rule, a leader also commits entries from earlier terms by counting replicas (Figure 8).
-    countsAnyTerm: world.unsafe.includes('commitsByCount'),
+    replicationAt: (index) => quorumStatusAt(world, leader, holdersOf(world, entryAt(log, index)!)),
+    // With this disabled rule, a leader also commits entries from earlier terms by counting replicas (Figure 8).
+    countsAnyTerm: world.disabledRules.includes('commitsByCount'),
   });
 }

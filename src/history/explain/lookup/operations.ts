@@ -16,7 +16,7 @@ export function operationOf(
 ): SimOperation | undefined {
   const isMatch = ({ id, client }: SimOperation) =>
     'client' in target ? client === target.client : id === target.operation;
-  return clients.open.findLast(isMatch) ?? toArray(clients.closed).findLast(isMatch);
+  return clients.pendingOperations.findLast(isMatch) ?? toArray(clients.finishedOperations).findLast(isMatch);
 }
 
 /** Whether the message is the client's request, a follower's ReadIndex request for it, or a response to either. */
@@ -34,7 +34,7 @@ export const arrivalOf = (history: History, from: EventId, request: RequestId): 
 /** A server's response to one request. */
 export interface ServerResponse {
   readonly event: SimEvent;
-  /** The index of the request in `event.served`. */
+  /** The index of the request in `event.servedRequests`. */
   readonly servedIndex: number;
   readonly arrival: SimEvent | null;
   /** The operation as it was when the client sent the request. */
@@ -46,15 +46,14 @@ export interface ServerResponse {
  * preferred.
  */
 export function serverResponseOf(history: History, subject: SimEvent): ServerResponse | null {
-  const { envelope, kind, command, served } = subject;
+  const { envelope, kind, command, servedRequests } = subject;
   const isDelivery = envelope?.body.type === 'ClientAnswer' && (kind === 'deliver' || command?.name === 'deliver');
-  // In `served`, `asked` is a request and `told` is the response to it.
   const response = isDelivery
     ? envelope.body
-    : (served.find(({ asked: request }) => request.command['op'] === 'get') ?? served[0])?.told;
+    : (servedRequests.find(({ request }) => request.command['op'] === 'get') ?? servedRequests[0])?.response;
   if (response === undefined) return null;
-  const event = isDelivery ? eventOf(history, envelope.sentBy) : subject;
-  const servedIndex = event?.served.findIndex(({ asked: request }) => request.request === response.request) ?? -1;
+  const event = isDelivery ? eventOf(history, envelope.sendEventId) : subject;
+  const servedIndex = event?.servedRequests.findIndex(({ request }) => request.request === response.request) ?? -1;
   // A response that the user duplicated was not sent by any server.
   if (event === null || servedIndex < 0) return null;
   const arrival = arrivalOf(history, event.id, response.request);
@@ -64,7 +63,7 @@ export function serverResponseOf(history: History, subject: SimEvent): ServerRes
 /** Returns the operation of the client that acts in this event, or whose request the event delivers. */
 export function operationIn(history: History, { operation, envelope }: SimEvent): SimOperation | null {
   if (operation !== null || envelope?.from !== CLIENT) return operation;
-  return operationSentIn(history, envelope.sentBy, ({ request }) => isAboutRequest(envelope, request));
+  return operationSentIn(history, envelope.sendEventId, ({ request }) => isAboutRequest(envelope, request));
 }
 
 /**
@@ -78,5 +77,5 @@ export function operationSentIn(
 ): SimOperation | null {
   const recordedOperation = eventOf(history, id)?.operation ?? null;
   if (recordedOperation === null || matches(recordedOperation)) return recordedOperation;
-  return worldAt(history, { events: id + 1, now: 0 }).clients.open.find(matches) ?? null;
+  return worldAt(history, { events: id + 1, now: 0 }).clients.pendingOperations.find(matches) ?? null;
 }

@@ -4,25 +4,26 @@ import type { Index } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { findStaleReadEvidence } from '../../../sim/clients/stale-reads.ts';
-import { responseHappenings } from '../../describe/clients/responses.ts';
+import { responseOutcomes } from '../../describe/clients/responses.ts';
 import { numberedCommands } from '../../describe/clients/sessions.ts';
 import type { History } from '../../record/history.ts';
 import { applyEntry, stateMachineAt } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { ServerResponse } from './operations.ts';
-import { creationOf, eventOf, termAfter } from './events.ts';
+import { entryCreationEvent, eventOf, termAfter } from './events.ts';
 import type { StaleReadDiagnosis } from '../types.ts';
 
 /** Returns the log after the event, including any entries that the same event compacted. */
-export const logBeforeCompaction = ({ uncompacted, after }: SimEvent): Log => (uncompacted ?? after!).persistent.log;
+export const logBeforeCompaction = ({ beforeCompaction, after }: SimEvent): Log =>
+  (beforeCompaction ?? after!).persistent.log;
 
 /**
  * Returns the event that created the last write that this read observed; null if there is none or it has been
  * compacted.
  */
 export function writeObservedBy(history: History, { event, servedIndex }: ServerResponse): SimEvent | null {
-  const response = responseHappenings(event)[servedIndex]!;
-  if (response.what !== 'answersRead') return null;
+  const response = responseOutcomes(event)[servedIndex]!;
+  if (response.what !== 'servesRead') return null;
   const log = logBeforeCompaction(event);
   let machine = stateMachineAt(log, log.base.index);
   let lastWriteIndex = 0;
@@ -34,7 +35,9 @@ export function writeObservedBy(history: History, { event, servedIndex }: Server
     if (machine.values !== values && payload.kind === 'command' && payload.command['key'] === response.key)
       lastWriteIndex = entry.index;
   }
-  return lastWriteIndex === 0 ? null : creationOf(history, lastWriteIndex, termAt(log, lastWriteIndex), event.id);
+  return lastWriteIndex === 0
+    ? null
+    : entryCreationEvent(history, lastWriteIndex, termAt(log, lastWriteIndex), event.id);
 }
 
 /**
@@ -56,8 +59,8 @@ export function firstExecutionIndex(log: Log, duplicateIndex: Index): Index {
 export interface StaleReadExplanation {
   readonly diagnosis: StaleReadDiagnosis;
   /** The events in which a client saw the newer state, and in which the newer leader was elected. */
-  readonly observed: SimEvent | null;
-  readonly elected: SimEvent | null;
+  readonly observationEvent: SimEvent | null;
+  readonly electionEvent: SimEvent | null;
 }
 
 /** Null unless the response is that of a stale read. */
@@ -65,43 +68,50 @@ export function explainStaleRead(
   history: History,
   { event, servedIndex, operation: read }: ServerResponse,
 ): StaleReadExplanation | null {
-  const response = responseHappenings(event)[servedIndex]!;
-  if (response.what !== 'answersRead' || read === null) return null;
+  const response = responseOutcomes(event)[servedIndex]!;
+  if (response.what !== 'servesRead' || read === null) return null;
   const evidence = findStaleReadEvidence(
     history.end,
-    { ...response, invokedBy: read.invokedBy },
+    { ...response, invokedBy: read.invokeEventId },
     { executedAt: (operation) => tookEffectAt(history, operation) },
   );
   if (evidence === null) return null;
   const { latest: latestWrite, missed: missedOperations } = evidence;
   // Prefer the write itself to a read of its value.
-  // A write is an operation without a read mode (`way`).
   const write = missedOperations.findLast(
-    ({ operation, value }) => operation.way === null && value === latestWrite.value,
+    ({ operation, value }) => operation.readMode === null && value === latestWrite.value,
   );
   const { operation: newerOperation, index, value } = write ?? missedOperations.at(-1)!;
   const election = electionAfter(history, event);
-  const newer = { client: newerOperation.client, isRead: newerOperation.way !== null, value, index };
+  const newer = { client: newerOperation.client, isRead: newerOperation.readMode !== null, value, index };
   return {
-    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, newLeader: election?.server ?? 0 },
-    observed: eventOf(history, newerOperation.returnedBy),
-    elected: election,
+    diagnosis: {
+      kind: 'stale',
+      server: event.server,
+      response,
+      newerOperation: newer,
+      newLeader: election?.server ?? 0,
+    },
+    observationEvent: eventOf(history, newerOperation.returnEventId),
+    electionEvent: election,
   };
 }
 
-function tookEffectAt(history: History, { remark, index, answeredBy }: SimOperation): Index {
-  // A repeated command took effect at its first entry. `answeredBy` is the event in which the server responded.
-  return remark === 'repeated' ? firstExecutionIndex(logBeforeCompaction(eventOf(history, answeredBy)!), index) : index;
+function tookEffectAt(history: History, { remark, index, responseEventId }: SimOperation): Index {
+  // A repeated command took effect at its first entry.
+  return remark === 'repeated'
+    ? firstExecutionIndex(logBeforeCompaction(eventOf(history, responseEventId)!), index)
+    : index;
 }
 
 /** Returns the first election in a term later than the term of this event's server. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {
-  // `ghost` is the safety checker's record of the run. It is null if the checks are off.
-  const { ghost } = history.end;
-  const laterLeaders = [...(ghost === null ? [] : allLeaders(ghost))].filter(
-    ({ term, electedBy }) => term > termAfter(event) && electedBy < event.id,
+  // The ghost state is null if the checks are off.
+  const { ghostState } = history.end;
+  const laterLeaders = [...(ghostState === null ? [] : allLeaders(ghostState))].filter(
+    ({ term, electionEventId }) => term > termAfter(event) && electionEventId < event.id,
   );
   return laterLeaders.length === 0
     ? null
-    : eventOf(history, Math.min(...laterLeaders.map(({ electedBy }) => electedBy)));
+    : eventOf(history, Math.min(...laterLeaders.map(({ electionEventId }) => electionEventId)));
 }

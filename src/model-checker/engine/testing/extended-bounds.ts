@@ -1,7 +1,6 @@
-import { cases } from '../../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 import type { ModelBounds } from '../types.ts';
 
 /** Adds one term to the bounds when `RAFTARIUM_TIMES` asks for a longer test run. */
 export const extendedBounds = (bounds: ModelBounds): ModelBounds =>
-  // `cases` scales a number of test cases by `RAFTARIUM_TIMES`.
-  cases(1) === 1 ? bounds : { ...bounds, term: bounds.term + 1 };
+  scaledCaseCount(1) === 1 ? bounds : { ...bounds, term: bounds.term + 1 };

@@ -8,20 +8,20 @@ import { mixHigh, mixLow } from '../shape.ts';
 
 export interface PackedBounds {
   readonly term: number;
-  readonly entries: number;
-  readonly flights: number;
+  readonly maxLogLength: number;
+  readonly messagesInFlight: number;
 }
 
 /** A state: the three servers, followed by the messages in flight. */
-export type Packed = readonly number[];
+export type PackedState = readonly number[];
 
 /** Describes a bit field as one number: its offset times 8, plus its width. */
 const field = (shift: number, width: number): number => shift * 8 + width;
 const maskOf = (bitField: number): number => (1 << (bitField & 7)) - 1;
 const get = (word: number, bitField: number): number => (word >> (bitField >> 3)) & maskOf(bitField);
-export const put = (bitField: number, value: number): number => value << (bitField >> 3);
+export const encodeField = (bitField: number, value: number): number => value << (bitField >> 3);
 const set = (word: number, bitField: number, value: number): number =>
-  (word & ~put(bitField, maskOf(bitField))) | put(bitField, value);
+  (word & ~encodeField(bitField, maskOf(bitField))) | encodeField(bitField, value);
 
 // Fields of both servers and messages. A log has three bits for the term of each entry. A message stores its entries at
 // their log positions.
@@ -32,8 +32,8 @@ export const COMMIT = field(9, 2);
 // itself is 3.
 export const VOTE = field(11, 2);
 export const ROLE = field(13, 2);
-export const nextOf = (peer: number): number => field(11 + 4 * peer, 2);
-export const matchOf = (peer: number): number => field(13 + 4 * peer, 2);
+export const nextIndexField = (peer: number): number => field(11 + 4 * peer, 2);
+export const matchIndexField = (peer: number): number => field(13 + 4 * peer, 2);
 // Fields of a message. INDEX and INDEX_TERM hold lastLogIndex and lastLogTerm, or prevLogIndex and prevLogTerm.
 export const KIND = field(11, 3);
 export const FROM = field(14, 2);
@@ -43,7 +43,7 @@ export const INDEX_TERM = field(20, 3);
 export const MATCH = field(23, 2);
 
 export const Role = { follower: 0, candidate: 1, leader: 2 } as const;
-export const Kind = {
+export const MessageKind = {
   requestVote: 1,
   voteGranted: 2,
   voteDenied: 3,
@@ -55,20 +55,25 @@ export const Kind = {
 
 const termAt = (word: number, index: number): number => (index === 0 ? 0 : (word >> (3 * index)) & 7);
 const lengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
-const asFollower = (server: number): number => server & (put(ROLE, 1) - 1);
+const asFollower = (server: number): number => server & (encodeField(ROLE, 1) - 1);
 
 function requestOf(server: number, from: number, peer: number): number {
   const isLeader = get(server, ROLE) === Role.leader;
-  const index = isLeader ? get(server, nextOf(peer)) - 1 : lengthOf(server);
+  const index = isLeader ? get(server, nextIndexField(peer)) - 1 : lengthOf(server);
   const header =
     get(server, TERM) |
-    put(FROM, from) |
-    put(TO, (from + peer) % 3) |
-    put(INDEX, index) |
-    put(INDEX_TERM, termAt(server, index));
-  if (!isLeader) return header | put(KIND, Kind.requestVote);
+    encodeField(FROM, from) |
+    encodeField(TO, (from + peer) % 3) |
+    encodeField(INDEX, index) |
+    encodeField(INDEX_TERM, termAt(server, index));
+  if (!isLeader) return header | encodeField(KIND, MessageKind.requestVote);
   const entries = (get(server, LOG) >> (3 * index)) << (3 * index);
-  return header | put(KIND, Kind.appendEntries) | put(LOG, entries) | put(COMMIT, get(server, COMMIT));
+  return (
+    header |
+    encodeField(KIND, MessageKind.appendEntries) |
+    encodeField(LOG, entries) |
+    encodeField(COMMIT, get(server, COMMIT))
+  );
 }
 
 /** Updates the receiver in `state`, and returns its reply, or 0 if there is none. */
@@ -79,22 +84,25 @@ function receive(state: number[], message: number): number {
   if (term > get(state[to]!, TERM)) state[to] = set(set(asFollower(state[to]!), TERM, term), VOTE, 0);
   const server = state[to]!;
   const hasStaleTerm = term < get(server, TERM);
-  const reply = get(server, TERM) | put(FROM, to) | put(TO, from);
-  if (kind === Kind.requestVote) {
+  const reply = get(server, TERM) | encodeField(FROM, to) | encodeField(TO, from);
+  if (kind === MessageKind.requestVote) {
     const isBehind = get(message, INDEX_TERM) * 4 + index < termAt(server, lengthOf(server)) * 4 + lengthOf(server);
-    if (hasStaleTerm || isBehind || (get(server, VOTE) || peer) !== peer) return reply | put(KIND, Kind.voteDenied);
+    if (hasStaleTerm || isBehind || (get(server, VOTE) || peer) !== peer)
+      return reply | encodeField(KIND, MessageKind.voteDenied);
     state[to] = set(server, VOTE, peer);
-    return reply | put(KIND, Kind.voteGranted);
+    return reply | encodeField(KIND, MessageKind.voteGranted);
   }
-  if (kind === Kind.appendEntries) {
-    if (hasStaleTerm) return reply | put(INDEX, index) | put(KIND, Kind.oldTerm);
+  if (kind === MessageKind.appendEntries) {
+    if (hasStaleTerm) return reply | encodeField(INDEX, index) | encodeField(KIND, MessageKind.oldTerm);
     const logMatches = termAt(server, index) === get(message, INDEX_TERM);
     const lastNewIndex = Math.max(index, lengthOf(message));
     state[to] = asFollower(logMatches ? appendEntries(server, message, lastNewIndex) : server);
     return (
       reply |
-      put(INDEX, index) |
-      (logMatches ? put(KIND, Kind.success) | put(MATCH, lastNewIndex) : put(KIND, Kind.mismatch))
+      encodeField(INDEX, index) |
+      (logMatches
+        ? encodeField(KIND, MessageKind.success) | encodeField(MATCH, lastNewIndex)
+        : encodeField(KIND, MessageKind.mismatch))
     );
   }
   if (!hasStaleTerm) state[to] = handleReply(server, message, peer);
@@ -112,24 +120,32 @@ function appendEntries(server: number, message: number, lastNewIndex: number): n
 /** Handles a reply. With three servers, a single successful reply completes a majority. */
 function handleReply(server: number, message: number, peer: number): number {
   const kind = get(message, KIND);
-  if (kind === Kind.voteGranted && get(server, ROLE) === Role.candidate) {
-    return set(server, ROLE, Role.leader) | put(nextOf(1), lengthOf(server) + 1) | put(nextOf(2), lengthOf(server) + 1);
+  if (kind === MessageKind.voteGranted && get(server, ROLE) === Role.candidate) {
+    return (
+      set(server, ROLE, Role.leader) |
+      encodeField(nextIndexField(1), lengthOf(server) + 1) |
+      encodeField(nextIndexField(2), lengthOf(server) + 1)
+    );
   }
-  if (kind < Kind.success || get(server, ROLE) !== Role.leader) return server;
-  const match = Math.max(get(server, matchOf(peer)), get(message, MATCH));
-  if (kind !== Kind.success) {
-    const decrementedNextIndex = get(server, nextOf(peer)) - 1;
+  if (kind < MessageKind.success || get(server, ROLE) !== Role.leader) return server;
+  const match = Math.max(get(server, matchIndexField(peer)), get(message, MATCH));
+  if (kind !== MessageKind.success) {
+    const decrementedNextIndex = get(server, nextIndexField(peer)) - 1;
     return get(message, INDEX) === decrementedNextIndex
-      ? set(server, nextOf(peer), Math.max(match + 1, decrementedNextIndex))
+      ? set(server, nextIndexField(peer), Math.max(match + 1, decrementedNextIndex))
       : server;
   }
   const advancesCommit = match > get(server, COMMIT) && termAt(server, match) === get(server, TERM);
-  return set(set(advancesCommit ? set(server, COMMIT, match) : server, matchOf(peer), match), nextOf(peer), match + 1);
+  return set(
+    set(advancesCommit ? set(server, COMMIT, match) : server, matchIndexField(peer), match),
+    nextIndexField(peer),
+    match + 1,
+  );
 }
 
-function visitNextStates(state: Packed, bounds: PackedBounds, visit: (next: Packed) => void): void {
-  const delay = (current: Packed, message: number) => {
-    if (current.length < 3 + bounds.flights && !current.includes(message, 3)) visit([...current, message]);
+function visitNextStates(state: PackedState, bounds: PackedBounds, visit: (next: PackedState) => void): void {
+  const delay = (current: PackedState, message: number) => {
+    if (current.length < 3 + bounds.messagesInFlight && !current.includes(message, 3)) visit([...current, message]);
   };
   const deliver = (next: number[], message: number) => {
     const reply = receive(next, message);
@@ -145,7 +161,8 @@ function visitNextStates(state: Packed, bounds: PackedBounds, visit: (next: Pack
     visit(state.with(i, set(asFollower(server), COMMIT, 0)));
     if (role !== Role.leader && term < bounds.term)
       visit(state.with(i, set(set(server + 1, VOTE, 3), ROLE, Role.candidate)));
-    if (role === Role.leader && length < bounds.entries) visit(state.with(i, server | put(LOG, term << (3 * length))));
+    if (role === Role.leader && length < bounds.maxLogLength)
+      visit(state.with(i, server | encodeField(LOG, term << (3 * length))));
     for (let peer = 1; peer < 3 && role !== Role.follower; peer++) {
       deliver(state.slice(), requestOf(server, i, peer));
       delay(state, requestOf(server, i, peer));
@@ -159,8 +176,8 @@ function visitNextStates(state: Packed, bounds: PackedBounds, visit: (next: Pack
 }
 
 /** Returns the lexicographically smallest of the state's six server permutations. */
-export function canonical(state: Packed): Packed {
-  let smallestState: Packed | null = null;
+export function canonical(state: PackedState): PackedState {
+  let smallestState: PackedState | null = null;
   for (let permutation = 0; permutation < 6; permutation++) {
     const isMirrored = permutation >= 3;
     const newIndexOf = (i: number) => (permutation + (isMirrored ? -i : i)) % 3;
@@ -178,7 +195,7 @@ export function canonical(state: Packed): Packed {
   return smallestState!;
 }
 
-function isLess(a: Packed, b: Packed): boolean {
+function isLess(a: PackedState, b: PackedState): boolean {
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return a[i]! < b[i]!;
   return false;
 }
@@ -192,10 +209,10 @@ function withPeersSwapped(server: number): number {
 }
 
 /** Returns every state that three new servers can reach, with any number of crashes. */
-export function referenceStates(bounds: PackedBounds): readonly Packed[] {
-  const states: Packed[] = [];
+export function referenceStates(bounds: PackedBounds): readonly PackedState[] {
+  const states: PackedState[] = [];
   const seenStates = new FingerprintSet();
-  const visit = (next: Packed) => {
+  const visit = (next: PackedState) => {
     const state = canonical(next);
     if (seenStates.add(state.reduce(mixLow, 1), state.reduce(mixHigh, 1))) states.push(state);
   };

@@ -29,7 +29,7 @@ export const ELECTION_PREDICATES = {
   /**
    * The server denies a vote because of a stale term (RV-1), an earlier vote (RV-2) or the election restriction (RV-3).
    */
-  voteRefused: (_, event, { server }) => isEventAtServer(event, server) && event.fired.some(isVoteRejection),
+  voteRefused: (_, event, { server }) => isEventAtServer(event, server) && event.firedRules.some(isVoteRejection),
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
     if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
@@ -48,7 +48,7 @@ export const ELECTION_PREDICATES = {
     timer === 'election' && before?.volatile.role.name === 'candidate' && before !== after,
   /** A leader is elected while the old one still leads, or a paused leader resumes after that election. */
   twoLeaders: ({ nodes }, event) => {
-    const leaderResumes = event.command?.name === 'resume' && event.refusal === null && isLeader(event.after);
+    const leaderResumes = event.command?.name === 'resume' && event.rejection === null && isLeader(event.after);
     if (!leaderResumes && !becomesLeader(event)) return false;
     return nodes.some(({ id, status, server }) => id !== event.server && status === 'up' && isLeader(server));
   },

@@ -9,8 +9,8 @@ export const isEventAtServer = ({ server }: SimEvent, serverFilter: ServerId): b
   serverFilter === 0 || serverFilter === server;
 
 /** Whether the event executes one of these commands. */
-export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
-  command !== null && refusal === null && names.includes(command.name);
+export const executes = ({ command, rejection }: SimEvent, ...names: readonly CommandName[]): boolean =>
+  command !== null && rejection === null && names.includes(command.name);
 
 export const isLeader = (server: Server | null): boolean => server?.volatile.role.name === 'leader';
 
@@ -20,15 +20,14 @@ export const becomesLeader = ({ before, after }: SimEvent): boolean =>
 /** The configuration at a leader's commitIndex before and after the event; null if commitIndex did not advance. */
 export function committedConfigurationChange({
   before,
-  uncompacted,
+  beforeCompaction,
   after,
   options,
-}: SimEvent): { readonly before: Configuration; readonly now: Configuration } | null {
+}: SimEvent): { readonly before: Configuration; readonly after: Configuration } | null {
   if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
-  // If the server took a snapshot in this event, `uncompacted` is its state just before that.
-  const { log } = (uncompacted ?? after).persistent;
+  const { log } = (beforeCompaction ?? after).persistent;
   const committedConfigurationOf = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
-  return { before: committedConfigurationOf(before!), now: committedConfigurationOf(after) };
+  return { before: committedConfigurationOf(before!), after: committedConfigurationOf(after) };
 }
 
 /** Whether a variable of the server reaches `value` in this event. */

@@ -8,7 +8,7 @@ import type { ConditionPredicates } from './types.ts';
 export const NETWORK_PREDICATES = {
   /** Also holds at a paused server, where the message waits. */
   messageArrives: (_, event, { kind, server }) => {
-    const { envelope, lost: lossReason } = event;
+    const { envelope, lossReason } = event;
     if (envelope === null || lossReason !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
     const arrivedKind = messageKind(envelope);
     return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'mismatch' : arrivedKind) === kind;
@@ -17,6 +17,6 @@ export const NETWORK_PREDICATES = {
   serverRestarts: (_, event, { server }) => executes(event, 'restart') && isEventAtServer(event, server),
   /** Some servers can no longer reach each other, not even through other servers. */
   networkParts: (world, event) => executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
-  networkHeals: ({ cut: cutLinks }, event) =>
+  networkHeals: ({ cutLinks }, event) =>
     executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cutLinks.includes(1),
 } satisfies Partial<ConditionPredicates>;

@@ -26,18 +26,18 @@ export const REPLICATION_PREDICATES = {
    * A majority stores an entry from an earlier term, but the leader must wait for one from its own term (CM-1, Figure
    * 8).
    */
-  waitsForOwnTerm: (_, { fired }) => fired.some(lacksOwnTermEntry),
+  waitsForOwnTerm: (_, { firedRules }) => firedRules.some(lacksOwnTermEntry),
   /** Holds at the leader, even if it has removed itself (MC-9). Committing C_old,new doesn't count. */
   membersChange: (_, event) => {
     const change = committedConfigurationChange(event);
-    return change !== null && change.now.outgoing.length === 0 && !sameConfiguration(change.before, change.now);
+    return change !== null && change.after.outgoing.length === 0 && !sameConfiguration(change.before, change.after);
   },
   /** The leader has advanced commitIndex over the change (MC-3). */
   becomesVoter: (_, event, { server }) => {
     const change = committedConfigurationChange(event);
     if (change === null) return false;
     const votersBefore = settledVoters(change.before);
-    return settledVoters(change.now).some((id) => !votersBefore.includes(id) && (server === 0 || server === id));
+    return settledVoters(change.after).some((id) => !votersBefore.includes(id) && (server === 0 || server === id));
   },
 } satisfies Partial<ConditionPredicates>;
 

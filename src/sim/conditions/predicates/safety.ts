@@ -5,11 +5,11 @@ import { type EventId, EventMark } from '../../state/types.ts';
 import type { World } from '../../state/world.ts';
 import type { ConditionPredicates } from './types.ts';
 
-/**
- * Caches the check for each world, so each response is checked once. `wrong` is the first response that is not
- * linearizable.
- */
-const checkCache = new WeakMap<World, { readonly linearization: LinearizationRecord; wrong?: EventId | undefined }>();
+/** Caches the linearizability check for each world, so each response is checked once. */
+const checkCache = new WeakMap<
+  World,
+  { readonly linearization: LinearizationRecord; firstViolationEventId?: EventId | undefined }
+>();
 
 export const SAFETY_PREDICATES = {
   violation: ({ violations: { items, length } }, { marks, id: eventId }, { property }) => {
@@ -21,13 +21,14 @@ export const SAFETY_PREDICATES = {
   },
   /** The response to a `set` can't break linearizability, because the write may have taken effect just before it. */
   notLinearizable: (world, { id: eventId, operation }) => {
-    if (operation?.returnedBy !== eventId || operation.outcome !== 'done' || operation.command['op'] === 'set')
+    if (operation?.returnEventId !== eventId || operation.outcome !== 'done' || operation.command['op'] === 'set')
       return false;
     const cacheEntry = checkCache.get(world) ?? { linearization: createLinearizationRecord() };
     checkCache.set(world, cacheEntry);
-    cacheEntry.wrong ??= extendLinearization({ linearization: cacheEntry.linearization, end: world })?.operations.at(
-      -1,
-    )!.returnedBy;
-    return cacheEntry.wrong === eventId;
+    cacheEntry.firstViolationEventId ??= extendLinearization({
+      linearization: cacheEntry.linearization,
+      end: world,
+    })?.operations.at(-1)!.returnEventId;
+    return cacheEntry.firstViolationEventId === eventId;
   },
 } satisfies Partial<ConditionPredicates>;

@@ -26,7 +26,7 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
   }
   return script.split(', ').filter((step) => {
     const event = play(step);
-    expect(event.refusal).toBeNull();
+    expect(event.rejection).toBeNull();
     return predicateFor(name)(world, event, {});
   });
 }

@@ -30,7 +30,7 @@ const PLACEHOLDER_PATTERN = /^(?:[-–—_.∅]*|\(?(?:empty|none)\)?)$/i;
 export function parseLog(text: string, context: LogContext): ParsedLog {
   const { name, maxTerm, maxEntries, firstIndex } = context;
   const line = normalizeLogText(text).replaceAll('\n', ' ');
-  const { cells, note, mixed: hasMixedSeparators } = splitDigits(line, context) ?? splitCells(line);
+  const { cells, note, hasMixedSeparators } = splitDigits(line, context) ?? splitCells(line);
   if (hasMixedSeparators) {
     const problem = `The text for ${name} looks like several logs or columns. Use one kind of separator between terms.`;
     return { log: [], problem, note: '' };
@@ -56,7 +56,7 @@ interface Cells {
   readonly cells: readonly string[];
   readonly note: string;
   /** Two kinds of separator are used, as in "1,1; 1,2", so the text is not one log. */
-  readonly mixed?: boolean;
+  readonly hasMixedSeparators?: boolean;
 }
 
 /**
@@ -87,7 +87,7 @@ function splitCells(line: string): Cells {
   const cells = allCells.slice(0, allCells.findLastIndex((cell) => !PLACEHOLDER_PATTERN.test(cell)) + 1);
   const separators = new Set(cells.slice(1).map((_, i) => parts[2 * i + 1]!.replaceAll(' ', '')));
   if (separators.size < 2) return { cells, note: '' };
-  if (separators.has(';') || separators.has('|')) return { cells, note: '', mixed: true };
+  if (separators.has(';') || separators.has('|')) return { cells, note: '', hasMixedSeparators: true };
   return {
     cells,
     note: `The text uses more than one kind of separator. It is read as one log with ${cells.length} entries.`,

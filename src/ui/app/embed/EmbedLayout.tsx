@@ -15,21 +15,20 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-/** Derives the view from the link's desktop view (`dock`) and phone view. `stage` is the cluster view. */
-const selectViewFromLink = ({ dock, phoneView }: State): View =>
-  dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
+const selectViewFromLink = ({ historyView, phoneView }: State): View =>
+  historyView === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
 
 function showView(view: View): void {
-  actions.setDock(view === 'space-time' ? 'spaceTime' : 'timeline');
+  actions.setHistoryView(view === 'space-time' ? 'spaceTime' : 'timeline');
   actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
 }
 
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
   cluster: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
-  'space-time': { whole: <SpaceTime bare /> },
+  'space-time': { whole: <SpaceTime isEmbedded /> },
 };
 
 const closeDialog = () => actions.openDialog('none');
@@ -38,7 +37,7 @@ const closeDialog = () => actions.openDialog('none');
 export function EmbedLayout() {
   const [{ attributes, problems }] = useState(() => readEmbedAttributes(window.location.search));
   const [play] = useState(() => () => toggleEmbedPlayback(attributes));
-  const [keys] = useState(() => embedKeys(play));
+  const [shortcuts] = useState(() => createEmbedShortcuts(play));
   const loading = useStore((state) => state.phase === 'loading');
   const viewFromLink = useStore(selectViewFromLink);
   const hasOperationDialog = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
@@ -65,8 +64,8 @@ export function EmbedLayout() {
         className={styles.embed}
         headline={<EmbedHeadline />}
         main={loading ? {} : regionsByView[view]}
-        beside={{ transport: <EmbedTransport onPlay={play} /> }}
-        keys={keys}
+        outsideMain={{ transport: <EmbedTransport onPlay={play} /> }}
+        shortcuts={shortcuts}
         autoDismiss
         data-view={view}
       />
@@ -78,14 +77,13 @@ export function EmbedLayout() {
 
 /** The headline that describes the current state, and the run's title. */
 function EmbedHeadline() {
-  // `broken` is set if the headline reports a violation.
-  const { term, text, broken } = useStore((state) => state.headline);
+  const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
   useEffect(() => {
     document.title = title || embedText.untitled;
   }, [title]);
   return (
-    <header className={styles.headline} data-broken={broken || undefined}>
+    <header className={styles.headline} data-broken={isViolation || undefined}>
       <TermBullet term={term} size={34} label={`term ${term}`} />
       <h1 title={text}>{text || appText.loading}</h1>
       {title !== '' && <p title={title}>{title}</p>}
@@ -99,7 +97,7 @@ const sharedShortcuts = shortcutsExcept(
   ['spaceTime', 'announce', 'escape'],
 ).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
-  overrideShortcut(['step', 'nextKey', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
+  overrideShortcut(['step', 'nextKeyEvent', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
     isPlaybackOver(context.state)
       ? context.enterMode({ kind: 'status', text: embedText.endOfRun })
       : runOriginal(context),
@@ -107,7 +105,7 @@ const sharedShortcuts = shortcutsExcept(
 );
 
 /** An embed has its own `play`, which respects the `from` and `to` parameters. */
-const embedKeys = (play: () => void): readonly Shortcut[] => [
+const createEmbedShortcuts = (play: () => void): readonly Shortcut[] => [
   { chords: ['Space'], group: 'time', action: 'togglePlay', run: play },
   ...sharedShortcuts,
 ];

@@ -14,7 +14,7 @@ import { embedText } from './text.ts';
 const FALLBACK_SIZE = { width: 220, height: 292 };
 
 /** The maximum and minimum height of a row, in pixels. */
-const ROW_HEIGHT_LIMITS = { most: 46, least: 26 };
+const ROW_HEIGHT_LIMITS = { max: 46, min: 26 };
 /** Pixels for the index row above the cells, and for the server icon and id to their left. */
 const HEADER_HEIGHT = 22;
 const ROW_HEAD_WIDTH = 64;
@@ -31,9 +31,9 @@ const renderHead = (id: number) => <ServerHead id={id} glyphSize={26} className=
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, FALLBACK_SIZE);
-  const serverCount = useStore((state) => state.size);
+  const serverCount = useStore((state) => state.serverCount);
   const logWindow = useStore((state) => state.logs);
-  const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
+  const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
@@ -45,13 +45,13 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   );
   const visibleLogs = useVisibleLogs(logWindow, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
   const rowHeight = Math.max(
-    ROW_HEIGHT_LIMITS.least,
-    Math.min(ROW_HEIGHT_LIMITS.most, Math.floor((height - HEADER_HEIGHT) / serverCount)),
+    ROW_HEIGHT_LIMITS.min,
+    Math.min(ROW_HEIGHT_LIMITS.max, Math.floor((height - HEADER_HEIGHT) / serverCount)),
   );
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible: visibleLogs, ids, layout, rowHeight, availableWidth, renderHead }}
+        {...{ visible: visibleLogs, serverIds, layout, rowHeight, availableWidth, renderRowLabel: renderHead }}
         className={styles.rows}
         style={{ height: HEADER_HEIGHT + serverCount * rowHeight }}
         headerHeight={HEADER_HEIGHT}
@@ -67,9 +67,9 @@ function termColumns(availableWidth: number, entries: LogWindow['entries']): Log
   const cellWidth = digits * DIGIT_WIDTH + CELL_PADDING;
   const columnSpacing = cellWidth + CELL_GAP;
   return {
-    columns: Math.max(1, Math.floor((availableWidth + CELL_GAP) / columnSpacing)),
-    pitch: columnSpacing,
-    cell: cellWidth,
+    columnCount: Math.max(1, Math.floor((availableWidth + CELL_GAP) / columnSpacing)),
+    columnPitch: columnSpacing,
+    cellWidth,
     termsOnly: true,
     fitsFullCommands: false,
   };

@@ -23,11 +23,11 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
     <section id="transport" className={styles.transport} aria-label={embedText.region}>
       <Button
         id="play"
-        look="primary"
+        variant="primary"
         className={styles.play}
         unavailable={isEmpty}
         aria-label={isEmpty ? embedText.nothingToPlay : playLabel}
-        tip={isEmpty ? embedText.nothingToPlay : ''}
+        tooltip={isEmpty ? embedText.nothingToPlay : ''}
         onClick={onPlay}
       >
         {playing ? <icons.Pause /> : <icons.Play />}
@@ -85,17 +85,17 @@ const MAX_ROW_HEIGHT = 11;
 /** The shortest span, in microseconds, with the manual clock, where each chosen event takes one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
 
-const selectSpan = ({ end, clock, manual }: State) =>
-  overviewSpan(Math.max(end.now, clock), manual ? MANUAL_CLOCK_SPAN : undefined);
+const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
 
 /** A thumbnail of the whole run that also serves as the time slider. */
 function EmbedTimeline() {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element, FALLBACK_SIZE);
-  const serverCount = useStore((state) => state.size);
+  const serverCount = useStore((state) => state.serverCount);
   const span = useStore(selectSpan);
-  // `end.now` is the time at which the recorded run ends. The minimum of 1 keeps the slider's range from being empty.
-  const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
+  // The minimum of 1 keeps the slider's range from being empty.
+  const end = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const rowHeight = Math.min(MAX_ROW_HEIGHT, (height - 2 * VERTICAL_PADDING) / Math.max(1, serverCount));
@@ -113,9 +113,9 @@ function EmbedTimeline() {
         <RunThumbnail
           ids={ids}
           width={width}
-          row={rowHeight}
-          top={VERTICAL_PADDING}
-          until={end}
+          rowHeight={rowHeight}
+          verticalPadding={VERTICAL_PADDING}
+          endTime={end}
           scale={pixelsPerMicrosecond}
         />
       )}
@@ -146,7 +146,7 @@ function useDrag(pixelsPerMicrosecond: number) {
     actions.seek(
       Math.min(
         (clientX - currentTarget.getBoundingClientRect().left) / pixelsPerMicrosecond,
-        useStore.getState().end.now,
+        useStore.getState().recordedEnd.now,
       ),
     );
   return {

@@ -31,25 +31,25 @@ export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () 
 export const isPlaybackOver = isManualClockIdle;
 
 /** Whether playback is over and the run has no events to play. */
-export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && state.end.now === 0;
+export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && state.recordedEnd.now === 0;
 
 /** Plays or pauses. At the end of the time range or the run, playback restarts from the beginning. */
 export function toggleEmbedPlayback({ from, to }: Span): void {
   const state = useStore.getState();
-  const { playing, clock, end } = state;
+  const { playing, clock, recordedEnd } = state;
   if (isRunEmpty(state)) return;
   if (playing || (!isPlaybackOver(state) && (to === null || clock < to))) return actions.togglePlay();
-  void goTo(from !== null && from < end.now ? from : 0).then(actions.play);
+  void goTo(from !== null && from < recordedEnd.now ? from : 0).then(actions.play);
 }
 
 /** Resolves when the run reaches `at`. If `at` is past the recorded end, the run is simulated that far if possible. */
 function goTo(at: Micros): Promise<void> {
-  const { end, manual } = useStore.getState();
-  const target = manual ? Math.min(at, end.now) : at;
-  // `search` is set while the simulator is still advancing to the target.
-  const hasArrived = ({ clock, search }: State) => search === null && clock === target;
-  if (target <= end.now) actions.seek(target);
-  else actions.runTo(target);
+  const { recordedEnd, isManualClock } = useStore.getState();
+  const target = isManualClock ? Math.min(at, recordedEnd.now) : at;
+  // `timeSearch` is set while the simulator is still advancing to the target.
+  const hasArrived = ({ clock, timeSearch }: State) => timeSearch === null && clock === target;
+  if (target <= recordedEnd.now) actions.seek(target);
+  else actions.runToTime(target);
   if (hasArrived(useStore.getState())) return Promise.resolve();
   return new Promise((resolve) => {
     const unsubscribe = useStore.subscribe((state) => {

@@ -1,7 +1,7 @@
 import { type CSSProperties, type HTMLAttributes, type ReactNode, useLayoutEffect } from 'react';
 import { cx } from '../../kit/controls/index.ts';
-import { useBreakpoint, useNarrow, useTimelineHeight } from '../../hooks/use-screen.ts';
-import { branchesHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';
+import { useBreakpoint, useIsNarrowWindow, useTimelineHeight } from '../../hooks/use-screen.ts';
+import { branchListHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';
 import { useStore } from '../../store/index.ts';
 import styles from './Frame.module.css';
 import { useKeyboard } from '../keyboard/use-keyboard.ts';
@@ -21,11 +21,11 @@ interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
   readonly headline: ReactNode;
   readonly main: FrameRegions;
   /** Regions that are landmarks themselves. They go outside `main`, because landmarks shouldn't nest. */
-  readonly beside?: FrameRegions;
+  readonly outsideMain?: FrameRegions;
   /** Extra content for `main` that belongs to no region. */
   readonly children?: ReactNode;
   /** Defaults to the shortcuts of the normal layout. */
-  readonly keys?: readonly Shortcut[];
+  readonly shortcuts?: readonly Shortcut[];
   /** Dismisses all notices automatically, for layouts that have no room to keep them. */
   readonly autoDismiss?: boolean;
 }
@@ -35,15 +35,15 @@ export function Frame({
   kind,
   headline,
   main,
-  beside = {},
+  outsideMain = {},
   children,
-  keys,
+  shortcuts,
   autoDismiss = false,
   className,
   ...rest
 }: Props) {
   useAppearance();
-  const mode = useKeyboard(keys);
+  const mode = useKeyboard(shortcuts);
   return (
     <div className={cx(styles.frame, kind && styles[kind], className)} {...rest}>
       {headline}
@@ -53,7 +53,7 @@ export function Frame({
         {children}
         <KeyboardModeLine mode={mode} />
       </main>
-      {renderRegions(beside)}
+      {renderRegions(outsideMain)}
       <Notices autoDismiss={autoDismiss} />
     </div>
   );
@@ -91,7 +91,7 @@ type Layout = 'wide' | 'tablet' | 'phone';
  */
 export function useLayout(): { readonly layout: Layout; readonly screen: ScreenClass } {
   const screen = useBreakpoint();
-  const narrow = useNarrow();
+  const narrow = useIsNarrowWindow();
   return { screen, layout: screen === 'tablet' ? 'tablet' : narrow ? 'phone' : 'wide' };
 }
 
@@ -100,11 +100,11 @@ export function useLayout(): { readonly layout: Layout; readonly screen: ScreenC
  */
 export function useRegionHeights(screen: ScreenClass): CSSProperties {
   // The size is 0 until the run has loaded, so assume the default of five servers.
-  const serverCount = useStore((state) => state.size || 5);
+  const serverCount = useStore((state) => state.serverCount || 5);
   const branchCount = useStore((state) => state.branches.length);
-  const clientCount = useStore((state) => state.verdict.clients);
+  const clientCount = useStore((state) => state.clientVerdict.clientCount);
   const { height, overviewHeight, visibleRowCount } = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
-  const branchRowsHeight = branchesHeight(branchCount, screen);
+  const branchRowsHeight = branchListHeight(branchCount, screen);
   return {
     '--branches-height': `${branchRowsHeight}px`,
     '--timeline-height': `${branchRowsHeight + height + overviewHeight}px`,

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, useStore, type Notice } from '../../store/index.ts';
-import { modeLineText, type KeyboardMode } from '../keyboard/modes.ts';
+import { keyboardModePrompt, type KeyboardMode } from '../keyboard/modes.ts';
 import styles from './Notices.module.css';
 import { appText } from '../text.ts';
 
@@ -15,8 +15,8 @@ export function NoticeBars() {
   if (!previousRun || presenting) return null;
   return (
     <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
-      <p>{appText.continueOffer(previousRun.at, previousRun.commands, previousRun.notes ?? 0)}</p>
-      <Button look="primary" onClick={actions.continuePreviousRun}>
+      <p>{appText.continueOffer(previousRun.at, previousRun.commandCount, previousRun.noteCount ?? 0)}</p>
+      <Button variant="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}
       </Button>
       <Button onClick={actions.discardPreviousRun}>{appText.notNow}</Button>
@@ -28,7 +28,7 @@ function SimulationStoppedBar() {
   return (
     <section className={styles.bar} data-bar="" role="alert">
       <p>{appText.stopped(useStore((state) => state.clock))}</p>
-      <Button look="primary" onClick={actions.restartWorker}>
+      <Button variant="primary" onClick={actions.restartWorker}>
         {appText.restart}
       </Button>
     </section>
@@ -39,7 +39,7 @@ function SimulationStoppedBar() {
 export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
   return (
     <p role="status" className={styles.modeLine}>
-      {modeLineText(mode)}
+      {keyboardModePrompt(mode)}
     </p>
   );
 }
@@ -63,7 +63,7 @@ export function Notices({ autoDismiss = false }: { readonly autoDismiss?: boolea
 }
 
 function NoticeItem({
-  notice: { id, tone, text, button },
+  notice: { id, severity, text, button },
   autoDismiss,
 }: {
   readonly notice: Notice;
@@ -71,13 +71,13 @@ function NoticeItem({
 }) {
   const [isHoveredOrFocused, setHoveredOrFocused] = useState(false);
   useEffect(() => {
-    if (((tone === 'problem' || button) && !autoDismiss) || isHoveredOrFocused) return undefined;
+    if (((severity === 'problem' || button) && !autoDismiss) || isHoveredOrFocused) return undefined;
     const timer = window.setTimeout(() => actions.dismissNotice(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [id, tone, button, isHoveredOrFocused, autoDismiss]);
+  }, [id, severity, button, isHoveredOrFocused, autoDismiss]);
   return (
     <li
-      data-tone={tone}
+      data-tone={severity}
       data-has-button={button ? '' : undefined}
       onPointerEnter={() => setHoveredOrFocused(true)}
       onPointerLeave={() => setHoveredOrFocused(false)}
@@ -88,8 +88,8 @@ function NoticeItem({
       {button && <Button onClick={button.run}>{button.label}</Button>}
       <IconButton
         label={`${appText.dismiss}: ${text}`}
-        tip={appText.dismiss}
-        look="quiet"
+        tooltip={appText.dismiss}
+        variant="quiet"
         onClick={() => actions.dismissNotice(id)}
       >
         <icons.Cross />

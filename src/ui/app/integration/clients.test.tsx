@@ -9,8 +9,8 @@ import {
   headline,
   openCluster,
   runTo,
-  stage,
-  transport,
+  clusterView,
+  playbackControls,
 } from '../../testing/playground.ts';
 import { user, waitUntil } from '../../testing/render-app.tsx';
 
@@ -39,7 +39,7 @@ test('a deposed leader that reads from its own state machine returns a stale val
   await user.selectOptions(within(dialog()).getByRole('combobox', { name: 'Client' }), 'C2 (new)');
   await user.click(button('Send', dialog()));
   await runTo(1.4);
-  expect(button('C2, knows that x=2 succeeded.', stage())).toBeVisible();
+  expect(button('C2, knows that x=2 succeeded.', clusterView())).toBeVisible();
 
   await chooseFromServerMenu(1, /^Read here/);
   const keyField = within(dialog()).getByLabelText('Key');
@@ -51,9 +51,9 @@ test('a deposed leader that reads from its own state machine returns a stale val
   await user.click(button('Send', dialog()));
   expect(screen.queryByRole('dialog')).toBeNull();
 
-  await user.click(button('Play', transport()));
+  await user.click(button('Play', playbackControls()));
   await waitUntil(() => expect(headline()).toMatch(/^Stale read/));
-  expect(button('C1, read of x returned 1, stale: x is now 2.', stage())).toBeVisible();
+  expect(button('C1, read of x returned 1, stale: x is now 2.', clusterView())).toBeVisible();
   const serverHeaders = screen.getAllByRole('rowheader', { name: /Its state machine has/ });
   expect(serverHeaders.map(({ textContent }) => /x=\d/.exec(textContent)?.[0])).toEqual([
     'x=1',
@@ -71,12 +71,12 @@ test('with ReadIndex, a deposed leader does not respond until the partition heal
   await press('1');
   await send('r');
   await runTo(4);
-  expect(within(stage()).getByText(/^3 reads (need|waiting)/)).toBeVisible();
-  await pressOn(button('C1, retrying its read of x at S1, no response yet.', stage()), 'Enter');
+  expect(within(clusterView()).getByText(/^3 reads (need|waiting)/)).toBeVisible();
+  await pressOn(button('C1, retrying its read of x at S1, no response yet.', clusterView()), 'Enter');
   expect(screen.getByText(/^Why is there no response yet/)).toBeVisible();
 
   await press('h');
   await runTo(5);
-  expect(button('C1, read of x returned 2.', stage())).toBeVisible();
+  expect(button('C1, read of x returned 2.', clusterView())).toBeVisible();
   expect(headline()).toMatch(/^S3 is the leader/);
 });

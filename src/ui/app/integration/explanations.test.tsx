@@ -45,9 +45,9 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   expect(whyPanel).not.toHaveTextContent(new RegExp(`S${reachableFollower}[^S]*unreachable`));
 });
 
-test('"Run until" finds the violation that a broken rule causes, and Why? leads to the faulty step', async () => {
-  // `unsafe` lists the broken rules. With this one, a server forgets its vote when it crashes.
-  await openCluster({ seed: 3, servers: 3, reducedMotion: true, simulation: { unsafe: ['forgetsVote'] } });
+test('"Run until" finds the violation that a disabled rule causes, and Why? leads to the faulty step', async () => {
+  // With this rule disabled, a server forgets its vote when it crashes.
+  await openCluster({ seed: 3, servers: 3, reducedMotion: true, simulation: { extraDisabledRules: ['forgetsVote'] } });
   // S1 and S3 become candidates in the same term. S2 votes, forgets its vote in a crash, and is asked again.
   await press('1', 't', '3', 't');
   await pressUntil('ArrowRight', () => serverLabel(2).includes('voted for'));

@@ -8,10 +8,10 @@ import {
   panel,
   seekHeadline,
   server,
-  stage,
+  clusterView,
   stepEvents,
   tab,
-  transport,
+  playbackControls,
 } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
@@ -19,8 +19,8 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   await openCluster({ seed: 4 });
   await seekHeadline(/is requesting votes/);
   const requestName = /^RequestVote from/;
-  const requests = () => within(stage()).getAllByRole('button', { name: requestName });
-  const selectedRequest = () => within(stage()).getByRole('button', { name: requestName, pressed: true });
+  const requests = () => within(clusterView()).getAllByRole('button', { name: requestName });
+  const selectedRequest = () => within(clusterView()).getByRole('button', { name: requestName, pressed: true });
   expect(requests()).toHaveLength(4);
   await press('m', 'x');
   expect(requests()).toHaveLength(3);
@@ -37,7 +37,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   expect(requests()).toHaveLength(4);
   await press('n');
   expect(requests()).toHaveLength(3);
-  expect(button(/^Vote (granted|denied) from/, stage())).toBeVisible();
+  expect(button(/^Vote (granted|denied) from/, clusterView())).toBeVisible();
 
   await press('m', '.');
   await user.click(screen.getByRole('menuitem', { name: /^Delay/ }));
@@ -48,7 +48,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   await fill(delay, '30');
   await press('Enter');
   expect(delay).not.toBeInTheDocument();
-  expect(button(/^Undo delay/i, transport())).not.toHaveAttribute('aria-disabled', 'true');
+  expect(button(/^Undo delay/i, playbackControls())).not.toHaveAttribute('aria-disabled', 'true');
 });
 
 test('keys pause and resume a server, cut links in one or both directions, and heal them', async () => {
@@ -78,7 +78,7 @@ test('a network setting rejects a value out of range, and a valid value can be u
   await fill(loss, '20');
   await press('Enter');
   expect(button(/loss 20%/)).toBeVisible();
-  await user.click(button(/^Undo/, transport()));
+  await user.click(button(/^Undo/, playbackControls()));
   expect(button(/loss 0%/)).toBeVisible();
 });
 

@@ -15,16 +15,16 @@ import {
   server,
   serverLabels,
   stepEvents,
-  transport,
+  playbackControls,
 } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
-const speedMenu = () => within(transport()).getByRole('combobox', { name: 'Speed' });
+const speedMenu = () => within(playbackControls()).getByRole('combobox', { name: 'Speed' });
 
 describe('without a link', () => {
   test('the page plays immediately at the automatic speed', async () => {
     await renderApp('/');
-    expect(button('Pause', transport())).toBeVisible();
+    expect(button('Pause', playbackControls())).toBeVisible();
     // 'follow' is the value of the Auto option.
     expect(speedMenu()).toHaveValue('follow');
     await waitUntil(() => expect(headline()).toMatch(/^S\d is the leader of term 1/));
@@ -32,7 +32,7 @@ describe('without a link', () => {
 
   test('with reduced motion, the page waits and Play has the focus', async () => {
     await renderApp('/', { reducedMotion: true });
-    expect(button('Play', transport())).toHaveFocus();
+    expect(button('Play', playbackControls())).toHaveFocus();
     expect(clock()).toBe('0.000 s');
   });
 });
@@ -60,9 +60,9 @@ test('Undo and Redo name the action and apply to it', async () => {
   await openCluster({ seed: 7 });
   await doubleClickServer(2);
   expect(server(2)).toHaveAccessibleName(/down/);
-  await user.click(button('Undo crash S2', transport()));
+  await user.click(button('Undo crash S2', playbackControls()));
   expect(server(2)).toHaveAccessibleName(/follower/);
-  await user.click(button('Redo crash S2', transport()));
+  await user.click(button('Redo crash S2', playbackControls()));
   expect(server(2)).toHaveAccessibleName(/down/);
   await press('Control+z');
   expect(server(2)).toHaveAccessibleName(/follower/);

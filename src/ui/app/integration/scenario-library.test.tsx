@@ -12,7 +12,7 @@ const cards = () =>
     .filter((card) => card.closest('li'));
 const details = () => within(library()).getByRole('complementary', { name: 'Scenario details' });
 const searchBox = () => within(library()).getByRole('searchbox', { name: 'Search' });
-const pack = (title: string) => button(new RegExp(`^${title}, \\d+ `), library());
+const topicButton = (title: string) => button(new RegExp(`^${title}, \\d+ `), library());
 const highlights = () => [...library().querySelectorAll('mark')].map(({ textContent }) => textContent);
 
 async function openLibrary(): Promise<void> {
@@ -34,8 +34,8 @@ test('a keyboard user searches, moves through the results and starts a scenario'
   expect(searchBox()).toHaveValue('');
 
   await user.paste('figure 8');
-  expect(pack('Commitment and safety')).toHaveAccessibleName(/, \d+ results$/);
-  expect(pack('Leader election')).toHaveAccessibleName('Leader election, 0 results');
+  expect(topicButton('Commitment and safety')).toHaveAccessibleName(/, \d+ results$/);
+  expect(topicButton('Leader election')).toHaveAccessibleName('Leader election, 0 results');
   expect(highlights()[0]).toBe('Figure');
   const title = () => within(details()).getByRole('heading').textContent;
   expect(title()).toContain('Figure 8');
@@ -93,7 +93,7 @@ test('a section number and the filters narrow the cards', async () => {
   expect(cards()).toHaveLength(total);
 
   await user.click(button('7 servers', library()));
-  expect(pack('Log replication and repair')).toHaveAccessibleName('Log replication and repair, 2 scenarios');
+  expect(topicButton('Log replication and repair')).toHaveAccessibleName('Log replication and repair, 2 scenarios');
   expect(cards()).toHaveLength(2);
   expect(details()).toHaveTextContent('7 servers');
   await fill(searchBox(), '5.4.2');

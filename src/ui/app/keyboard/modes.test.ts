@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { NetworkState } from '../../store/index.ts';
-import { scene } from '../../testing/scene.ts';
-import { modeLineText, pressInMode, type KeyboardMode } from './modes.ts';
+import { sampleState } from '../../testing/scene.ts';
+import { keyboardModePrompt, pressInMode, type KeyboardMode } from './modes.ts';
 
-const connectedCluster: { size: number; network: NetworkState } = { size: 5, network: { ...scene.network, cuts: [] } };
+const connectedCluster: { serverCount: number; network: NetworkState } = {
+  serverCount: 5,
+  network: { ...sampleState.network, cuts: [] },
+};
 
 /** Presses the keys in order. Returns the final mode and the commands that the keys produced. */
 function typeKeys(mode: KeyboardMode, chords: readonly string[], cluster = connectedCluster) {
@@ -17,8 +20,8 @@ function typeKeys(mode: KeyboardMode, chords: readonly string[], cluster = conne
   return { mode, commands };
 }
 
-// `from` is the first server that was typed, or 0 if there is none yet.
-const cutMode: KeyboardMode = { kind: 'cut', oneWay: false, from: 0 };
+// `firstServer` is 0 until a server number has been typed.
+const cutMode: KeyboardMode = { kind: 'cut', oneWay: false, firstServer: 0 };
 const partitionMode: KeyboardMode = { kind: 'partition', side: [] };
 const delayMode: KeyboardMode = { kind: 'delay', message: 7, digits: '' };
 
@@ -33,12 +36,12 @@ describe('cutting a link', () => {
       { name: 'cutOneWay', args: { from: 2, to: 4 } },
     ]));
   test('heals a link that is already cut in both directions', () =>
-    expect(typeKeys(cutMode, ['1', '3'], { size: 5, network: scene.network }).commands).toEqual([
+    expect(typeKeys(cutMode, ['1', '3'], { serverCount: 5, network: sampleState.network }).commands).toEqual([
       { name: 'healLink', args: { a: 1, b: 3 } },
     ]));
   test('the same number twice starts over', () => expect(typeKeys(cutMode, ['2', '2']).mode).toEqual(cutMode));
   test('ignores the number of a server that does not exist', () =>
-    expect(typeKeys(cutMode, ['2', '9']).mode).toEqual({ ...cutMode, from: 2 }));
+    expect(typeKeys(cutMode, ['2', '9']).mode).toEqual({ ...cutMode, firstServer: 2 }));
   test('Esc cancels the mode', () =>
     expect(typeKeys(cutMode, ['2', 'Esc'])).toEqual({ mode: { kind: 'none' }, commands: [] }));
   test('other keys are left to the normal shortcuts', () =>
@@ -59,7 +62,7 @@ describe('partitioning the network', () => {
       },
     ]));
   test.each([[[]], [['1', '2', '3', '4', '5']]])('needs a server on each side: %j', (numbers) =>
-    expect(modeLineText(typeKeys(partitionMode, [...numbers, 'Enter']).mode)).toBe(
+    expect(keyboardModePrompt(typeKeys(partitionMode, [...numbers, 'Enter']).mode)).toBe(
       'A partition needs at least one server on each side.',
     ),
   );
@@ -83,8 +86,8 @@ describe('delaying a message', () => {
       { name: 'delay', args: { message: 7, by: 80_000 } },
     ]));
   test('the prompt asks for the delay and shows the digits typed so far', () => {
-    expect(modeLineText(delayMode)).toMatch(/type the delay in milliseconds/);
-    expect(modeLineText(typeKeys(delayMode, ['8', '0']).mode)).toMatch(/by 80 ms/);
+    expect(keyboardModePrompt(delayMode)).toMatch(/type the delay in milliseconds/);
+    expect(keyboardModePrompt(typeKeys(delayMode, ['8', '0']).mode)).toMatch(/by 80 ms/);
   });
 });
 

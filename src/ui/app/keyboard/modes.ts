@@ -11,22 +11,22 @@ export type KeyboardMode =
   | { readonly kind: 'none' }
   /** A status message, which the next shortcut clears. */
   | { readonly kind: 'status'; readonly text: string }
-  /** `from` is the first server of the link, or 0 until it has been chosen. */
-  | { readonly kind: 'cut'; readonly oneWay: boolean; readonly from: ServerId }
+  /** `firstServer` is 0 until one end of the link has been chosen. */
+  | { readonly kind: 'cut'; readonly oneWay: boolean; readonly firstServer: ServerId }
   | { readonly kind: 'partition'; readonly side: readonly ServerId[] }
   /** `server` is the leader. The next number chooses the transfer target. */
   | { readonly kind: 'transfer'; readonly server: ServerId }
   | { readonly kind: 'delay'; readonly message: MessageId; readonly digits: string };
 
 /** Returns the prompt or status message for the mode, or '' if there is none. */
-export function modeLineText(mode: KeyboardMode): string {
+export function keyboardModePrompt(mode: KeyboardMode): string {
   switch (mode.kind) {
     case 'none':
       return '';
     case 'status':
       return mode.text;
     case 'cut':
-      return appText.modes.cut(mode.oneWay, mode.from);
+      return appText.modes.cut(mode.oneWay, mode.firstServer);
     case 'partition':
       return appText.modes.partition(mode.side);
     case 'transfer':
@@ -45,16 +45,16 @@ interface KeyResult {
 export function pressInMode(
   mode: KeyboardMode,
   chord: KeyChord,
-  cluster: { readonly size: number; readonly network: NetworkState },
+  cluster: { readonly serverCount: number; readonly network: NetworkState },
 ): KeyResult | null {
   if (mode.kind === 'none' || mode.kind === 'status') return null;
   if (chord === 'Esc') return { mode: { kind: 'none' } };
   const digit = /^\d$/.test(chord) ? Number(chord) : -1;
   if (mode.kind === 'delay') return pressInDelay(mode, chord, digit);
-  if (digit > cluster.size || digit === 0) return { mode };
+  if (digit > cluster.serverCount || digit === 0) return { mode };
   if (mode.kind === 'cut') return digit < 0 ? null : pressInCut(mode, digit, cluster.network);
   if (mode.kind === 'transfer') return digit < 0 ? null : pressInTransfer(mode, digit);
-  if (chord === 'Enter') return finishPartition(mode.side, cluster.size);
+  if (chord === 'Enter') return finishPartition(mode.side, cluster.serverCount);
   if (digit < 0) return null;
   const side = mode.side.includes(digit) ? mode.side.filter((id) => id !== digit) : [...mode.side, digit].sort();
   return { mode: { ...mode, side } };
@@ -62,14 +62,15 @@ export function pressInMode(
 
 /** The second number cuts the link, or heals it if it is already cut in both directions. */
 function pressInCut(mode: Extract<KeyboardMode, { kind: 'cut' }>, server: ServerId, { cuts }: NetworkState): KeyResult {
-  const { from, oneWay } = mode;
-  if (from === 0) return { mode: { ...mode, from: server } };
-  if (server === from) return { mode: { ...mode, from: 0 } };
-  const endpoints = { a: from, b: server };
+  const { firstServer, oneWay } = mode;
+  if (firstServer === 0) return { mode: { ...mode, firstServer: server } };
+  if (server === firstServer) return { mode: { ...mode, firstServer: 0 } };
+  const endpoints = { a: firstServer, b: server };
   const command: TypedCommand = oneWay
-    ? { name: 'cutOneWay', args: { from, to: server } }
+    ? { name: 'cutOneWay', args: { from: firstServer, to: server } }
     : {
-        name: isDirectionCut(cuts, from, server) && isDirectionCut(cuts, server, from) ? 'healLink' : 'cut',
+        name:
+          isDirectionCut(cuts, firstServer, server) && isDirectionCut(cuts, server, firstServer) ? 'healLink' : 'cut',
         args: endpoints,
       };
   return { mode: { kind: 'none' } as const, command };

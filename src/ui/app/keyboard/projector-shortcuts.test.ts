@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { scene } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { sampleState } from '../../testing/scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { closeTopLayer, projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
@@ -15,7 +15,7 @@ const lessonAtQuestion = {
   handCounts: [0, 0],
 };
 
-const show = (changes: Partial<State>) => showScene({ presenting: true, lesson: null, ...changes });
+const show = (changes: Partial<State>) => loadSampleState({ presenting: true, lesson: null, ...changes });
 const press = (chord: string) =>
   projectorShortcuts
     .find(({ chords }) => chords.includes(chord))
@@ -40,7 +40,7 @@ describe('presentation shortcuts', () => {
 
   test('keep the playback, selection and fault shortcuts', () => {
     const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
-    for (const action of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
+    for (const action of ['togglePlay', 'step', 'undo', 'selectServer', 'crash', 'partition', 'showShortcuts'])
       expect(actionNames).toContain(action);
   });
 });
@@ -84,9 +84,9 @@ test('going to the start during a question shows how to return to the question',
 
 describe('the logs in the projector view', () => {
   const areLogsShown = () => selectProjectorShowsLogs(useStore.getState());
-  const emptyLogs = { ...scene.logs, longest: 0 };
-  const lessonWithQuestion = (shows: 'logs' | 'timeline') =>
-    ({ ...lessonAtQuestion, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
+  const emptyLogs = { ...sampleState.logs, longestLogLength: 0 };
+  const lessonWithQuestion = (view: 'logs' | 'timeline') =>
+    ({ ...lessonAtQuestion, lesson: { steps: [{ question, view }] } }) as unknown as State['lesson'];
 
   test('appear once they have entries, and during a question only if it is about the logs', () => {
     show({ logs: emptyLogs });
@@ -100,13 +100,15 @@ describe('the logs in the projector view', () => {
   });
 
   test('are toggled with G, which also closes the space-time diagram', () => {
-    const setDock = vi.spyOn(actions, 'setDock').mockImplementation((dock) => useStore.setState({ dock }));
+    const setDock = vi
+      .spyOn(actions, 'setHistoryView')
+      .mockImplementation((historyView) => useStore.setState({ historyView }));
     show({});
     press('G');
     expect(areLogsShown()).toBe(false);
     press('G');
     expect(areLogsShown()).toBe(true);
-    useStore.setState({ dock: 'spaceTime' });
+    useStore.setState({ historyView: 'spaceTime' });
     expect(areLogsShown()).toBe(false);
     press('G');
     expect(areLogsShown()).toBe(true);
@@ -120,20 +122,20 @@ test('Esc closes one layer at a time, and exits the presentation last', () => {
     closedLayers.push(name);
     useStore.setState(changes);
   };
-  vi.spyOn(actions, 'setBlank').mockImplementation(recordClose('blank', { blank: false }));
+  vi.spyOn(actions, 'setScreenBlank').mockImplementation(recordClose('blank', { isScreenBlank: false }));
   vi.spyOn(actions, 'openDialog').mockImplementation(recordClose('dialog', { dialog: 'none' }));
-  vi.spyOn(actions, 'setPointer').mockImplementation(recordClose('pointer', { pointer: null }));
-  vi.spyOn(actions, 'setSpotlight').mockImplementation(recordClose('spotlight', { spotlight: false }));
+  vi.spyOn(actions, 'setPointerRing').mockImplementation(recordClose('pointer', { pointerRing: null }));
+  vi.spyOn(actions, 'setSpotlight').mockImplementation(recordClose('spotlight', { isSpotlightOn: false }));
   vi.spyOn(actions, 'select').mockImplementation(recordClose('selection', { selection: { kind: 'none' } }));
   vi.spyOn(actions, 'leavePresentation').mockImplementation(recordClose('presentation', { presenting: false }));
   show({
-    blank: true,
+    isScreenBlank: true,
     dialog: 'qrCode',
-    pointer: 'held',
-    spotlight: true,
+    pointerRing: 'pinned',
+    isSpotlightOn: true,
     selection: { kind: 'server', server: 1 },
   });
-  useStore.setState({ projectorWhy: true });
+  useStore.setState({ isProjectorExplanationOpen: true });
   for (let i = 0; i < 7; i++) closeTopLayer();
   expect(closedLayers).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
 });

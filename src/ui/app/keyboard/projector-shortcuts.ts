@@ -13,22 +13,37 @@ const getOpenQuestion = ({ lesson }: State) =>
   lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;
 
 /** Whether no overlay, search or selection is active. */
-const hasNothingToClose = ({ projectorWhy, pointer, spotlight, selection, search }: State): boolean =>
-  !projectorWhy && pointer === null && !spotlight && !search && selection.kind === 'none';
+const hasNothingToClose = ({
+  isProjectorExplanationOpen,
+  pointerRing,
+  isSpotlightOn,
+  selection,
+  timeSearch,
+}: State): boolean =>
+  !isProjectorExplanationOpen && pointerRing === null && !isSpotlightOn && !timeSearch && selection.kind === 'none';
 
 /**
  * Closes the topmost layer, such as the blank screen, a dialog or the selection. With none left, exits the
  * presentation.
  */
 export function closeTopLayer(): void {
-  const { blank, dialog, projectorWhy, pointer, spotlight, tool, selection, search } = useStore.getState();
-  if (blank) actions.setBlank(false);
+  const {
+    isScreenBlank,
+    dialog,
+    isProjectorExplanationOpen,
+    pointerRing,
+    isSpotlightOn,
+    pointerTool,
+    selection,
+    timeSearch,
+  } = useStore.getState();
+  if (isScreenBlank) actions.setScreenBlank(false);
   else if (dialog !== 'none') actions.openDialog('none');
-  else if (projectorWhy) actions.setProjectorWhy(false);
-  else if (pointer !== null) actions.setPointer(null);
-  else if (spotlight) actions.setSpotlight(false);
-  else if (search) actions.cancelSearch();
-  else if (tool !== 'select') actions.setTool('select');
+  else if (isProjectorExplanationOpen) actions.setProjectorExplanationOpen(false);
+  else if (pointerRing !== null) actions.setPointerRing(null);
+  else if (isSpotlightOn) actions.setSpotlight(false);
+  else if (timeSearch) actions.cancelTimeSearch();
+  else if (pointerTool !== 'select') actions.setPointerTool('select');
   else if (selection.kind !== 'none') actions.select({ kind: 'none' });
   else actions.leavePresentation();
 }
@@ -44,16 +59,20 @@ export async function openNotesWindow(): Promise<void> {
 export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
   { chords: ['PageDown'], action: 'presentNext', run: actions.presentNext },
   { chords: ['PageUp'], action: 'presentPrevious', run: actions.presentPrevious },
-  { chords: ['.', 'B'], action: 'blank', run: () => actions.setBlank(true) },
+  { chords: ['.', 'B'], action: 'blank', run: () => actions.setScreenBlank(true) },
   {
     chords: ['Q'],
     action: 'pointerRing',
-    run: ({ state }) => actions.setPointer(state.pointer === null ? 'follows' : null),
+    run: ({ state }) => actions.setPointerRing(state.pointerRing === null ? 'followsMouse' : null),
   },
-  { chords: ['Z'], action: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.spotlight) },
-  { chords: ['A'], action: 'presentationCode', run: () => actions.openDialog('qrCode') },
+  { chords: ['Z'], action: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.isSpotlightOn) },
+  { chords: ['A'], action: 'presentationQrCode', run: () => actions.openDialog('qrCode') },
   { chords: ['G'], action: 'presentationLogs', run: toggleProjectorLogs },
-  { chords: ['Y'], action: 'presentationWhy', run: ({ state }) => actions.setProjectorWhy(!state.projectorWhy) },
+  {
+    chords: ['Y'],
+    action: 'presentationWhy',
+    run: ({ state }) => actions.setProjectorExplanationOpen(!state.isProjectorExplanationOpen),
+  },
   {
     chords: ['U'],
     action: 'undoHand',
@@ -61,7 +80,11 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
       if (getOpenQuestion(state) === null || !actions.undoLastHand()) actions.undo();
     },
   },
-  { chords: ['V'], action: 'typeHands', run: ({ state }) => getOpenQuestion(state) && actions.setTypingHands(true) },
+  {
+    chords: ['V'],
+    action: 'typeHands',
+    run: ({ state }) => getOpenQuestion(state) && actions.setTypingHandCounts(true),
+  },
   { chords: ['Enter'], action: 'reveal', run: ({ state }) => getOpenQuestion(state) && actions.revealAnswer() },
   { chords: ['Shift+N'], action: 'notes', run: () => void openNotesWindow() },
   // Many clickers send F5 to start a slide show, and that must not reload the page.
@@ -81,22 +104,22 @@ const reboundChords = new Set(projectorOnlyShortcuts.flatMap(({ chords }) => cho
 /** The normal shortcuts, except those for features that the projector view lacks and keys that it rebinds. */
 const sharedShortcuts = shortcutsExcept(
   ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
-  ['spaceTime', 'code', 'announce', 'keys'],
+  ['spaceTime', 'qrCode', 'announce', 'showShortcuts'],
 )
   .map((shortcut) => ({ ...shortcut, chords: shortcut.chords.filter((chord) => !reboundChords.has(chord)) }))
   .filter(({ chords }) => chords.length > 0)
   // While a question is open, a digit counts one hand for the answer with that number.
   .map(
-    overrideShortcut(['server'], (context, select) => {
+    overrideShortcut(['selectServer'], (context, select) => {
       const question = getOpenQuestion(context.state);
       if (question === null) return select(context);
-      const option = choiceOfDigit(pollChoicesFor(question.prompt, context.state.size), context.chord);
+      const option = choiceOfDigit(pollChoicesFor(question.prompt, context.state.serverCount), context.chord);
       if (option >= 0) actions.countHand(option);
     }),
   )
   // Going to the start while a question is open also shows how to return to the question.
   .map(
-    overrideShortcut(['start'], (context, goToStart) => {
+    overrideShortcut(['goToStart'], (context, goToStart) => {
       goToStart(context);
       if (getOpenQuestion(context.state) !== null) actions.showNotice(labels.returnToQuestion);
     }),

@@ -33,7 +33,7 @@ function rowsOf(
         group: shortcutText.groups[group],
         keys: shorten(chords).map((chord) => formatChord(chord, isMac)),
         description: typeof action === 'string' ? shortcutText.actions[action] : action.label,
-        when: requiredSelection ? shortcutText.when[requiredSelection] : '',
+        condition: requiredSelection ? shortcutText.selectionRequirements[requiredSelection] : '',
       })),
   );
 }

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import type { NamedCommand } from '../../../sim/index.ts';
 import { catalog } from '../../store/index.ts';
-import { scene } from '../../testing/scene.ts';
+import { sampleState } from '../../testing/scene.ts';
 import { shortcutRows, lessonShortcuts, projectorShortcutRows } from './shortcut-rows.ts';
 import { shortcuts, type ShortcutContext } from './shortcuts.ts';
 import type { KeyboardMode } from './modes.ts';
 import { projectorOnlyShortcuts } from './projector-shortcuts.ts';
 
-/** Presses a key in the shared test scene. Returns the commands that it ran and the modes that it entered. */
+/** Presses a key in the sample state. Returns the commands that it ran and the modes that it entered. */
 function press(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
   const commands: NamedCommand[] = [];
   const modes: KeyboardMode[] = [];
   shortcuts
     .find((key) => key.chords.includes(chord))
     ?.run({
-      state: { ...scene, selection },
+      state: { ...sampleState, selection },
       chord,
       enterMode: (mode) => modes.push(mode),
       command: (name, args) => commands.push({ name, args }),
@@ -30,8 +30,9 @@ describe('the shortcut table', () => {
 
   test('binds every command that declares a key to that key', () => {
     const unboundCommands = catalog.commands.filter(
-      ({ id, key }) =>
-        key !== '' && !shortcuts.some(({ chords, commands }) => chords.includes(key) && commands?.includes(id)),
+      ({ id, shortcut }) =>
+        shortcut !== '' &&
+        !shortcuts.some(({ chords, commands }) => chords.includes(shortcut) && commands?.includes(id)),
     );
     expect(unboundCommands.map(({ id }) => id)).toEqual([]);
   });

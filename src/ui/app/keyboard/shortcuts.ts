@@ -10,7 +10,7 @@ import {
   loadExplanation,
   LATEST_KEY_EVENT,
 } from '../../views/side-panel/why/explanation.ts';
-import { isTimelineFolded } from '../../hooks/use-screen.ts';
+import { isTimelineCollapsed } from '../../hooks/use-screen.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
 import type { KeyChord } from './chord.ts';
 import type { shortcutText } from './shortcut-text.ts';
@@ -19,7 +19,7 @@ import { appText } from '../text.ts';
 
 type ShortcutText = typeof shortcutText;
 export type ShortcutGroup = keyof ShortcutText['groups'];
-type SelectionRequirement = keyof ShortcutText['when'];
+type SelectionRequirement = keyof ShortcutText['selectionRequirements'];
 
 /** The state and functions that a shortcut's handler receives. */
 export interface ShortcutContext {
@@ -55,22 +55,27 @@ const explicitShortcuts: readonly Shortcut[] = [
     { chords: ['Space'], action: 'togglePlay', run: actions.togglePlay },
     { chords: ['ArrowRight'], action: 'step', repeats: true, run: actions.step },
     { chords: ['ArrowLeft'], action: 'stepBack', repeats: true, run: actions.stepBack },
-    { chords: ['Shift+ArrowRight'], action: 'nextKey', repeats: true, run: actions.nextKeyEvent },
-    { chords: ['Shift+ArrowLeft'], action: 'previousKey', repeats: true, run: actions.previousKeyEvent },
-    { chords: ['Alt+Shift+ArrowRight'], action: 'nextArrival', repeats: true, run: actions.nextMessage },
-    { chords: ['Alt+Shift+ArrowLeft'], action: 'previousArrival', repeats: true, run: actions.previousMessage },
-    { chords: ['Alt+ArrowRight'], action: 'nudgeForward', repeats: true, run: () => actions.nudge(MS) },
-    { chords: ['Alt+ArrowLeft'], action: 'nudgeBack', repeats: true, run: () => actions.nudge(-MS) },
-    { chords: ['Home'], action: 'start', run: actions.goToStart },
-    { chords: ['End'], action: 'end', run: actions.goToEnd },
-    { chords: ['G'], action: 'goTo', run: () => actions.openDialog('goTo') },
+    { chords: ['Shift+ArrowRight'], action: 'nextKeyEvent', repeats: true, run: actions.nextKeyEvent },
+    { chords: ['Shift+ArrowLeft'], action: 'previousKeyEvent', repeats: true, run: actions.previousKeyEvent },
+    { chords: ['Alt+Shift+ArrowRight'], action: 'nextArrival', repeats: true, run: actions.goToNextMessageArrival },
+    {
+      chords: ['Alt+Shift+ArrowLeft'],
+      action: 'previousArrival',
+      repeats: true,
+      run: actions.goToPreviousMessageArrival,
+    },
+    { chords: ['Alt+ArrowRight'], action: 'nudgeForward', repeats: true, run: () => actions.seekBy(MS) },
+    { chords: ['Alt+ArrowLeft'], action: 'nudgeBack', repeats: true, run: () => actions.seekBy(-MS) },
+    { chords: ['Home'], action: 'goToStart', run: actions.goToStart },
+    { chords: ['End'], action: 'goToEnd', run: actions.goToEnd },
+    { chords: ['G'], action: 'goTo', run: () => actions.openDialog('goToTime') },
     { chords: ['Shift+G'], action: 'runUntil', run: () => actions.openDialog('runUntil') },
     { chords: ['['], action: 'cause', repeats: true, run: (context) => followCausalLink(context, 'cause') },
     { chords: [']'], action: 'effect', repeats: true, run: (context) => followCausalLink(context, 'effect') },
     { chords: ['B'], action: 'bookmark', run: () => actions.addBookmark() },
     { chords: ['Shift+B'], action: 'bookmarks', run: () => actions.openDialog('bookmarks') },
-    { chords: ['+', '='], action: 'faster', repeats: true, run: actions.faster },
-    { chords: ['-'], action: 'slower', repeats: true, run: actions.slower },
+    { chords: ['+', '='], action: 'faster', repeats: true, run: actions.increaseSpeed },
+    { chords: ['-'], action: 'slower', repeats: true, run: actions.decreaseSpeed },
     { chords: ['0'], action: 'realTime', run: () => actions.setSpeed(1) },
     { chords: ['A'], action: 'autoSpeed', run: actions.setAutoSpeed },
     { chords: ['Mod+Z'], action: 'undo', run: actions.undo },
@@ -79,12 +84,16 @@ const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('select', [
     {
       chords: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
-      action: 'server',
+      action: 'selectServer',
       run: ({ state, chord, enterMode }) => {
         const server = Number(chord);
         const { noServer, onlyServer } = appText.modes;
-        if (server <= state.size) actions.select({ kind: 'server', server });
-        else enterMode({ kind: 'status', text: state.size === 1 ? onlyServer(server) : noServer(server, state.size) });
+        if (server <= state.serverCount) actions.select({ kind: 'server', server });
+        else
+          enterMode({
+            kind: 'status',
+            text: state.serverCount === 1 ? onlyServer(server) : noServer(server, state.serverCount),
+          });
       },
     },
     { chords: ['M'], action: 'nextMessage', repeats: true, run: (context) => selectMessage(context, 1) },
@@ -153,8 +162,8 @@ const explicitShortcuts: readonly Shortcut[] = [
       commands: ['changeMembers'],
       run: ({ state }) => {
         // The membership tool is part of the cluster view, which the space-time diagram hides.
-        if (state.dock === 'spaceTime') actions.openDialog('members');
-        else actions.setTool(state.tool === 'members' ? 'select' : 'members');
+        if (state.historyView === 'spaceTime') actions.openDialog('membershipChange');
+        else actions.setPointerTool(state.pointerTool === 'members' ? 'select' : 'members');
       },
     },
   ]),
@@ -162,15 +171,15 @@ const explicitShortcuts: readonly Shortcut[] = [
     {
       chords: ['E'],
       action: 'spaceTime',
-      run: ({ state }) => cycleTimeView(state.dock),
+      run: ({ state }) => cycleTimeView(state.historyView),
     },
     { chords: ['S'], action: 'share', run: () => actions.openDialog('share') },
-    { chords: ['Shift+A'], action: 'code', run: () => actions.openDialog('qrCode') },
-    { chords: ['F'], action: 'present', run: actions.present },
+    { chords: ['Shift+A'], action: 'qrCode', run: () => actions.openDialog('qrCode') },
+    { chords: ['F'], action: 'present', run: actions.startPresentation },
     { chords: ['/', 'Mod+K'], action: 'search', run: () => actions.openDialog('search') },
     { chords: ['Shift+S'], action: 'scenarios', run: () => actions.setPage('library') },
     { chords: ['Shift+L'], action: 'lessons', run: () => actions.setPage('lessons') },
-    { chords: ['Shift+E'], action: 'setLogs', run: () => actions.setPage('logEditor') },
+    { chords: ['Shift+E'], action: 'logEditor', run: () => actions.setPage('logEditor') },
     { chords: ['Shift+Q'], action: 'modelChecker', run: () => actions.openModelChecker() },
     { chords: ['Y'], action: 'why', run: () => actions.openPanel('why') },
     { chords: ['U'], action: 'rules', run: () => actions.openPanel('rules') },
@@ -182,14 +191,14 @@ const explicitShortcuts: readonly Shortcut[] = [
     { chords: ['Shift+Y'], action: 'events', run: () => actions.openPanel('events') },
     { chords: ['\\'], action: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
     { chords: ['J'], action: 'announce', run: actions.announceState },
-    { chords: ['?'], action: 'keys', run: () => actions.openDialog('keys') },
+    { chords: ['?'], action: 'showShortcuts', run: () => actions.openDialog('shortcuts') },
     { chords: ['Esc'], action: 'escape', run: cancelOrDeselect },
   ]),
 ];
 
 /** Shortcuts generated from the command registry, for commands whose only argument is the selection. */
 const commandShortcuts: readonly Shortcut[] = catalog.commands
-  .filter(({ id, key }) => key !== '' && !explicitShortcuts.some(({ commands }) => commands?.includes(id)))
+  .filter(({ id, shortcut }) => shortcut !== '' && !explicitShortcuts.some(({ commands }) => commands?.includes(id)))
   .flatMap(shortcutsForCommand);
 
 export const shortcuts: readonly Shortcut[] = [...explicitShortcuts, ...commandShortcuts];
@@ -209,8 +218,8 @@ export const overrideShortcut =
   (key: Shortcut): Shortcut =>
     names.includes(key.action) ? { ...key, run: (context) => handler(context, key.run) } : key;
 
-function shortcutsForCommand({ id, label, key, subject, params }: CatalogCommand): readonly Shortcut[] {
-  const entry = { chords: [key], action: { label }, commands: [id] };
+function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCommand): readonly Shortcut[] {
+  const entry = { chords: [shortcut], action: { label }, commands: [id] };
   const [requiredParam, ...otherRequiredParams] = params.filter((param) => !('default' in param));
   if (otherRequiredParams.length > 0) return [];
   if (!requiredParam && subject === 'network')
@@ -229,10 +238,10 @@ function shortcutsForCommand({ id, label, key, subject, params }: CatalogCommand
 /**
  * Cycles through the timeline strip, the timeline rows and the space-time diagram. Only short windows have the strip.
  */
-function cycleTimeView(dock: State['dock']): void {
-  const isFolded = isTimelineFolded();
-  actions.setTimelineUnfolded(dock === 'timeline' && isFolded);
-  if (dock === 'spaceTime' || !isFolded) actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline');
+function cycleTimeView(dock: State['historyView']): void {
+  const isFolded = isTimelineCollapsed();
+  actions.setTimelineExpanded(dock === 'timeline' && isFolded);
+  if (dock === 'spaceTime' || !isFolded) actions.setHistoryView(dock === 'timeline' ? 'spaceTime' : 'timeline');
 }
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */
@@ -249,21 +258,20 @@ async function followCausalLink(
 ): Promise<void> {
   const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
   const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
-  if (event === null) enterMode({ kind: 'status', text: appText.modes.noMore[to] });
+  if (event === null) enterMode({ kind: 'status', text: appText.modes.noCausalLink[to] });
   else actions.seekEvent(event);
 }
 
 function cancelOrDeselect({ state }: ShortcutContext): void {
-  if (state.search) actions.cancelSearch();
-  else if (state.tool !== 'select') actions.setTool('select');
+  if (state.timeSearch) actions.cancelTimeSearch();
+  else if (state.pointerTool !== 'select') actions.setPointerTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
-  else if (state.viewAs !== 0) actions.setViewAs(0);
-  else if (state.comparedBranch !== 0) actions.compareWith(0);
+  else if (state.viewAsServer !== 0) actions.setViewAsServer(0);
+  else if (state.comparedBranch !== 0) actions.compareWithBranch(0);
 }
 
 function startCut({ enterMode }: ShortcutContext, oneWay: boolean): void {
-  // A `from` of 0 means that the first server hasn't been chosen yet.
-  enterMode({ kind: 'cut', oneWay, from: 0 });
+  enterMode({ kind: 'cut', oneWay, firstServer: 0 });
 }
 
 /** Builds one shortcut that toggles: it runs `revert` if the server already has `status`, and `apply` otherwise. */
@@ -293,7 +301,7 @@ export function onSelectedMessage(handler: (message: MessageId, context: Shortcu
 }
 
 function selectMessage({ state, enterMode }: ShortcutContext, step: 1 | -1): void {
-  const messagesByArrival = [...state.messages].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
+  const messagesByArrival = [...state.messagesInFlight].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
   const { selection } = state;
   const selectedIndex =
     selection.kind === 'message' ? messagesByArrival.findIndex(({ id }) => id === selection.message) : -1;

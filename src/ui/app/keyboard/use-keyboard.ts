@@ -80,7 +80,7 @@ function runShortcut(shortcut: ShortcutAction, context: ShortcutContext): boolea
   if (shortcut.requiredSelection && !isSelected(shortcut, context.state)) {
     // Enter and the menu keys have other uses, so don't report a missing selection for them.
     if (shortcut.requiredSelection === 'selection') return false;
-    context.enterMode({ kind: 'status', text: appText.missing[shortcut.requiredSelection] });
+    context.enterMode({ kind: 'status', text: appText.missingSelection[shortcut.requiredSelection] });
   } else shortcut.run(context);
   return true;
 }
@@ -107,8 +107,7 @@ const targetOf = ({ target }: KeyboardEvent) =>
 function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): boolean {
   // Untrusted events come from the app itself, and are meant only for their target element.
   if (event.defaultPrevented || event.isComposing || !event.isTrusted) return false;
-  // The user can turn off single-character shortcuts with the `singleKeys` preference.
-  if (isCharacterKey(chord) && !state.singleKeys) return false;
+  if (isCharacterKey(chord) && !state.characterShortcutsEnabled) return false;
   // Shortcuts are off while another page covers the run.
   if (state.page !== 'run') return false;
   // They are also off while a dialog is still loading.

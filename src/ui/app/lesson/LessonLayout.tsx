@@ -22,47 +22,48 @@ export function LessonLayout() {
   useLessonKeys();
   // This layout replaces the previous one, including the element that had the focus.
   useEffect(() => {
-    if (useStore.getState().runsOpened > 0 && document.activeElement === document.body) focusPlay();
+    if (useStore.getState().openedRunCount > 0 && document.activeElement === document.body) focusPlay();
   }, []);
   const { layout, screen } = useLayout();
-  const dock = useStore((state) => state.dock);
+  const historyView = useStore((state) => state.historyView);
   const loading = useStore((state) => state.phase === 'loading');
-  // In the `doing` phase the user carries out a task, and in the `asking` phase a question is open.
   const phase = useStore(selectLessonPhase);
-  const isSharedQuestion = useStore(({ lesson }) => lesson?.link !== undefined);
-  const mainView = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
+  const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
+  const mainView = historyView === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
   const view = useStore((state) => state.phoneView);
-  const hasClientOperations = useStore((state) => state.verdict.clients > 0);
+  const hasClientOperations = useStore((state) => state.clientVerdict.clientCount > 0);
   const regions = {
-    desk: {
+    desktop: {
       main: { stage: mainView },
-      beside: {
-        transport: phase === 'doing' ? <Transport /> : <LessonTransport />,
-        timeline: dock === 'timeline' && <Timeline />,
-        logs: dock === 'timeline' && <Logs />,
+      outsideMain: {
+        transport: phase === 'doingTask' ? <Transport /> : <LessonTransport />,
+        timeline: historyView === 'timeline' && <Timeline />,
+        logs: historyView === 'timeline' && <Logs />,
       },
     },
     // A phone shows one view above the panel, and a thin strip of leaders instead of the timeline. The strip is hidden
     // during a question, unless it also shows client operations.
     phone: {
       main: { stage: view === 'logs' ? <Logs /> : mainView },
-      beside: {
+      outsideMain: {
         transport: <PhoneLessonTransport />,
         timeline: (phase !== 'asking' || hasClientOperations) && <LeaderStrip />,
       },
     },
   };
-  const { main, beside } = loading ? { main: {}, beside: {} } : regions[layout === 'phone' ? 'phone' : 'desk'];
+  const { main, outsideMain } = loading
+    ? { main: {}, outsideMain: {} }
+    : regions[layout === 'phone' ? 'phone' : 'desktop'];
   return (
     <Frame
       kind="lesson"
       className={cx(styles.lesson, styles.spoilerFree)}
       headline={<LessonHeadline />}
       main={main}
-      beside={{ panel: <LessonPanel />, ...beside }}
+      outsideMain={{ panel: <LessonPanel />, ...outsideMain }}
       data-layout={layout}
       data-screen={screen}
-      data-dock={dock}
+      data-dock={historyView}
       data-shows={useStore(({ lesson }) => (lesson ? preferredViewOf(lesson) : 'timeline'))}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
@@ -92,7 +93,7 @@ function OutcomeAnnouncement() {
   const eventCountAtQuestion = useRef(0);
   const [announcedSentences, setAnnouncedSentences] = useState<readonly string[]>([]);
   useEffect(() => {
-    const { events: eventCount } = useStore.getState();
+    const { eventCount } = useStore.getState();
     if (phase === 'asking') eventCountAtQuestion.current = eventCount;
     if (!shouldAnnounce) return undefined;
     let isCurrent = true;
@@ -113,7 +114,7 @@ function OutcomeAnnouncement() {
     <div role="status" className="visually-hidden">
       {announcedSentences.length > 0 && (
         <>
-          <h2>{lessonPlayerText.happenedSince}</h2>
+          <h2>{lessonPlayerText.eventsSinceAnswer}</h2>
           <ol>
             {announcedSentences.map((sentence, i) => (
               <li key={i}>{sentence}.</li>
@@ -126,7 +127,7 @@ function OutcomeAnnouncement() {
 }
 
 /** Whether the user has given no answer to the follow-up question about what happened. */
-const skippedObservation = (lesson: OpenLesson | null): boolean => lesson?.position.observed.length === 0;
+const skippedObservation = (lesson: OpenLesson | null): boolean => lesson?.position.observationAnswers.length === 0;
 
 /** Removes consecutive duplicates. */
 const withoutRepeats = (sentences: readonly string[]): readonly string[] =>

@@ -13,13 +13,13 @@ const VIEWS = [
   { value: 'logs', label: lessonPlayerText.logs },
 ] as const;
 /** Whether the run has reached the point where the lesson holds it. */
-const selectIsAtLessonStop = ({ hold, events }: State) => hold !== null && events >= hold.events;
+const selectIsAtLessonStop = ({ playbackLimit, eventCount }: State) =>
+  playbackLimit !== null && eventCount >= playbackLimit.events;
 
 /** The reduced playback controls of a lesson. The full controls, with actions, appear only during tasks. */
 export function LessonTransport() {
-  const hasManualClock = useStore((state) => state.manual);
-  // `dock` says whether the run's history is shown as the timeline or as the space-time diagram.
-  const dock = useStore((state) => state.dock);
+  const hasManualClock = useStore((state) => state.isManualClock);
+  const historyView = useStore((state) => state.historyView);
   return (
     <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={transport.transport}>
       <PlayButton />
@@ -29,9 +29,9 @@ export function LessonTransport() {
       <span className={transport.actions}>
         <Button
           className={styles.spaceTime}
-          onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}
+          onClick={() => actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline')}
         >
-          {dock === 'timeline' ? transportText.spaceTime : transportText.toStage}
+          {historyView === 'timeline' ? transportText.spaceTime : transportText.backToCluster}
         </Button>
       </span>
     </section>
@@ -46,7 +46,7 @@ export function PhoneLessonTransport() {
   }, [preferredView]);
   return (
     <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={styles.phoneTransport}>
-      <PlayButton phone />
+      <PlayButton isPhone />
       <StepButtons />
       <ClockDisplay />
       <ToggleGroup
@@ -59,21 +59,21 @@ export function PhoneLessonTransport() {
   );
 }
 
-function PlayButton({ phone = false }: { readonly phone?: boolean }) {
+function PlayButton({ isPhone = false }: { readonly isPhone?: boolean }) {
   const playing = useStore((state) => state.playing);
   const isAtLessonStop = useStore(selectIsAtLessonStop) && !playing;
   const isQuestionOpen = useStore(selectLessonPhase) === 'asking';
   return (
     <Button
       id="play"
-      look="primary"
+      variant="primary"
       className={transport.play}
       unavailable={isAtLessonStop}
-      tip={isAtLessonStop && isQuestionOpen ? lessonPlayerText.predictFirst : ''}
+      tooltip={isAtLessonStop && isQuestionOpen ? lessonPlayerText.predictFirst : ''}
       onClick={actions.togglePlay}
     >
       {playing ? <icons.Pause /> : <icons.Play />}
-      <span className={phone ? 'visually-hidden' : ''}>{playing ? transportText.pause : transportText.play}</span>
+      <span className={isPhone ? 'visually-hidden' : ''}>{playing ? transportText.pause : transportText.play}</span>
     </Button>
   );
 }

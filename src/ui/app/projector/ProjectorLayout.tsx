@@ -19,8 +19,8 @@ import styles from './ProjectorLayout.module.css';
 import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 
-const selectSpotlight = ({ spotlight, selection: { kind } }: State) =>
-  spotlight && (kind === 'server' || kind === 'message');
+const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
+  isSpotlightOn && (kind === 'server' || kind === 'message');
 
 const timeline = (
   <>
@@ -31,7 +31,7 @@ const timeline = (
 /** The diagram's axis labels are sized for a desktop, so the diagram is scaled up a little more. */
 const spaceTime = (
   <div className={styles.larger}>
-    <SpaceTime bare />
+    <SpaceTime isEmbedded />
   </div>
 );
 
@@ -45,7 +45,7 @@ export function ProjectorLayout() {
     document.documentElement.dataset['presenting'] = '';
     return () => {
       delete document.documentElement.dataset['presenting'];
-      actions.setProjectorWhy(false);
+      actions.setProjectorExplanationOpen(false);
       // Wait until the normal layout is visible again.
       setTimeout(recoverFocus);
     };
@@ -54,8 +54,8 @@ export function ProjectorLayout() {
   const phase = useStore(selectLessonPhase);
   // This is false while a lesson hides results that would give away the answer to its question.
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const hasClients = useStore((state) => state.verdict.clients > 0);
-  const dock = useStore((state) => state.dock);
+  const hasClients = useStore((state) => state.clientVerdict.clientCount > 0);
+  const historyView = useStore((state) => state.historyView);
   const showsLogs = useStore(selectProjectorShowsLogs);
   const spotlight = useStore(selectSpotlight);
   const heights = useRegionHeights('presentation');
@@ -78,16 +78,16 @@ export function ProjectorLayout() {
       <Frame
         kind="presentation"
         className={styles.presentation}
-        headline={<ProjectorHeadline onNotes={openNotesWindow} />}
+        headline={<ProjectorHeadline onOpenNotes={openNotesWindow} />}
         main={{
           caption: <ProjectorCaption />,
-          ...(dock === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
+          ...(historyView === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
           logs: showsLogs && <ProjectorLogs />,
           panel: <QuestionAside />,
         }}
-        keys={projectorShortcuts}
+        shortcuts={projectorShortcuts}
         autoDismiss
-        data-shows={showsLogs ? 'logs' : dock}
+        data-shows={showsLogs ? 'logs' : historyView}
         data-has-question={showsQuestion || undefined}
         data-clients={hasClients || undefined}
       >

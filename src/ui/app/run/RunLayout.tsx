@@ -19,18 +19,18 @@ const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime
  */
 export function RunLayout() {
   const { layout, screen } = useLayout();
-  // `dock` says whether the run's history is shown as the timeline or as the space-time diagram.
-  const dock = useStore((state) => state.dock);
+  const historyView = useStore((state) => state.historyView);
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');
   const isShortWindow = screen === 'short';
-  const mainView: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
-  const timeline = dock === 'timeline' && <Timeline />;
+  const mainView: FrameRegions =
+    historyView === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
+  const timeline = historyView === 'timeline' && <Timeline />;
   const transport = <Transport />;
   const regions = {
     wide: {
       main: mainView,
-      beside: {
+      outsideMain: {
         panel: <Deferred>{isShortWindow ? <Sheet /> : <SidePanel />}</Deferred>,
         transport,
         timeline,
@@ -38,7 +38,7 @@ export function RunLayout() {
       },
     },
     // The side panel becomes a bottom sheet, with the logs as one of its pages.
-    tablet: { main: mainView, beside: { transport, timeline, sheet: <Sheet /> } },
+    tablet: { main: mainView, outsideMain: { transport, timeline, sheet: <Sheet /> } },
     // A phone shows one view at a time. The `events` and `more` views are pages of the side panel.
     phone: {
       main: {
@@ -47,7 +47,7 @@ export function RunLayout() {
         events: {},
         more: {},
       }[view],
-      beside: { whole: /events|more/.test(view) && <SidePanel />, transport, tabs: <TabBar /> },
+      outsideMain: { whole: /events|more/.test(view) && <SidePanel />, transport, tabs: <TabBar /> },
     },
   };
   return (
@@ -56,7 +56,7 @@ export function RunLayout() {
       {...(loading ? { main: {} } : regions[layout])}
       data-layout={layout}
       data-screen={screen}
-      data-dock={dock}
+      data-dock={historyView}
       data-panel={useStore((state) => state.panelOpen) ? 'open' : 'closed'}
       style={useRegionHeights(screen)}
     >

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LESSONS, SYLLABUS_PARTS, PLAYLISTS } from '../../../content/lessons/index.ts';
+import { LESSONS, SYLLABUS_TOPICS, LESSON_PLANS } from '../../../content/lessons/index.ts';
 import { QUIZ } from '../../../content/quiz/index.ts';
 import { GLOSSARY } from '../../../content/glossary/index.ts';
 import { loadLibrary } from '../../store/scenarios/library.ts';
@@ -13,7 +13,7 @@ let entries: readonly SearchEntry[];
 let find: SearchFunction;
 
 beforeAll(async () => {
-  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const syllabus = { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS, quiz: QUIZ };
   entries = buildSearchEntries({
     syllabus,
     library: await loadLibrary(),
@@ -176,13 +176,13 @@ test('entries and actions are unique', () => {
 });
 
 test('later steps of the open lesson are not searchable', () => {
-  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const syllabus = { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS, quiz: QUIZ };
   const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries
   >[0]['lesson'];
   const searchEntries = buildSearchEntries({
     syllabus,
-    library: { packs: [], cards: [] },
+    library: { topics: [], cards: [] },
     searchableActions: [],
     lesson,
   });

@@ -13,7 +13,7 @@ import { type Shortcut, shortcuts, onSelectedMessage, onSelectedServer } from '.
 import { appText } from '../text.ts';
 
 /** Shortcuts that make sense only as key presses, and the search itself. */
-const NOT_SEARCHABLE: readonly Shortcut['action'][] = ['server', 'inspectSelection', 'menu', 'escape', 'search'];
+const NOT_SEARCHABLE: readonly Shortcut['action'][] = ['selectServer', 'inspectSelection', 'menu', 'escape', 'search'];
 /** Shortcuts for the side panel, which is not available during a lesson. */
 const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'why',
@@ -45,21 +45,21 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     const details = {
       title: shortcutText.actions[actionName],
       help: shortcutText.groups[group],
-      key: formatChord(chords[0]!, isMac),
+      shortcutKey: formatChord(chords[0]!, isMac),
     };
     return [{ id: actionName, ...details, run: () => triggerShortcut(key) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
-    const { id, label, help, key } = command;
+    const { id, label, help, shortcut } = command;
     const run = handlerFor(command, hasPanel);
     if (run === null || COVERED_ELSEWHERE.includes(id)) return [];
-    return [{ id, title: label, help, key: key && formatChord(key, isMac), run }];
+    return [{ id, title: label, help, shortcutKey: shortcut && formatChord(shortcut, isMac), run }];
   });
   const settings = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
     id,
     title: label,
     help,
-    key: '',
+    shortcutKey: '',
     run: () => actions.openSetting(id),
   }));
   const options = catalog.options.map(({ id, group, label, help }): SearchableAction => ({
@@ -67,14 +67,14 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     id: `option/${id}`,
     title: label,
     help,
-    key: '',
+    shortcutKey: '',
     run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
   const readModes = catalog.readModes.map(({ id, label, description }): SearchableAction => ({
     id: `way/${id}`,
     title: `Read mode: ${label}`,
     help: asSentence(description),
-    key: '',
+    shortcutKey: '',
     // `way` is the id of the read mode.
     run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
   }));
@@ -90,14 +90,19 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
 /** Actions that have neither a shortcut nor a simulator command. */
 const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
-  { id: 'stops', title: dialogText.keyEvents.title, help: appText.searchResults.stops, run: openDialog('keyEvents') },
+  {
+    id: 'stops',
+    title: dialogText.keyEvents.title,
+    help: appText.searchResults.keyEvents,
+    run: openDialog('keyEvents'),
+  },
   {
     id: 'branches',
     title: dialogText.branches.title,
     help: appText.searchResults.branches,
     run: openDialog('branches'),
   },
-  { id: 'quiz', title: quizText.title, help: quizText.sentence, run: openPage('quiz') },
+  { id: 'quiz', title: quizText.title, help: quizText.subtitle, run: openPage('quiz') },
   {
     id: 'experiment',
     title: experimentText.title,
@@ -114,7 +119,7 @@ const otherActions: readonly SearchableAction[] = [
     id: 'lost',
     title: 'Can a committed entry be lost?',
     help: 'Use the model checker to search the possible runs that start from the current state.',
-    run: openModelChecker({ question: { kind: 'committedLost' } }),
+    run: openModelChecker({ question: { kind: 'committedEntryLost' } }),
   },
   {
     id: 'ahead',
@@ -126,10 +131,10 @@ const otherActions: readonly SearchableAction[] = [
     id: 'small',
     title: 'Check all runs of three servers',
     help: 'Use the model checker to search exhaustively for a counterexample.',
-    run: openModelChecker({ start: { kind: 'small' } }),
+    run: openModelChecker({ start: { kind: 'smallCluster' } }),
   },
   { id: 'editor', title: editorText.title, help: appText.searchResults.editor, run: openPage('editor') },
-].map((action) => ({ ...action, key: '' }));
+].map((action) => ({ ...action, shortcutKey: '' }));
 
 /** Returns the handler for a command, or null if the command needs the side panel and there is none. */
 function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() => void) | null {
@@ -144,9 +149,9 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
   }
   if (subject === 'clock')
     return () =>
-      triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.manual ? 'auto' : 'manual' }) });
+      triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.isManualClock ? 'auto' : 'manual' }) });
   // Match only a shortcut's primary command. All membership commands open the membership tool.
-  const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'members' ? 'changeMembers' : id));
+  const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembers' : id));
   if (key) return () => triggerShortcut(key);
   if (!hasPanel) return null;
   if (id === 'setReads' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;

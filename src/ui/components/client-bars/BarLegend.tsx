@@ -15,21 +15,23 @@ const ITEMS = [
  * information.
  */
 export function BarLegend() {
-  return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} inRow={false} />;
+  return (
+    <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow={false} />
+  );
 }
 
 interface LegendProps {
   readonly hasPoints: boolean;
   readonly hasConflict: boolean;
   /** Whether to lay out the items in one wrapping row instead of two columns. */
-  readonly inRow: boolean;
+  readonly isSingleRow: boolean;
 }
 
 /** The legend itself. Use it directly for bars that don't come from the open run. */
-export function BarLegendItems({ hasPoints, hasConflict, inRow }: LegendProps): ReactNode {
+export function BarLegendItems({ hasPoints, hasConflict, isSingleRow }: LegendProps): ReactNode {
   const isShown = { done: true, point: hasPoints, unknown: true, conflict: hasConflict };
   return (
-    <div className={styles.legend} data-in-row={inRow || undefined} aria-hidden="true">
+    <div className={styles.legend} data-in-row={isSingleRow || undefined} aria-hidden="true">
       {ITEMS.filter(([item]) => isShown[item]).map(([item, text]) => (
         <span key={item}>
           <i data-item={item} />

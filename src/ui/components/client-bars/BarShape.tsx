@@ -7,9 +7,9 @@ import {
 import styles from './bars.module.css';
 
 interface Props {
-  readonly placed: PlacedClientBar;
+  readonly placedBar: PlacedClientBar;
   /** The text of the bar's tooltip. */
-  readonly name: string;
+  readonly tooltip: string;
   /** The text of the badge that marks the bar as part of a linearizability violation. */
   readonly badgeText: string;
   /** Whether to draw a ring around the bar, because it has the focus or its last event is selected. */
@@ -21,32 +21,22 @@ interface Props {
  * Draws one client operation as a bar from request to response. If the outcome is unknown, the bar is open on the
  * right, because the operation may still take effect.
  */
-export function BarShape({ placed: placedBar, name, badgeText, hasRing, onClick }: Props) {
-  const {
-    bar,
-    number: conflictNumber,
-    left: leftX,
-    right: rightX,
-    y,
-    height,
-    point: linearizationX,
-    badge: badgeX,
-    label,
-  } = placedBar;
+export function BarShape({ placedBar, tooltip, badgeText, hasRing, onClick }: Props) {
+  const { bar, conflictNumber, left: leftX, right: rightX, y, height, linearizationX, badgeX, label } = placedBar;
   const halfHeight = height / 2;
-  // If the label lies `across` the linearization point, the point's line leaves a gap for it.
-  const labelGap = label?.across ? BAR_FONT_SIZE / 2 : 0;
+  // If the label lies across the linearization point, the point's line leaves a gap for it.
+  const labelGap = label?.crossesLinearizationPoint ? BAR_FONT_SIZE / 2 : 0;
   const arrowHalfHeight = Math.min(halfHeight, 6);
   return (
     <g
       className={styles.bar}
       data-outcome={bar.outcome}
-      data-stale={bar.stale}
+      data-stale={bar.isStale}
       data-conflict={conflictNumber > 0 || undefined}
       transform={`translate(0 ${y})`}
       onClick={onClick}
     >
-      <title>{name}</title>
+      <title>{tooltip}</title>
       {bar.outcome === 'unknown' ? (
         <>
           <path className={styles.box} d={`M${rightX},${-halfHeight}H${leftX}V${halfHeight}H${rightX}`} />

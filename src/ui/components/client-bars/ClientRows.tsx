@@ -2,7 +2,7 @@ import { range, sum } from 'd3';
 import { memo, useCallback, useMemo } from 'react';
 import { BAR_FONT_SIZE, placeClientBars } from '../../geometry/timeline/client-bars.ts';
 import { textWidth } from '../../geometry/text-width.ts';
-import { barLabels, barName, conflictSign } from '../../../narration/linearizability/operation-text.ts';
+import { barLabels, barAccessibleName, conflictMarker } from '../../../narration/linearizability/operation-text.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
@@ -12,35 +12,35 @@ import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../time-axis/use-translate-x.ts';
 import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
 import { BarShape } from './BarShape.tsx';
-import { selectChosenClient, selectConflictingOperations, useVisibleClients } from './visible-clients.ts';
+import { selectSelectedClient, selectConflictingOperations, useVisibleClients } from './visible-clients.ts';
 import { useClientBars } from './use-client-bars.ts';
-import lines from '../timeline/shapes.module.css';
+import shapeStyles from '../timeline/shapes.module.css';
 import styles from './bars.module.css';
 
 const clientRowsText = {
-  grid: 'Client requests and responses',
-  more: (count: number) => `+${count}: show more clients`,
-  tooMany: 'Too many operations to draw. Zoom in.',
+  gridLabel: 'Client requests and responses',
+  showMoreClients: (count: number) => `+${count}: show more clients`,
+  tooManyOperations: 'Too many operations to draw. Zoom in.',
   earlier: (label: string) => `earlier: ${label}`,
 } as const;
 
 interface Props {
   /** The number of rows that fit. The row height and the other lengths are in pixels. */
-  readonly rows: number;
-  readonly row: number;
+  readonly rowCount: number;
+  readonly rowHeight: number;
   readonly top: number;
-  readonly gutter: number;
+  readonly gutterWidth: number;
   readonly width: number;
   /** Pixels per microsecond. */
   readonly scale: number;
   /** Returns the time at the left edge of the plot. It is called on every animation frame. */
-  readonly left: () => Micros;
+  readonly getLeftEdgeTime: () => Micros;
 }
 
 /** The layers that move with time: `past` clips the plot at the playhead, and `strip` holds the bars. */
 const SLIDING_LAYERS = ['past', 'strip'] as const;
 /** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
-const withoutVerdict = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
+const withoutVerdict = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar => bar;
 /** The width of an earlier operation's chip without its text, in pixels. */
 const CHIP_WIDTH = 34;
 
@@ -49,30 +49,30 @@ const CHIP_WIDTH = 34;
  * axis.
  */
 export const ClientRows = memo(function ClientRows({
-  rows: rowCount,
-  row: rowHeight,
+  rowCount,
+  rowHeight,
   top,
-  gutter: gutterWidth,
+  gutterWidth,
   width,
   scale,
-  left: getLeftEdgeTime,
+  getLeftEdgeTime,
 }: Props) {
   const clients = useVisibleClients(rowCount);
-  const { bars, base: windowStart, now, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
+  const { bars, windowStart, currentTime, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
   const conflictingOperations = useStore(selectConflictingOperations);
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const selectedClient = useStore(selectChosenClient);
+  const selectedClient = useStore(selectSelectedClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
   // The bars are dimmed while "View as" shows only what one server knows.
-  const isDimmed = useStore((state) => state.viewAs !== 0);
+  const isDimmed = useStore((state) => state.viewAsServer !== 0);
 
   const barsByRow = useMemo(() => {
     const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {
       const conflictNumber = conflictingOperations.findIndex(({ id }) => id === bar.id) + 1;
       const displayedBar = showsVerdicts && conflictNumber === 0 ? bar : withoutVerdict(bar);
-      return { bar: displayedBar, texts: barLabels(displayedBar), number: conflictNumber };
+      return { bar: displayedBar, labelVariants: barLabels(displayedBar), conflictNumber };
     });
-    const layout = { base: windowStart, scale, row: rowHeight, width, now, playing };
+    const layout = { originTime: windowStart, scale, rowHeight, width, now: currentTime, playing };
     return clients.map((client) =>
       placeClientBars(
         labeledBars.filter(({ bar }) => bar.client === client),
@@ -83,10 +83,10 @@ export const ClientRows = memo(function ClientRows({
         ),
       ),
     );
-  }, [bars, conflictingOperations, showsVerdicts, clients, windowStart, now, playing, scale, rowHeight, width]);
+  }, [bars, conflictingOperations, showsVerdicts, clients, windowStart, currentTime, playing, scale, rowHeight, width]);
 
   // During playback, the bars are clipped at the playhead, so a pending operation's bar appears to grow.
-  const offsets = useCallback(() => {
+  const getLayerOffsets = useCallback(() => {
     const leftEdgeTime = getLeftEdgeTime();
     const clipX = !playing
       ? width
@@ -94,11 +94,11 @@ export const ClientRows = memo(function ClientRows({
     const [past, strip] = showLeftOf(clipX, Math.round((windowStart - leftEdgeTime) * scale), width);
     return { past, strip };
   }, [getLeftEdgeTime, playing, windowStart, scale, width]);
-  const { past, strip } = useTranslateX(SLIDING_LAYERS, offsets);
+  const { past, strip } = useTranslateX(SLIDING_LAYERS, getLayerOffsets);
 
   const {
-    at: focusedCell,
-    focused,
+    activeCell: focusedCell,
+    hasFocus,
     gridProps,
     cellProps,
   } = useRovingGrid(
@@ -124,18 +124,18 @@ export const ClientRows = memo(function ClientRows({
         aria-hidden="true"
       >
         <div className={styles.past} ref={past}>
-          <SlidingStrip moving={strip}>
+          <SlidingStrip stripRef={strip}>
             {barsByRow.map((clientBars, i) => (
               <g key={clients[i]} transform={`translate(0 ${i * rowHeight})`}>
                 {clientBars.map((placedBar, j) => (
                   <BarShape
                     key={placedBar.bar.id}
-                    placed={placedBar}
-                    name={barName(placedBar.bar, conflictingOperations)}
-                    badgeText={conflictSign(placedBar.number, conflictingOperations.length)}
+                    placedBar={placedBar}
+                    tooltip={barAccessibleName(placedBar.bar, conflictingOperations)}
+                    badgeText={conflictMarker(placedBar.conflictNumber, conflictingOperations.length)}
                     onClick={() => actions.seekEvent(placedBar.bar.event)}
                     hasRing={
-                      focused
+                      hasFocus
                         ? focusedCell.row === i && focusedCell.column === j + 1
                         : placedBar.bar.event === selectedEvent
                     }
@@ -147,20 +147,20 @@ export const ClientRows = memo(function ClientRows({
         </div>
         {clients.map((client, i) => (
           <div key={client} className={styles.earlier} style={{ top: i * rowHeight, height: rowHeight }}>
-            <EarlierConflictChips client={client} base={windowStart} />
+            <EarlierConflictChips client={client} windowStart={windowStart} />
           </div>
         ))}
       </div>
-      {bars === null && <p className={styles.tooMany}>{clientRowsText.tooMany}</p>}
+      {bars === null && <p className={styles.tooMany}>{clientRowsText.tooManyOperations}</p>}
       <div
         {...gridProps}
         role="grid"
-        aria-label={clientRowsText.grid}
+        aria-label={clientRowsText.gridLabel}
         className={styles.grid}
         style={{ width: gutterWidth }}
       >
         {clients.map((client, i) => (
-          <div key={client} role="row" className={lines.row} style={{ height: rowHeight }}>
+          <div key={client} role="row" className={shapeStyles.row} style={{ height: rowHeight }}>
             <span
               role="rowheader"
               className={styles.head}
@@ -178,13 +178,13 @@ export const ClientRows = memo(function ClientRows({
                 onClick={() => actions.seekEvent(bar.event)}
                 {...cellProps(i, j + 1)}
               >
-                {barName(bar, conflictingOperations)}
+                {barAccessibleName(bar, conflictingOperations)}
               </span>
             ))}
           </div>
         ))}
       </div>
-      <HiddenClientsButton shown={clients} />
+      <HiddenClientsButton visibleClients={clients} />
     </div>
   );
 });
@@ -203,7 +203,7 @@ const earlierConflictsOf = (
     : [];
 const earlierLabel = (bar: OperationBar): string => clientRowsText.earlier(barLabels(bar)[0]!);
 
-function EarlierConflictChips({ client, base: windowStart }: { readonly client: number; readonly base: Micros }) {
+function EarlierConflictChips({ client, windowStart }: { readonly client: number; readonly windowStart: Micros }) {
   const conflictingOperations = useStore(selectConflictingOperations);
   return earlierConflictsOf(conflictingOperations, client, windowStart).map((bar) => (
     <span key={bar.id}>
@@ -213,13 +213,13 @@ function EarlierConflictChips({ client, base: windowStart }: { readonly client: 
 }
 
 /** Shows how many clients have no row. A click selects the next hidden client, which gives that client a row. */
-function HiddenClientsButton({ shown }: { readonly shown: readonly number[] }) {
+function HiddenClientsButton({ visibleClients }: { readonly visibleClients: readonly number[] }) {
   const count = useStore((state) => state.network.clients.length);
-  const selectedClient = useStore(selectChosenClient);
-  const hiddenClients = range(1, count + 1).filter((id) => !shown.includes(id));
+  const selectedClient = useStore(selectSelectedClient);
+  const hiddenClients = range(1, count + 1).filter((id) => !visibleClients.includes(id));
   const client = hiddenClients.find((id) => id > selectedClient) ?? hiddenClients[0];
   if (client === undefined) return null;
-  const label = clientRowsText.more(hiddenClients.length);
+  const label = clientRowsText.showMoreClients(hiddenClients.length);
   return (
     <button
       type="button"

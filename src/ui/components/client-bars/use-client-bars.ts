@@ -8,16 +8,18 @@ import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 interface FetchedBars {
   /** Null if there are too many operations to draw. */
   readonly bars: readonly OperationBar[] | null;
-  /** The time at the window's left edge when the bars were fetched. `now` and `playing` date from the same fetch. */
-  readonly base: Micros;
-  readonly now: Micros;
+  /** The time at the window's left edge when the bars were fetched. The fields below date from the same fetch. */
+  readonly windowStart: Micros;
+  readonly currentTime: Micros;
   readonly playing: boolean;
 }
 
-const NO_BARS: FetchedBars = { bars: [], base: 0, now: 0, playing: false };
-/** `events` counts the events so far, and `epoch` changes whenever another run or branch is shown. */
+const NO_BARS: FetchedBars = { bars: [], windowStart: 0, currentTime: 0, playing: false };
 const isSameMoment = (a: State, b: State): boolean =>
-  a.events === b.events && a.clock === b.clock && a.epoch === b.epoch && a.playing === b.playing;
+  a.eventCount === b.eventCount &&
+  a.clock === b.clock &&
+  a.historyVersion === b.historyVersion &&
+  a.playing === b.playing;
 
 function refreshInterval(): number {
   const { playing, speed } = useStore.getState();
@@ -25,22 +27,25 @@ function refreshInterval(): number {
 }
 
 /**
- * Returns the bars in the time window that starts at `left()` and lasts `span`. They are refreshed a few times per
- * second.
+ * Returns the bars in the time window that is on the screen. They are refreshed a few times per second.
  */
-export function useClientBars(clients: readonly number[], left: () => Micros, span: Micros): FetchedBars {
+export function useClientBars(
+  clients: readonly number[],
+  getWindowStart: () => Micros,
+  windowDuration: Micros,
+): FetchedBars {
   const [fetchedBars, setFetchedBars] = useState(NO_BARS);
   useEffect(() => {
     const refresh = async (isStopped: () => boolean): Promise<void> => {
-      const windowStart = left();
-      const reply = await actions.fetchOperationBars({ from: windowStart, to: windowStart + span }, clients);
-      const { clock: now, playing } = useStore.getState();
-      if (reply !== null && !isStopped()) setFetchedBars({ bars: reply.bars, base: windowStart, now, playing });
+      const windowStart = getWindowStart();
+      const reply = await actions.fetchOperationBars({ from: windowStart, to: windowStart + windowDuration }, clients);
+      const { clock: currentTime, playing } = useStore.getState();
+      if (reply !== null && !isStopped()) setFetchedBars({ bars: reply.bars, windowStart, currentTime, playing });
     };
     return keepRefreshing(refresh, refreshInterval, (onChange) => [
       useStore.subscribe((state, previousState) => !isSameMoment(state, previousState) && onChange()),
       useTimelineViewport.subscribe(onChange),
     ]);
-  }, [clients, left, span]);
+  }, [clients, getWindowStart, windowDuration]);
   return fetchedBars;
 }

@@ -11,28 +11,30 @@ const NO_BARS: readonly OperationBar[] = [];
  * Selects the operations that make the history non-linearizable. The list is empty while a lesson question is open.
  */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
-  state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict.operations : NO_BARS;
+  state.clientVerdict.kind === 'notLinearizable' && selectShowsVerdicts(state)
+    ? state.clientVerdict.conflict.operations
+    : NO_BARS;
 
-export const selectChosenClient = ({ selection }: State): number =>
+export const selectSelectedClient = ({ selection }: State): number =>
   selection.kind === 'client' ? selection.client : 0;
 
 /** Selects the event that ended the last conflicting operation, or -1 if there is no conflict. */
 const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? -1;
 
 export function useVisibleClients(rowCount: number): readonly number[] {
-  const clientCount = useStore((state) => state.verdict.clients);
-  const selectedClient = useStore(selectChosenClient);
+  const clientCount = useStore((state) => state.clientVerdict.clientCount);
+  const selectedClient = useStore(selectSelectedClient);
   const conflictingOperations = useStore(selectConflictingOperations);
   const conflictEvent = useStore(selectConflictEvent);
   useEffect(() => {
     if (selectedClient > 0) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
   }, [selectedClient]);
   // The client that was selected last has priority for a row, until a new conflict appears.
-  const pin = useStore((state) => state.pinnedClient);
+  const pinnedClient = useStore((state) => state.pinnedClient);
   return useMemo(() => {
     const conflictingClients = conflictingOperations.map(({ client }) => client).reverse();
-    return conflictEvent === -1 || conflictEvent === pin.conflictEvent
-      ? chooseVisibleClients(clientCount, rowCount, pin.client, conflictingClients)
-      : chooseVisibleClients(clientCount, rowCount, 0, [...conflictingClients, pin.client]);
-  }, [clientCount, rowCount, pin, conflictEvent, conflictingOperations]);
+    return conflictEvent === -1 || conflictEvent === pinnedClient.conflictEvent
+      ? chooseVisibleClients(clientCount, rowCount, pinnedClient.client, conflictingClients)
+      : chooseVisibleClients(clientCount, rowCount, 0, [...conflictingClients, pinnedClient.client]);
+  }, [clientCount, rowCount, pinnedClient, conflictEvent, conflictingOperations]);
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ClientOperationState } from '../../store/index.ts';
-import { serversAwaitedBy, clientStatusLine, describeClient, selectClient } from './client-status.ts';
-import { scene } from '../../testing/scene.ts';
+import { serversAwaitedBy, clientStatusLine, describeClient, selectLatestOperation } from './client-status.ts';
+import { sampleState } from '../../testing/scene.ts';
 
-const [pendingOperation] = scene.clients;
+const [pendingOperation] = sampleState.clientOperations;
 const operation = (changes: Partial<ClientOperationState>): ClientOperationState => ({
   ...pendingOperation!,
   command: 'x=8',
@@ -12,10 +12,10 @@ const operation = (changes: Partial<ClientOperationState>): ClientOperationState
 
 test.each([
   // Each row has a client state, its status line, and its description for screen readers.
-  ['asks', 'sent x=8 to S1', 'Client, sent x=8 to S1, no response yet.'],
-  ['sentOn', 'redirected to S1', 'Client, redirected to S1 for x=8, no response yet.'],
-  ['tries', 'now trying S1', 'Client, trying x=8 at S1, no response yet.'],
-  ['looks', 'looking for the leader', 'Client, looking for a leader to accept x=8.'],
+  ['requestSent', 'sent x=8 to S1', 'Client, sent x=8 to S1, no response yet.'],
+  ['redirected', 'redirected to S1', 'Client, redirected to S1 for x=8, no response yet.'],
+  ['tryingAnotherServer', 'now trying S1', 'Client, trying x=8 at S1, no response yet.'],
+  ['waitingToRetry', 'looking for the leader', 'Client, looking for a leader to accept x=8.'],
   ['done', 'done: x=8', 'Client, knows that x=8 succeeded.'],
   ['unknown', 'unknown: x=8', 'Client, cannot know whether x=8 was executed.'],
   ['gaveUp', 'gave up: x=8', 'Client, gave up, and x=8 was not executed.'],
@@ -29,15 +29,22 @@ test.each([
 );
 
 test('selects the operation whose state changed most recently', () => {
-  // `since` is the time of the last state change.
-  const earlierRequest = operation({ request: 1, state: 'unknown', since: 30 });
-  const laterRequest = operation({ request: 2, state: 'done', since: 20 });
-  expect(selectClient({ clients: [earlierRequest, laterRequest] })).toBe(earlierRequest);
-  expect(selectClient({ clients: [] })).toBeUndefined();
+  const earlierRequest = operation({ request: 1, state: 'unknown', stateChangedAt: 30 });
+  const laterRequest = operation({ request: 2, state: 'done', stateChangedAt: 20 });
+  expect(selectLatestOperation({ clientOperations: [earlierRequest, laterRequest] })).toBe(earlierRequest);
+  expect(selectLatestOperation({ clientOperations: [] })).toBeUndefined();
 });
 
 test('lists each server that a client is waiting for once', () => {
-  const states = ['asks', 'sentOn', 'tries', 'looks', 'done', 'unknown', 'gaveUp'] as const;
+  const states = [
+    'requestSent',
+    'redirected',
+    'tryingAnotherServer',
+    'waitingToRetry',
+    'done',
+    'unknown',
+    'gaveUp',
+  ] as const;
   expect(serversAwaitedBy(states.map((state, i) => operation({ state, target: i + 1 })))).toEqual([1, 2, 3]);
   expect(serversAwaitedBy([operation({}), operation({})])).toEqual([1]);
 });
@@ -47,9 +54,8 @@ test.each([
   [{ command: 'get x', state: 'done', result: '1' }, 'C2, read of x returned 1.'],
   [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, read x: no value.'],
   [{ command: 'get x', state: 'unknown' }, 'C2, read of x got no response.'],
-  // `registers` means that the client is still opening its session.
-  [{ registers: true }, 'C2, opening a session with S1, no response yet.'],
-  [{ state: 'repeats' }, 'C2, retrying x=8 at S1, no response yet.'],
+  [{ isOpeningSession: true }, 'C2, opening a session with S1, no response yet.'],
+  [{ state: 'retrying' }, 'C2, retrying x=8 at S1, no response yet.'],
   [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, saved response 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
 ] as const)('describes reads and sessions: %j', (changes, spokenDescription) => {

@@ -24,12 +24,14 @@ export const commandsForMessage = (message: MessageInFlight): readonly CatalogCo
 /**
  * Returns the parameter that the user must still provide, or undefined if the command can run with the given arguments.
  */
-export const extraParameterOf = (
-  { params, fault }: CatalogCommand,
+export const findMissingParameter = (
+  { params, isFault }: CatalogCommand,
   providedArgs: CommandArgs,
 ): CommandParam | undefined =>
-  // An `unsafe` parameter keeps its default, because any other value breaks an assumption of Raft.
-  params.find((param) => !(param.name in providedArgs) && !('unsafe' in param) && !isOptional(param, fault));
+  // Don't ask for a parameter if any value but its default breaks an assumption of Raft.
+  params.find(
+    (param) => !(param.name in providedArgs) && !('nonDefaultIsFault' in param) && !isOptional(param, isFault),
+  );
 
 /**
  * Whether a parameter can be omitted. A target defaults to the leader, and an integer can use its default unless it is
@@ -56,7 +58,7 @@ interface LinkCommand {
   readonly command: CommandName;
   readonly args: Readonly<Record<string, number>>;
   readonly label: string;
-  readonly key: string;
+  readonly shortcutKey: string;
   readonly help: string;
 }
 
@@ -67,13 +69,13 @@ interface LinkCommand {
 export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkCommand[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')
-    .flatMap(({ id, label, key, help, params }) => {
+    .flatMap(({ id, label, shortcut, help, params }) => {
       const variants = params.some(({ name }) => name === 'from')
         ? [forDirection(label, a, b), forDirection(label, b, a)]
         : [{ label, args: { a, b } }];
       return variants
         .filter(({ args }) => isOfferedForLink(id, network, args))
-        .map(({ label, args }) => ({ command: id, key, help, label, args }));
+        .map(({ label, args }) => ({ command: id, shortcutKey: shortcut, help, label, args }));
     });
 }
 
@@ -94,8 +96,7 @@ function isOfferedForLink(
     (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;
   return (
     findCommand(id)?.isOffered?.({
-      // `there` and `back` say whether each direction is cut.
-      link: { poor: isDegraded, there: isDirectionCut(cuts, from, to), back: isDirectionCut(cuts, to, from) },
+      link: { isDegraded, isForwardCut: isDirectionCut(cuts, from, to), isReverseCut: isDirectionCut(cuts, to, from) },
     }) ?? true
   );
 }

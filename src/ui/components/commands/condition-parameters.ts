@@ -49,8 +49,7 @@ export function parameterOptions(
     case 'server':
       return servers;
     case 'target':
-      // `zero` is the label of the value 0, which names no specific server.
-      return [['0', param.zero], ...servers];
+      return [['0', param.meaningOfZero], ...servers];
     case 'client':
       return Array.from({ length: MAX_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
     case 'choice':

@@ -5,7 +5,7 @@ import styles from './Headline.module.css';
 
 interface SentencesProps {
   readonly text: string;
-  readonly support: string;
+  readonly detail: string;
 }
 
 /** The term, the headline and its supporting sentence. */
@@ -24,7 +24,7 @@ export function HeadlineText({ term, ...sentences }: SentencesProps & { readonly
 const MAX_SHRINK_LEVEL = 3;
 
 /** The bar has a fixed height, so that the cluster doesn't move. The text wraps, in the largest size that fits. */
-export function HeadlineSentences({ text, support: supportingSentence }: SentencesProps): ReactNode {
+export function HeadlineSentences({ text, detail: supportingSentence }: SentencesProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current!;

@@ -1,17 +1,17 @@
 /** Draws CSS boxes (background, border and outline) as SVG shapes. */
-import { toHexColor, isTransparent, createSvgElement, type SvgRect, type SvgSheet } from './svg.ts';
+import { toHexColor, isTransparent, createSvgElement, type SvgRect, type ExportContext } from './svg.ts';
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 const parsePixels = (text: string) => Number.parseFloat(text) || 0;
 
 /** Draws the box of an element or a pseudo-element. `rect` is its border box in screen coordinates. */
-export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, parent: SVGElement, sheet: SvgSheet): void {
-  const x = rect.x - sheet.left;
-  const y = rect.y - sheet.top;
+export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, parent: SVGElement, context: ExportContext): void {
+  const x = rect.x - context.left;
+  const y = rect.y - context.top;
   const { width, height } = rect;
   if (width <= 0 || height <= 0) return;
   const radius = parsePixels(style.borderTopLeftRadius);
-  const fill = backgroundFill(style, sheet);
+  const fill = backgroundFill(style, context);
   const corners = polygonOf(style, { x, y, width, height });
   if (corners !== '') {
     // A box that is clipped to a polygon is filled with its border color, if it has a border.
@@ -99,14 +99,14 @@ function dashes(kind: string, thickness: number): { readonly 'stroke-dasharray'?
 }
 
 /** Returns the SVG fill for a box's background, which is either a color or a linear gradient. */
-function backgroundFill(style: CSSStyleDeclaration, sheet: SvgSheet): string {
+function backgroundFill(style: CSSStyleDeclaration, context: ExportContext): string {
   const gradient = /^linear-gradient\((.*)\)$/.exec(style.backgroundImage)?.[1];
   if (gradient === undefined) return isTransparent(style.backgroundColor) ? 'none' : toHexColor(style.backgroundColor);
   const [firstArgument, ...otherArguments] = gradient.split(/,(?![^(]*\))/).map((part) => part.trim());
   const direction = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[firstArgument ?? ''];
   const [x1, y1, x2, y2] = direction ?? [0, 0, 0, 1];
   const stops = direction ? otherArguments : [firstArgument ?? '', ...otherArguments];
-  const id = `ground-${++sheet.count}`;
+  const id = `ground-${++context.lastId}`;
   const element = createSvgElement('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
   stops.forEach((stop, i) => {
     const [, color = '', offset = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
@@ -120,7 +120,7 @@ function backgroundFill(style: CSSStyleDeclaration, sheet: SvgSheet): string {
       }),
     );
   });
-  sheet.defs.append(element);
+  context.defs.append(element);
   return `url(#${id})`;
 }
 

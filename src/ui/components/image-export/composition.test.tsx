@@ -1,6 +1,6 @@
 import { render } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
-import { drawPicture } from './composition.ts';
+import { drawExportImage } from './composition.ts';
 import { lineWidth } from './text.ts';
 
 const VIEW_HEIGHT = 300;
@@ -13,8 +13,8 @@ const LONG_SUPPORTING_SENTENCE =
 function exportImage(width: number, text: string, supportingSentence = '') {
   const view = render(<div data-picture="stage" style={{ backgroundColor: 'white' }} />).container.firstElementChild!;
   vi.spyOn(view, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, width, VIEW_HEIGHT));
-  const image = drawPicture('stage', {
-    caption: { term: 2, text, support: supportingSentence, link: '', time: '1.000 s' },
+  const image = drawExportImage('stage', {
+    caption: { term: 2, text, supportingSentence, link: '', time: '1.000 s' },
   })!;
   return {
     lines: [...image.querySelectorAll('#caption > text')],

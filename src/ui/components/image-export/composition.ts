@@ -4,14 +4,14 @@
  */
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { paintElement } from './dom-painter.ts';
-import { arrangeRegions, type ExportSubject, findRegion, regionsOf } from './regions.ts';
+import { arrangeRegions, type ExportScope, findRegion, regionsOf } from './regions.ts';
 import {
   tokenColor,
   toHexColor,
   createSvgElement,
   MONO_FONT_STACK,
   type SvgRect,
-  type SvgSheet,
+  type ExportContext,
   SVG_NAMESPACE,
   UI_FONT_STACK,
 } from './svg.ts';
@@ -21,7 +21,7 @@ import { createTextLine, lineWidth, truncateText, wrapText } from './text.ts';
 interface Caption {
   readonly term: number;
   readonly text: string;
-  readonly support: string;
+  readonly supportingSentence: string;
   /** The full URL of the run, or '' if there is no URL that others could open. */
   readonly link: string;
   readonly time: string;
@@ -42,16 +42,16 @@ const SUPPORTING_SENTENCE_OFFSET = 23;
 const CAPTION_PADDING = 19;
 
 /**
- * Draws the views of a subject, or returns null if none of them is on the screen. `patterns` fills terms with patterns,
+ * Draws the views to export, or returns null if none of them is on the screen. Term patterns replace the term colors,
  * for printing without color. If `caption` is null, the image has only the views.
  */
-export function drawPicture(
-  subject: ExportSubject,
-  { patterns = false, caption }: { readonly patterns?: boolean; readonly caption: Caption | null },
+export function drawExportImage(
+  scope: ExportScope,
+  { usesTermPatterns = false, caption }: { readonly usesTermPatterns?: boolean; readonly caption: Caption | null },
 ): SVGSVGElement | null {
-  const blocks = arrangeRegions(boxesOf(subject));
+  const blocks = arrangeRegions(boxesOf(scope));
   if (blocks.length === 0) return null;
-  return withPrintStyles(patterns, () => {
+  return withPrintStyles(usesTermPatterns, () => {
     const width = Math.max(...blocks.map((block) => block.x + block.width));
     const header = caption && drawCaption(caption, width);
     const captionHeight = header?.height ?? 0;
@@ -65,8 +65,8 @@ export function drawPicture(
       'font-family': UI_FONT_STACK,
       'font-size': 15,
     });
-    const sheet: SvgSheet = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), count: 0 };
-    root.append(sheet.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
+    const context: ExportContext = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), lastId: 0 };
+    root.append(context.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
     for (const { region, element, x, y, height, hasOwnRow } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // Extend a narrower view's background to the full width of the image.
@@ -75,9 +75,9 @@ export function drawPicture(
         root.append(
           createSvgElement('rect', { y: y + captionHeight, width, height, fill: toHexColor(backgroundColor) }),
         );
-      Object.assign(sheet, { left: left - x, top: top - y - captionHeight });
+      Object.assign(context, { left: left - x, top: top - y - captionHeight });
       const part = createSvgElement('g', { id: region });
-      paintElement(element, part, sheet);
+      paintElement(element, part, context);
       root.append(part);
     }
     if (caption && header) {
@@ -88,8 +88,8 @@ export function drawPicture(
   });
 }
 
-function boxesOf(subject: ExportSubject) {
-  return regionsOf(subject).map((region) => {
+function boxesOf(scope: ExportScope) {
+  return regionsOf(scope).map((region) => {
     const element = findRegion(region)!;
     const { left, top, width, height } = element.getBoundingClientRect();
     return { region, element, left, top, width, height };
@@ -100,13 +100,13 @@ function boxesOf(subject: ExportSubject) {
  * Calls `read` while the page has the light theme and no transitions, and optionally term patterns. The styles are
  * restored before the browser paints, so the user sees no change.
  */
-function withPrintStyles<Result>(patterns: boolean, read: () => Result): Result {
+function withPrintStyles<Result>(usesTermPatterns: boolean, read: () => Result): Result {
   const { dataset } = document.documentElement;
   const { theme, motion } = dataset;
   // Turn off transitions, so that the theme changes immediately.
   dataset['motion'] = 'reduced';
   dataset['theme'] = 'light';
-  const restore = patterns ? applyPatterns() : () => undefined;
+  const restore = usesTermPatterns ? applyPatterns() : () => undefined;
   try {
     return read();
   } finally {
@@ -137,7 +137,7 @@ function applyPatterns(): () => void {
 
 /** Draws the term, the headline and its supporting sentence. The text wraps, so the height depends on the image's width. */
 function drawCaption(
-  { term, text, support: supportingSentence }: Caption,
+  { term, text, supportingSentence }: Caption,
   width: number,
 ): { element: SVGElement; height: number } {
   const x = MARGIN + 2 * BULLET_RADIUS + 14;

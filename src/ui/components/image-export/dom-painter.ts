@@ -11,32 +11,32 @@ import {
   createSvgElement,
   measureText,
   type SvgRect,
-  type SvgSheet,
+  type ExportContext,
 } from './svg.ts';
 
 /** Controls and text for screen readers are left out of an image. */
 const OMITTED_SELECTOR =
   'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
 
-export function paintElement(element: HTMLElement, parent: SVGElement, sheet: SvgSheet): void {
+export function paintElement(element: HTMLElement, parent: SVGElement, context: ExportContext): void {
   if (element.matches(OMITTED_SELECTOR)) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.opacity === '0') return;
   const rect = element.getBoundingClientRect();
   const group = createSvgElement('g');
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity);
-  if (style.visibility !== 'hidden') drawBox(rect, style, group, sheet);
-  paintPseudo(element, '::before', rect, group, sheet);
-  const contentGroup = clipsOverflow(style) ? createClipGroup(rect, sheet) : createSvgElement('g');
+  if (style.visibility !== 'hidden') drawBox(rect, style, group, context);
+  paintPseudo(element, '::before', rect, group, context);
+  const contentGroup = clipsOverflow(style) ? createClipGroup(rect, context) : createSvgElement('g');
   for (const node of inPaintOrder(element)) {
     if (node instanceof SVGSVGElement) {
-      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, contentGroup, sheet);
-    } else if (node instanceof HTMLElement) paintElement(node, contentGroup, sheet);
-    else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, contentGroup, sheet);
+      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, contentGroup, context);
+    } else if (node instanceof HTMLElement) paintElement(node, contentGroup, context);
+    else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, contentGroup, context);
   }
   if (contentGroup.hasChildNodes())
     group.append(...(contentGroup.hasAttribute('clip-path') ? [contentGroup] : contentGroup.childNodes));
-  paintPseudo(element, '::after', rect, group, sheet);
+  paintPseudo(element, '::after', rect, group, context);
   if (!group.hasChildNodes()) return;
   if (group.hasAttributes()) parent.append(group);
   else parent.append(...group.childNodes);
@@ -62,11 +62,11 @@ const clipsOverflow = ({ overflowX, overflowY }: CSSStyleDeclaration) =>
   overflowX !== 'visible' || overflowY !== 'visible';
 
 /** Creates a group that clips its children to the given box. */
-function createClipGroup({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
-  const id = `clip-${++sheet.count}`;
+function createClipGroup({ x, y, width, height }: SvgRect, context: ExportContext): SVGGElement {
+  const id = `clip-${++context.lastId}`;
   const clip = createSvgElement('clipPath', { id });
-  clip.append(createSvgElement('rect', { x: x - sheet.left, y: y - sheet.top, width, height }));
-  sheet.defs.append(clip);
+  clip.append(createSvgElement('rect', { x: x - context.left, y: y - context.top, width, height }));
+  context.defs.append(clip);
   return createSvgElement('g', { 'clip-path': `url(#${id})` });
 }
 
@@ -76,12 +76,12 @@ function paintPseudo(
   pseudoElement: '::before' | '::after',
   hostRect: SvgRect,
   parent: SVGElement,
-  sheet: SvgSheet,
+  context: ExportContext,
 ) {
   const style = getComputedStyle(element, pseudoElement);
   if (style.content === 'none' || style.content === 'normal' || style.position !== 'absolute') return;
   const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(Number.parseFloat);
-  drawBox({ x: hostRect.x + left!, y: hostRect.y + top!, width: width!, height: height! }, style, parent, sheet);
+  drawBox({ x: hostRect.x + left!, y: hostRect.y + top!, width: width!, height: height! }, style, parent, context);
 }
 
 interface Line {
@@ -93,13 +93,13 @@ interface Line {
 }
 
 /** Writes a text node as one SVG `text` element per rendered line, each at its position on the page. */
-function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGElement, sheet: SvgSheet): void {
+function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGElement, context: ExportContext): void {
   if (node.data.trim() === '') return;
   const truncationX = style.textOverflow === 'ellipsis' ? truncationEdge(node) : Infinity;
   for (const line of linesOf(node)) {
     const text = truncateLine(line, truncationX, node);
     if (text.trim() === '') continue;
-    const element = createSvgElement('text', { x: line.left - sheet.left, y: baseline(line, style) - sheet.top });
+    const element = createSvgElement('text', { x: line.left - context.left, y: baseline(line, style) - context.top });
     applyTextStyle(element, style);
     element.removeAttribute('text-anchor');
     element.setAttribute('fill', toHexColor(style.color));

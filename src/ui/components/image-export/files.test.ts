@@ -5,7 +5,10 @@ import { exportFileName } from './files.ts';
 // `story` holds a scenario's notes and questions, and `acts` holds its commands.
 const makeScenario = (name: string, title: string): OpenScenario => ({ name, title, story: [], acts: [], text: '' });
 const stateWith = (scenario: OpenScenario | null) =>
-  ({ scenario, size: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<State, 'scenario' | 'run' | 'size' | 'clock'>;
+  ({ scenario, serverCount: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<
+    State,
+    'scenario' | 'run' | 'serverCount' | 'clock'
+  >;
 
 test('names the file after a library scenario', () => {
   expect(exportFileName(stateWith(makeScenario('figure-8', 'Figure 8, without the rule')), 'svg')).toBe(

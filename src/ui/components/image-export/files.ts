@@ -1,16 +1,16 @@
 /** Turns an exported image into an SVG or PNG file, names files, and downloads them. */
-import mono from '@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson-hyperlegible-mono-latin-wght-normal.woff2?url';
-import ui from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
+import monoFontUrl from '@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson-hyperlegible-mono-latin-wght-normal.woff2?url';
+import uiFontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { State } from '../../store/index.ts';
-import type { ExportSubject } from './regions.ts';
+import type { ExportScope } from './regions.ts';
 import { createSvgElement } from './svg.ts';
 
 /** PNG pixels per SVG unit. */
 const PIXEL_DENSITY = 2;
 
 /** Creates a self-contained SVG file, with the fonts embedded. */
-export async function svgFile(picture: SVGSVGElement): Promise<Blob> {
+export async function createSvgFile(picture: SVGSVGElement): Promise<Blob> {
   const copy = picture.cloneNode(true) as SVGSVGElement;
   const style = createSvgElement('style');
   style.textContent = await fontFaces();
@@ -18,9 +18,9 @@ export async function svgFile(picture: SVGSVGElement): Promise<Blob> {
   return new Blob([new XMLSerializer().serializeToString(copy)], { type: 'image/svg+xml' });
 }
 
-export async function pngFile(picture: SVGSVGElement): Promise<Blob> {
+export async function createPngFile(picture: SVGSVGElement): Promise<Blob> {
   const { width, height } = picture.viewBox.baseVal;
-  const url = URL.createObjectURL(await svgFile(picture));
+  const url = URL.createObjectURL(await createSvgFile(picture));
   try {
     const image = new Image();
     image.src = url;
@@ -58,16 +58,18 @@ export function saveFile(file: Blob, name: string): void {
  * simulated time. The name is valid on every file system.
  */
 export function exportFileName(
-  state: Pick<State, 'scenario' | 'run' | 'size' | 'clock'>,
+  state: Pick<State, 'scenario' | 'run' | 'serverCount' | 'clock'>,
   extension: string,
-  subject: ExportSubject = 'all',
+  scope: ExportScope = 'all',
 ): string {
-  const viewSuffix = subject === 'all' ? '' : `-${slugify(subject)}`;
+  const viewSuffix = scope === 'all' ? '' : `-${slugify(scope)}`;
   return `raftarium-${runName(state)}${viewSuffix}-${formatClock(state.clock)}s.${extension}`;
 }
 
-function runName({ scenario, run, size }: Pick<State, 'scenario' | 'run' | 'size'>): string {
-  return slugify(scenario?.name ?? '') || slugify(scenario?.title ?? '') || `${size}-servers-seed-${run?.seed ?? 0}`;
+function runName({ scenario, run, serverCount }: Pick<State, 'scenario' | 'run' | 'serverCount'>): string {
+  return (
+    slugify(scenario?.name ?? '') || slugify(scenario?.title ?? '') || `${serverCount}-servers-seed-${run?.seed ?? 0}`
+  );
 }
 
 /** Reduces text to lowercase letters, digits and hyphens. A long result is shortened at a word boundary. */
@@ -83,8 +85,8 @@ export function slugify(text: string): string {
 
 async function fontFaces(): Promise<string> {
   const faces = await Promise.all([
-    fontFaceRule('Atkinson Hyperlegible Next', ui),
-    fontFaceRule('Atkinson Hyperlegible Mono', mono),
+    fontFaceRule('Atkinson Hyperlegible Next', uiFontUrl),
+    fontFaceRule('Atkinson Hyperlegible Mono', monoFontUrl),
   ]);
   return faces.join('');
 }

@@ -1,7 +1,7 @@
 /**
  * Copies the page's inline SVG into an exported image, with its computed styles and the patterns that it references.
  */
-import { plainStroke } from './strokes.ts';
+import { convertStrokeToPlainUnits } from './strokes.ts';
 import {
   applyStyle,
   fixTextWidth,
@@ -9,18 +9,18 @@ import {
   createSvgElement,
   DEFAULT_SVG_STYLE,
   roundCoordinate,
-  type SvgSheet,
+  type ExportContext,
 } from './svg.ts';
 
 /** Attributes that have no meaning outside the page. */
 const OMITTED_ATTRIBUTES = /^(class|style|role|tabindex|id|aria-.*|data-.*)$/;
 
 /** Copies an `svg` element to the corresponding position in the image. */
-export function copyInlineSvg(svg: SVGSVGElement, parent: SVGElement, sheet: SvgSheet): void {
+export function copyInlineSvg(svg: SVGSVGElement, parent: SVGElement, context: ExportContext): void {
   const style = getComputedStyle(svg);
-  const group = createSvgElement('g', { transform: viewBoxTransform(svg, sheet) });
+  const group = createSvgElement('g', { transform: viewBoxTransform(svg, context) });
   const childStyle = applyStyle(group, style, DEFAULT_SVG_STYLE);
-  copyChildren(svg, group, childStyle, sheet);
+  copyChildren(svg, group, childStyle, context);
   if (group.childElementCount > 0) parent.append(group);
 }
 
@@ -28,7 +28,7 @@ export function copyInlineSvg(svg: SVGSVGElement, parent: SVGElement, sheet: Svg
  * Returns the transform from the element's coordinates to the image's, applying `viewBox` as a browser does (SVG 2,
  * §8.2).
  */
-function viewBoxTransform(svg: SVGSVGElement, { left, top }: SvgSheet): string {
+function viewBoxTransform(svg: SVGSVGElement, { left, top }: ExportContext): string {
   const { x, y, width, height } = svg.getBoundingClientRect();
   const translation = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
   const box = svg.viewBox.baseVal;
@@ -41,20 +41,20 @@ function viewBoxTransform(svg: SVGSVGElement, { left, top }: SvgSheet): string {
   return `${translation} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
 }
 
-function copyChildren(original: Element, parent: SVGElement, inheritedStyle: SvgStyle, sheet: SvgSheet): void {
-  for (const child of original.children) if (child instanceof SVGElement) copy(child, parent, inheritedStyle, sheet);
+function copyChildren(original: Element, parent: SVGElement, inheritedStyle: SvgStyle, context: ExportContext): void {
+  for (const child of original.children) if (child instanceof SVGElement) copy(child, parent, inheritedStyle, context);
 }
 
-function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle, sheet: SvgSheet): void {
+function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle, context: ExportContext): void {
   if (element.matches('defs, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
   const clone = shallowClone(element);
   const childStyle = applyStyle(clone, style, inheritedStyle);
-  plainStroke(element, style, clone);
-  copyReferencedPatterns(childStyle, sheet);
+  convertStrokeToPlainUnits(element, style, clone);
+  copyReferencedPatterns(childStyle, context);
   if (element instanceof SVGTextElement) copyText(element, clone);
-  else copyChildren(element, clone, childStyle, sheet);
+  else copyChildren(element, clone, childStyle, context);
   if (isEmpty(clone)) return;
   if (style.paintOrder !== 'normal' && style.stroke !== 'none') parent.append(splitOffStroke(clone));
   parent.append(clone);
@@ -106,15 +106,15 @@ const isEmpty = (element: SVGElement): boolean =>
       : element.tagName === 'path' && !element.getAttribute('d');
 
 /** Copies the patterns that a style's fill and stroke reference into the image's `defs`, once each. */
-function copyReferencedPatterns(svgStyle: SvgStyle, sheet: SvgSheet): void {
+function copyReferencedPatterns(svgStyle: SvgStyle, context: ExportContext): void {
   for (const value of [svgStyle['fill'], svgStyle['stroke']]) {
     const id = /url\("?#([^")]+)"?\)/.exec(value ?? '')?.[1];
-    const source = id === undefined || sheet.copiedIds.has(id) ? null : document.getElementById(id);
+    const source = id === undefined || context.copiedIds.has(id) ? null : document.getElementById(id);
     if (!id || !(source instanceof SVGElement)) continue;
-    sheet.copiedIds.add(id);
+    context.copiedIds.add(id);
     const clone = shallowClone(source);
     clone.id = id;
-    copyChildren(source, clone, DEFAULT_SVG_STYLE, sheet);
-    sheet.defs.append(clone);
+    copyChildren(source, clone, DEFAULT_SVG_STYLE, context);
+    context.defs.append(clone);
   }
 }

@@ -1,16 +1,16 @@
 /** Finds the regions of the page that can be exported, and arranges them in an image. */
 
 /** The views that can be exported. Each marks its root element with `data-picture`. */
-const PARTS = ['stage', 'spaceTime', 'timeline', 'logs'] as const;
-type Part = (typeof PARTS)[number];
+const EXPORTABLE_VIEWS = ['stage', 'spaceTime', 'timeline', 'logs'] as const;
+type ExportableView = (typeof EXPORTABLE_VIEWS)[number];
 /**
  * 'heads' is the column of server labels next to the timeline. Logs that share the timeline's rows have no labels of
  * their own.
  */
-export type ExportRegion = Part | 'heads';
+export type ExportRegion = ExportableView | 'heads';
 
 /** One view, or all views that are on the screen. */
-export type ExportSubject = Part | 'all';
+export type ExportScope = ExportableView | 'all';
 
 export function findRegion(part: ExportRegion): HTMLElement | null {
   const element = document.querySelector<HTMLElement>(`[data-picture=${part}]`);
@@ -18,16 +18,17 @@ export function findRegion(part: ExportRegion): HTMLElement | null {
 }
 
 /** Returns each view that is currently on the screen, plus 'all' if there are several. */
-export function availableSubjects(): readonly ExportSubject[] {
-  const parts = PARTS.filter((part) => findRegion(part) !== null);
+export function availableExportScopes(): readonly ExportScope[] {
+  const parts = EXPORTABLE_VIEWS.filter((part) => findRegion(part) !== null);
   return parts.length > 1 ? [...parts, 'all'] : parts;
 }
 
-/** Returns the visible regions that make up a subject. */
-export function regionsOf(subject: ExportSubject): readonly ExportRegion[] {
+/** Returns the visible regions that make up a scope. */
+export function regionsOf(scope: ExportScope): readonly ExportRegion[] {
   // Logs that are not next to the timeline have `data-alone`, and draw their own server labels.
-  const needsLabels = subject === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
-  const regions: readonly ExportRegion[] = subject === 'all' ? PARTS : needsLabels ? ['heads', subject] : [subject];
+  const needsLabels = scope === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
+  const regions: readonly ExportRegion[] =
+    scope === 'all' ? EXPORTABLE_VIEWS : needsLabels ? ['heads', scope] : [scope];
   return regions.filter((region) => findRegion(region) !== null);
 }
 

@@ -3,7 +3,7 @@
  */
 import { roundCoordinate } from './svg.ts';
 
-export function plainStroke(element: SVGElement, style: CSSStyleDeclaration, clone: SVGElement): void {
+export function convertStrokeToPlainUnits(element: SVGElement, style: CSSStyleDeclaration, clone: SVGElement): void {
   if (!(element instanceof SVGGeometryElement)) return;
   clone.removeAttribute('pathLength');
   const [dashScale, widthScale] = strokeScalesOf(element, style);

@@ -25,14 +25,14 @@ export interface SvgRect {
 }
 
 /** The image that is being drawn: the screen position of its origin, and its `defs` element. */
-export interface SvgSheet {
+export interface ExportContext {
   left: number;
   top: number;
   readonly defs: SVGDefsElement;
   /** The ids of the page's elements that have already been copied into `defs`. */
   readonly copiedIds: Set<string>;
   /** A counter for generating unique ids. */
-  count: number;
+  lastId: number;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { ComponentProps } from 'react';
 import type { Term } from '../../../raft/core/types.ts';
 import type { EntryState } from '../../geometry/logs/cells.ts';
-import { cutCornersFootPath, cutCornersPath } from '../../geometry/logs/cut-corners.ts';
+import { cutCornersBottomStripPath, cutCornersPath } from '../../geometry/logs/cut-corners.ts';
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
@@ -19,25 +19,33 @@ interface EntryBoxProps extends ComponentProps<'span'> {
   /** Undefined if nothing is known about the entry. */
   readonly state: EntryState | undefined;
   /** Adds the stop sign of an entry that will be overwritten. */
-  readonly doomed?: boolean;
+  readonly willBeOverwritten?: boolean;
   /** The size of the box, for a configuration entry only: its outline has two cut corners. */
-  readonly cutCorners?: Size | undefined;
+  readonly cutCornersSize?: Size | undefined;
   /** Sets the size and position. The custom properties that it can set are listed in the style sheet. */
   readonly className: string | undefined;
 }
 
 /** One log entry. Its color shows the term, and its fill and border show how safe it is. */
 export function EntryBox(props: EntryBoxProps) {
-  const { term, command = '', state, doomed = state === 'removed', cutCorners, className, ...attributes } = props;
+  const {
+    term,
+    command = '',
+    state,
+    willBeOverwritten = state === 'removed',
+    cutCornersSize,
+    className,
+    ...attributes
+  } = props;
   return (
     <span
       {...attributes}
       className={`${styles.entry} ${className}`}
       data-term={termColorSlot(term)}
       data-entry-state={state}
-      data-cut={cutCorners && ''}
+      data-cut={cutCornersSize && ''}
     >
-      {cutCorners && <CutOutline {...cutCorners} />}
+      {cutCornersSize && <CutOutline {...cutCornersSize} />}
       <span className={styles.text}>
         <b>{term}</b>
         {command !== '' && (
@@ -46,9 +54,9 @@ export function EntryBox(props: EntryBoxProps) {
           </span>
         )}
       </span>
-      {doomed && (
+      {willBeOverwritten && (
         <span className={styles.stop} data-stop="">
-          <FaultGlyph kind="stop" size={14} />
+          <FaultGlyph kind="circledCross" size={14} />
         </span>
       )}
     </span>
@@ -63,7 +71,7 @@ function CutOutline(size: Size) {
   return (
     <svg {...size}>
       <path d={cutCornersPath(box)} />
-      <path d={cutCornersFootPath(box, BOTTOM_STRIP_FRACTION)} />
+      <path d={cutCornersBottomStripPath(box, BOTTOM_STRIP_FRACTION)} />
     </svg>
   );
 }

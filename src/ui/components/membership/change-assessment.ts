@@ -3,15 +3,15 @@ import { serverNames, serversText } from '../../../narration/index.ts';
 import type { PlannedConfiguration } from './planned-configuration.ts';
 
 const assessmentText = {
-  same: 'This is already the current configuration.',
+  unchanged: 'This is already the current configuration.',
   noVoters: 'A configuration needs at least one voter.',
-  gap: (laterServer: string, missingServer: string) =>
+  skippedServerId: (laterServer: string, missingServer: string) =>
     `New servers are numbered in order, so add ${missingServer} before or together with ${laterServer}.`,
-  learners: 'This change takes one step. Learners don’t count toward a majority, so the quorums stay the same.',
-  one: 'This is a single-server change. It takes one step, because the old and new majorities always overlap.',
+  learnersOnly: 'This change takes one step. Learners don’t count toward a majority, so the quorums stay the same.',
+  singleServer: 'This is a single-server change. It takes one step, because the old and new majorities always overlap.',
   joint: (oldVoters: string, newVoters: string) =>
     `This change uses joint consensus. C_old,new needs majorities of both {${oldVoters}} and {${newVoters}}. Then C_new needs only a majority of {${newVoters}}.`,
-  unsafe:
+  withoutJointConsensus:
     'The requirement for overlapping majorities (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
 } as const;
@@ -22,35 +22,37 @@ export interface MembershipChangeAssessment {
 }
 
 /**
- * Describes how a membership change would proceed, or why it is invalid. `size` is the number of existing servers, and
- * `skipsJointConsensus` is set if the requirement for overlapping majorities is turned off.
+ * Describes how a membership change would proceed, or why it is invalid. `skipsJointConsensus` is set if the rule that
+ * requires overlapping majorities is disabled.
  */
 export function assessMembershipChange(
   currentMembers: PlannedConfiguration,
   targetMembers: PlannedConfiguration,
-  size: number,
+  serverCount: number,
   skipsJointConsensus: boolean,
 ): MembershipChangeAssessment {
   const invalid = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
   const newServers = [...targetMembers.voters, ...targetMembers.learners]
-    .filter((id) => id > size)
+    .filter((id) => id > serverCount)
     .sort((a, b) => a - b);
-  const gapIndex = newServers.findIndex((id, i) => id !== size + 1 + i);
+  const gapIndex = newServers.findIndex((id, i) => id !== serverCount + 1 + i);
   if (targetMembers.voters.length === 0) return invalid(assessmentText.noVoters);
   if (gapIndex >= 0)
-    return invalid(assessmentText.gap(serverNames([newServers[gapIndex]!]), serverNames([size + 1 + gapIndex])));
+    return invalid(
+      assessmentText.skippedServerId(serverNames([newServers[gapIndex]!]), serverNames([serverCount + 1 + gapIndex])),
+    );
   const addedVoters = targetMembers.voters.filter((id) => !currentMembers.voters.includes(id));
   const changedVoterCount =
     addedVoters.length + currentMembers.voters.filter((id) => !targetMembers.voters.includes(id)).length;
   if (changedVoterCount === 0 && String(currentMembers.learners) === String(targetMembers.learners))
-    return invalid(assessmentText.same);
+    return invalid(assessmentText.unchanged);
   const stepsText =
     changedVoterCount === 0
-      ? assessmentText.learners
+      ? assessmentText.learnersOnly
       : changedVoterCount === 1
-        ? assessmentText.one
+        ? assessmentText.singleServer
         : skipsJointConsensus
-          ? assessmentText.unsafe
+          ? assessmentText.withoutJointConsensus
           : assessmentText.joint(serversText(currentMembers.voters), serversText(targetMembers.voters));
   return {
     isPossible: true,

@@ -5,14 +5,11 @@ import type { State } from '../../store/index.ts';
 export type MemberKind = 'voter' | 'learner' | 'none';
 export type PlannedConfiguration = Pick<Configuration, 'voters' | 'learners'>;
 
-/**
- * Returns the configuration that will apply once all membership changes requested from the leader are complete.
- * `wanted` lists the requested configurations in order.
- */
+/** Returns the configuration that will apply once all membership changes requested from the leader are complete. */
 export const plannedConfiguration = ({
-  now: currentConfiguration,
+  current: currentConfiguration,
   change: pendingChange,
-}: State['members']): PlannedConfiguration => pendingChange?.wanted.at(-1) ?? currentConfiguration;
+}: State['membership']): PlannedConfiguration => pendingChange?.requestedConfigurations.at(-1) ?? currentConfiguration;
 
 export const memberKindOf = ({ voters, learners }: PlannedConfiguration, id: number): MemberKind =>
   voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : 'none';

@@ -1,40 +1,47 @@
 /**
- * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4. A
- * server's `standing` is 'none' if it is not a member. `eventsAtNow` counts the events already processed at the time
- * `clock`, and a command runs after `after` of them.
+ * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4.
+ * The status 'none' means that a server is not a member. A command's `after` is the number of events at its time that
+ * precede it.
  */
 import { expect, test } from 'vitest';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import type { CommandName } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
-import { scene, makeServer } from '../../testing/scene.ts';
+import { sampleState, makeServer } from '../../testing/scene.ts';
 import { currentReplacement, unawareRemovedServers } from './replacement.ts';
 
 const command = (name: CommandName, args: CommandArgs, at = 100) => ({ at, after: 1, name, args });
 const replaceCommand = command('replaceServer', { server: 2, leader: 0 });
 
-function stateWith(standings: Readonly<Record<number, ServerState['standing']>>, changes: Partial<State> = {}): State {
+function stateWith(
+  membershipById: Readonly<Record<number, ServerState['nonVoterStatus']>>,
+  changes: Partial<State> = {},
+): State {
   const servers = [1, 2, 3, 4].map((id) => {
-    const standing = standings[id];
-    return makeServer(id, standing && { standing });
+    const nonVoterStatus = membershipById[id];
+    return makeServer(id, nonVoterStatus && { nonVoterStatus });
   });
-  const { options } = scene.run!;
-  const replacementAfter = { ...scene.run!, options: { ...options, servers: 3 }, commands: [replaceCommand] };
-  const members = { ...scene.members, change: null, step: null };
+  const { options } = sampleState.run!;
+  const runWithReplacement = { ...sampleState.run!, options: { ...options, servers: 3 }, commands: [replaceCommand] };
+  const membership = { ...sampleState.membership, change: null, step: null };
   return {
-    ...scene,
+    ...sampleState,
     servers: [undefined!, ...servers],
-    run: replacementAfter,
-    members,
+    run: runWithReplacement,
+    membership,
     clock: 200,
     eventsAtNow: 0,
     ...changes,
   };
 }
-// `wanted` lists the requested configurations, and `waitsFor` is the rule that blocks the first one, if any.
-const pendingChange = { leader: 1, wanted: [], catchUp: null, waitsFor: null };
+// `waitsFor` is the rule that blocks the first requested configuration, if any.
+const pendingChange = { leader: 1, requestedConfigurations: [], catchUp: null, waitsFor: null };
 const duringChangeWith = (activeConfiguration: 'old' | 'new') => ({
-  members: { ...scene.members, change: pendingChange, step: { now: activeConfiguration, isJoint: false } },
+  membership: {
+    ...sampleState.membership,
+    change: pendingChange,
+    step: { decidingConfiguration: activeConfiguration, isJoint: false },
+  },
 });
 
 test('derives each step of a replacement from the current membership', () => {
@@ -45,13 +52,19 @@ test('derives each step of a replacement from the current membership', () => {
     stateWith({ 2: 'none' }, duringChangeWith('new')),
     stateWith({ 2: 'none' }),
   ].map(currentReplacement);
-  expect(steps.map((replacement) => replacement?.step)).toEqual(['catchesUp', 'joins', 'leaves', 'leaves', 'done']);
-  expect(steps[0]).toEqual({ old: 2, added: 4, step: 'catchesUp', isDropped: false });
+  expect(steps.map((replacement) => replacement?.step)).toEqual([
+    'catchingUp',
+    'addingNewServer',
+    'removingOldServer',
+    'removingOldServer',
+    'done',
+  ]);
+  expect(steps[0]).toEqual({ oldServer: 2, newServer: 4, step: 'catchingUp', isAbandoned: false });
 });
 
 test('reports a replacement as dropped if the current leader is not working on it', () => {
-  expect(currentReplacement(stateWith({ 4: 'none' }))).toMatchObject({ step: 'catchesUp', isDropped: true });
-  expect(currentReplacement(stateWith({}))).toMatchObject({ step: 'leaves', isDropped: true });
+  expect(currentReplacement(stateWith({ 4: 'none' }))).toMatchObject({ step: 'catchingUp', isAbandoned: true });
+  expect(currentReplacement(stateWith({}))).toMatchObject({ step: 'removingOldServer', isAbandoned: true });
 });
 
 test('reports no replacement before its command has run, or after another membership command', () => {
@@ -60,14 +73,14 @@ test('reports no replacement before its command has run, or after another member
   expect(currentReplacement(stateWith({}, { clock: 100, eventsAtNow: 2 }))).not.toBeNull();
   const replacementAfter = (...commands: readonly ReturnType<typeof command>[]) =>
     currentReplacement(
-      stateWith({}, { run: { ...scene.run!, options: { ...scene.run!.options, servers: 3 }, commands } }),
+      stateWith({}, { run: { ...sampleState.run!, options: { ...sampleState.run!.options, servers: 3 }, commands } }),
     );
   expect(replacementAfter(replaceCommand, command('addServer', {}))).toBeNull();
   // New servers are numbered consecutively.
-  expect(replacementAfter(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.added).toBe(
-    6,
-  );
-  expect(replacementAfter(command('addServer', {}), replaceCommand)?.added).toBe(5);
+  expect(
+    replacementAfter(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.newServer,
+  ).toBe(6);
+  expect(replacementAfter(command('addServer', {}), replaceCommand)?.newServer).toBe(5);
 });
 
 test('finds a removed server that still uses a configuration that includes it (MC-12)', () => {
@@ -77,8 +90,12 @@ test('finds a removed server that still uses a configuration that includes it (M
     { index: 0, configuration: configurationOf([1, 2, 3]) },
     { index: 5, configuration: configurationOf([1, 3]) },
   ];
-  const members = { ...scene.members, known: knownConfigurations, configurationByServer: [-1, 1, 0, 1, 1] };
-  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { members }))).toEqual([2]);
-  const membersAfterS2Learns = { ...members, configurationByServer: [-1, 1, 1, 1, 1] };
-  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { members: membersAfterS2Learns }))).toEqual([]);
+  const membership = {
+    ...sampleState.membership,
+    configurationsInUse: knownConfigurations,
+    configurationByServer: [-1, 1, 0, 1, 1],
+  };
+  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { membership }))).toEqual([2]);
+  const membersAfterS2Learns = { ...membership, configurationByServer: [-1, 1, 1, 1, 1] };
+  expect(unawareRemovedServers(stateWith({ 2: 'none', 4: 'none' }, { membership: membersAfterS2Learns }))).toEqual([]);
 });

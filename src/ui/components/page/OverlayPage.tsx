@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { Button, recoverFocus, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
-import headline from '../headline/Headline.module.css';
+import headlineStyles from '../headline/Headline.module.css';
 import { HeadlineSentences, Logo } from '../headline/HeadlineText.tsx';
 import { isMac } from '../../hooks/use-copy.ts';
 import { pageText } from './text.ts';
@@ -13,28 +13,28 @@ const openSearch = () => actions.openDialog('search');
 /** A full-screen page with its own headline. It covers the run without changing it, and Escape returns to the run. */
 export function OverlayPage(props: {
   readonly title: string;
-  readonly sentence: string;
+  readonly subtitle: string;
   /** Links to other pages, shown next to the back button. */
   readonly navigation?: ReactNode;
   /** Returns true if it handled Escape, in which case the page stays open. The function's identity must be stable. */
   readonly onEscape?: () => boolean;
   readonly children: ReactNode;
 }) {
-  const { title, sentence, navigation, onEscape, children } = props;
+  const { title, subtitle, navigation, onEscape, children } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const element = dialog.current!;
     element.showModal();
     // If no dialog or popover has the focus, keep the key away from the hidden run and move the focus to this page.
-    const listen = (event: globalThis.KeyboardEvent) => {
+    const captureStrayKey = (event: globalThis.KeyboardEvent) => {
       if (event.target instanceof Element && event.target.closest('dialog, [popover]')) return;
       event.stopPropagation();
       if (event.key === 'Escape' && onEscape?.()) event.preventDefault();
       element.focus();
     };
-    window.addEventListener('keydown', listen, true);
+    window.addEventListener('keydown', captureStrayKey, true);
     return () => {
-      window.removeEventListener('keydown', listen, true);
+      window.removeEventListener('keydown', captureStrayKey, true);
       element.close();
       recoverFocus();
     };
@@ -58,17 +58,22 @@ export function OverlayPage(props: {
       onKeyDown={onKeyDown}
       onClose={({ currentTarget }) => !currentTarget.open && backToRun()}
     >
-      <header className={headline.headline}>
-        <span className={headline.mark}>
+      <header className={headlineStyles.headline}>
+        <span className={headlineStyles.mark}>
           <Logo />
         </span>
-        <HeadlineSentences text={title} support={sentence} />
-        <div className={headline.navigation}>
-          <IconButton label={pageText.searchAll} tip={pageText.searchTip(isMac())} look="headline" onClick={openSearch}>
+        <HeadlineSentences text={title} detail={subtitle} />
+        <div className={headlineStyles.navigation}>
+          <IconButton
+            label={pageText.searchAll}
+            tooltip={pageText.searchTooltip(isMac())}
+            variant="headline"
+            onClick={openSearch}
+          >
             <icons.Search />
           </IconButton>
           {navigation}
-          <Button look="headline" className={headline.strong} onClick={backToRun} aria-label={pageText.back}>
+          <Button variant="headline" className={headlineStyles.strong} onClick={backToRun} aria-label={pageText.back}>
             <span className={styles.long}>{pageText.back}</span>
             <span className={styles.short}>{pageText.backShort}</span>
             <kbd className={styles.key}>Esc</kbd>
@@ -84,7 +89,7 @@ export function OverlayPage(props: {
  * Calls `load` and returns its result, along with a function that retries. The result is undefined while loading, and
  * null if loading failed. The identity of `load` must be stable.
  */
-export function useLoaded<Result>(
+export function useAsyncResult<Result>(
   load: () => Promise<Result>,
 ): readonly [result: Result | null | undefined, retry: () => void] {
   const [result, setResult] = useState<Result | null | undefined>(undefined);

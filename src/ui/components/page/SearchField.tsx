@@ -4,25 +4,25 @@ import { icons } from '../../kit/controls/index.ts';
 import { CONFIGURATION_SUBSCRIPT, SubscriptText } from '../text/SubscriptText.tsx';
 import { splitAtMatches } from './text-search.ts';
 import { pageText } from './text.ts';
-import cards from './CardList.module.css';
-import page from './OverlayPage.module.css';
+import cardStyles from './CardList.module.css';
+import pageStyles from './OverlayPage.module.css';
 import styles from './Sidebar.module.css';
 
 interface Props extends Omit<ComponentProps<'input'>, 'onChange' | 'value' | 'ref'> {
-  readonly field: RefObject<HTMLInputElement | null>;
+  readonly inputRef: RefObject<HTMLInputElement | null>;
   readonly text: string;
   readonly onSearch: (text: string) => void;
   /** The keyboard shortcut that focuses the field, or '' for none. */
-  readonly hint?: string;
+  readonly shortcutHint?: string;
 }
 
-export function SearchField({ field, text, onSearch, hint = '/', ...input }: Props) {
+export function SearchField({ inputRef, text, onSearch, shortcutHint = '/', ...input }: Props) {
   return (
     <label className={styles.search}>
       <icons.Search />
       <span className="visually-hidden">{pageText.search}</span>
       <input
-        ref={field}
+        ref={inputRef}
         type="search"
         placeholder={pageText.search}
         {...input}
@@ -31,9 +31,9 @@ export function SearchField({ field, text, onSearch, hint = '/', ...input }: Pro
         value={text}
         onChange={({ currentTarget }) => onSearch(currentTarget.value)}
       />
-      {text.trim() === '' && hint !== '' && (
-        <kbd className={page.key} aria-hidden="true">
-          {hint}
+      {text.trim() === '' && shortcutHint !== '' && (
+        <kbd className={pageStyles.key} aria-hidden="true">
+          {shortcutHint}
         </kbd>
       )}
     </label>
@@ -59,9 +59,9 @@ export function HighlightedText({ text, terms }: HighlightProps) {
 }
 
 function MarkedMatches({ text, terms }: HighlightProps) {
-  return splitAtMatches(text, terms).map(({ text, hit }, i) =>
-    hit ? (
-      <mark key={i} className={cards.hit}>
+  return splitAtMatches(text, terms).map(({ text, isMatch }, i) =>
+    isMatch ? (
+      <mark key={i} className={cardStyles.hit}>
         {text}
       </mark>
     ) : (

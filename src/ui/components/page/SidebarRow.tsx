@@ -5,13 +5,13 @@ export function SidebarRow(props: {
   readonly title: string;
   readonly count: ReactNode;
   /** The accessible name. */
-  readonly name: string;
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
+  readonly accessibleName: string;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
 }) {
   return (
     <li>
-      <button type="button" aria-current={props.isChosen} aria-label={props.name} onClick={props.onChoose}>
+      <button type="button" aria-current={props.isSelected} aria-label={props.accessibleName} onClick={props.onSelect}>
         {props.title}
         <span>{props.count}</span>
       </button>

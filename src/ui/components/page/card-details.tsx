@@ -9,7 +9,7 @@ import { pageText } from './text.ts';
 import styles from './card-details.module.css';
 
 /** One term of a description list, with its description. */
-export function Fact({ term, text }: { readonly term: string; readonly text: string }) {
+export function DescriptionItem({ term, text }: { readonly term: string; readonly text: string }) {
   return (
     <>
       <dt>{term}</dt>
@@ -21,20 +21,19 @@ export function Fact({ term, text }: { readonly term: string; readonly text: str
 }
 
 /**
- * A button that copies a link whose fragment is `to`. If the clipboard is unavailable, the link appears in a selected
- * text field instead.
+ * A button that copies a link with the given URL fragment. If the clipboard is unavailable, the link appears in a
+ * selected text field instead.
  */
-export function CopyLink({ to, name }: { readonly to: string; readonly name: string }) {
+export function CopyLink({ fragment, accessibleName }: { readonly fragment: string; readonly accessibleName: string }) {
   const field = useRef<HTMLInputElement>(null);
-  // The status is `yes` after a successful copy, and `refused` if the browser blocked it.
-  const { copied: copyStatus, copy } = useCopy(field);
-  const link = `${actions.getShareBaseUrl()}#${to}`;
-  const copyFailed = copyStatus === 'refused';
+  const { copyStatus, copy } = useCopy(field);
+  const link = `${actions.getShareBaseUrl()}#${fragment}`;
+  const copyFailed = copyStatus === 'blocked';
   return (
     <>
       <Button onClick={() => void copy(link)}>{pageText.copyLink}</Button>
       <p role="status" className={styles.status}>
-        {copyStatus === 'yes' && pageText.copied}
+        {copyStatus === 'copied' && pageText.copied}
         {copyFailed && pageText.copyManually(isMac())}
       </p>
       <input
@@ -43,7 +42,7 @@ export function CopyLink({ to, name }: { readonly to: string; readonly name: str
         tabIndex={copyFailed ? 0 : -1}
         readOnly
         value={link}
-        aria-label={name}
+        aria-label={accessibleName}
         aria-hidden={!copyFailed}
       />
     </>
@@ -51,17 +50,23 @@ export function CopyLink({ to, name }: { readonly to: string; readonly name: str
 }
 
 /**
- * A collapsible note for teachers. The user's choice to expand or collapse it carries over to other notes. `shown` sets
- * whether it is expanded by default, so pass false if the note gives away answers.
+ * A collapsible note for teachers. The user's choice to expand or collapse it carries over to other notes. A note that
+ * gives away answers should not be open by default.
  */
-export function TeacherNote({ text, shown = true }: { readonly text: string; readonly shown?: boolean }) {
+export function TeacherNote({
+  text,
+  isOpenByDefault = true,
+}: {
+  readonly text: string;
+  readonly isOpenByDefault?: boolean;
+}) {
   return (
     <details
       className={styles.note}
-      open={shown ? readPreference('teachersNote') !== 'folded' : readPreference('teachersNote') === 'open'}
+      open={isOpenByDefault ? readPreference('teachersNote') !== 'folded' : readPreference('teachersNote') === 'open'}
       onToggle={(event) => savePreference('teachersNote', event.currentTarget.open ? 'open' : 'folded')}
     >
-      <summary>{pageText.teacher}</summary>
+      <summary>{pageText.teacherNoteTitle}</summary>
       <p>
         <SubscriptText text={text} />
       </p>

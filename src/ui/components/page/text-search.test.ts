@@ -10,12 +10,14 @@ import {
 
 test('splits text at matches regardless of case, without losing characters', () => {
   const pieces = splitAtMatches('A majority, a Majority.', searchTermsOf('majority'));
-  expect(pieces.map(({ text, hit }) => (hit ? `[${text}]` : text)).join('')).toBe('A [majority], a [Majority].');
+  expect(pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')).toBe(
+    'A [majority], a [Majority].',
+  );
 });
 
 test('treats regular expression characters literally', () => {
   const pieces = splitAtMatches('enough (or so).', searchTermsOf('(or .'));
-  expect(pieces.filter(({ hit }) => hit).map(({ text }) => text)).toEqual(['(or', '.']);
+  expect(pieces.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(['(or', '.']);
 });
 
 describe('matching search terms', () => {

@@ -13,12 +13,12 @@ export function containsAllTerms(texts: readonly string[], terms: readonly strin
 export function splitAtMatches(
   text: string,
   terms: readonly string[],
-): readonly { readonly text: string; readonly hit: boolean }[] {
-  if (terms.length === 0) return [{ text, hit: false }];
+): readonly { readonly text: string; readonly isMatch: boolean }[] {
+  if (terms.length === 0) return [{ text, isMatch: false }];
   // Splitting at a capturing group puts the matches at the odd positions.
   return text
     .split(new RegExp(`(${terms.map(patternOf).join('|')})`, 'gu'))
-    .map((piece, i) => ({ text: piece, hit: i % 2 === 1 }))
+    .map((piece, i) => ({ text: piece, isMatch: i % 2 === 1 }))
     .filter((piece) => piece.text !== '');
 }
 

@@ -6,27 +6,27 @@ import { questionText } from './text.ts';
 import styles from './AnswerVerdict.module.css';
 
 interface Props {
-  readonly right: boolean;
+  readonly isCorrect: boolean;
   readonly label: string;
   /** Whether the label is bold. */
-  readonly strong?: boolean;
+  readonly hasBoldLabel?: boolean;
   readonly text: string;
 }
 
 /** A check mark or a cross, followed by a labeled answer such as "Your answer: S3". */
-export function AnswerVerdict({ right: isCorrect, label, strong = false, text }: Props) {
+export function AnswerVerdict({ isCorrect, label, hasBoldLabel = false, text }: Props) {
   return (
     <p className={styles.verdict} data-look={isCorrect ? 'right' : 'wrong'}>
-      <TickOrCross right={isCorrect} />
+      <TickOrCross isCorrect={isCorrect} />
       <span>
-        {strong ? <b>{label}:</b> : `${label}:`} <Prose text={text} plain />
+        {hasBoldLabel ? <b>{label}:</b> : `${label}:`} <Prose text={text} isInsideControl />
       </span>
     </p>
   );
 }
 
 /** The misconception behind a wrong answer, and its correction. */
-export function MisconceptionNote({ wrong: feedback }: { readonly wrong: WrongAnswerFeedback }) {
+export function MisconceptionNote({ feedback }: { readonly feedback: WrongAnswerFeedback }) {
   return (
     <div className={styles.mistake}>
       {feedback.misconception !== '' && (

@@ -7,25 +7,25 @@ import styles from './OptionCards.module.css';
 interface Props {
   readonly options: readonly AnswerOption[];
   /** The index of the chosen option, or -1 if there is none yet. */
-  readonly chosen: number;
+  readonly chosenIndex: number;
   /** Whether to label the options with letters, as a presentation does. The keyboard shortcuts are still numbers. */
-  readonly lettered?: boolean;
+  readonly usesLetters?: boolean;
   readonly onChoose: (option: number) => void;
 }
 
 /** Numbered options as radio buttons. Each number is also the option's keyboard shortcut. */
-export function OptionCards({ options, chosen, lettered = false, onChoose }: Props) {
+export function OptionCards({ options, chosenIndex, usesLetters = false, onChoose }: Props) {
   const name = useId();
   return (
     <fieldset className={styles.options}>
       <legend className="visually-hidden">{questionText.options}</legend>
       {options.map((option, i) => (
-        <label key={i} className={styles.option} data-chosen={i === chosen || undefined}>
-          <input type="radio" name={name} checked={i === chosen} onChange={() => onChoose(i)} />
-          <NumberedOption number={lettered ? questionText.letter(i) : i + 1} {...option} />
-          {i === chosen && (
+        <label key={i} className={styles.option} data-chosen={i === chosenIndex || undefined}>
+          <input type="radio" name={name} checked={i === chosenIndex} onChange={() => onChoose(i)} />
+          <NumberedOption number={usesLetters ? questionText.optionLetter(i) : i + 1} {...option} />
+          {i === chosenIndex && (
             <span className={styles.pick} aria-hidden="true">
-              {questionText.yourPick}
+              {questionText.yourAnswer}
             </span>
           )}
         </label>
@@ -35,7 +35,7 @@ export function OptionCards({ options, chosen, lettered = false, onChoose }: Pro
 }
 
 /** Options for a question about what the student just saw. A click submits the answer immediately. */
-export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'lettered'>) {
+export function OptionButtons({ options, onChoose }: Omit<Props, 'chosenIndex' | 'usesLetters'>) {
   return (
     <ul className={styles.options} aria-label={questionText.options}>
       {options.map(({ text }, i) => (
@@ -57,11 +57,11 @@ function NumberedOption({ number, text, detail }: AnswerOption & { readonly numb
       </span>
       <span className={styles.text}>
         <b>
-          <Prose text={text} plain />
+          <Prose text={text} isInsideControl />
         </b>
         {detail && (
           <small>
-            <Prose text={detail} plain />
+            <Prose text={detail} isInsideControl />
           </small>
         )}
       </span>

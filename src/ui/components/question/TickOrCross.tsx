@@ -1,5 +1,5 @@
 /** A check mark or a cross. Pass `label` if there is no text next to the icon. */
-export function TickOrCross({ right: isCorrect, label }: { readonly right: boolean; readonly label?: string }) {
+export function TickOrCross({ isCorrect, label }: { readonly isCorrect: boolean; readonly label?: string }) {
   const ariaAttributes = label === undefined ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label };
   return (
     <svg width="18" height="18" viewBox="0 0 18 18" {...ariaAttributes}>

@@ -62,9 +62,8 @@ test('distinguishes options with the same first line by their second line', () =
   const question = {
     text: '',
     prompt: { kind: 'choice', answers },
-    // `until` is where the run reveals the answer, and `observation` is an optional "What did you see?" question.
-    until: 'x',
-    observation: null,
+    decidingMarker: 'x',
+    observationQuestion: null,
     because: '',
   } as const;
   expect(correctAnswerText(question.prompt)).toBe('No. It sends its snapshot instead.');
@@ -74,9 +73,9 @@ test('distinguishes options with the same first line by their second line', () =
 test('formats number and server answers as text', () => {
   const question = {
     text: '',
-    prompt: { kind: 'number', right: 3, unit: 'servers', otherwise: { misconception: '', because: '' } },
-    until: 'x',
-    observation: null,
+    prompt: { kind: 'number', correctAnswer: 3, unit: 'servers', defaultFeedback: { misconception: '', because: '' } },
+    decidingMarker: 'x',
+    observationQuestion: null,
     because: '',
   } as const;
   expect(answerText({ kind: 'number', number: 2 }, question)).toBe('2 servers');

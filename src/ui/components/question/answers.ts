@@ -2,7 +2,7 @@
  * Pure functions that parse and format lesson answers, and find the items on the screen that can be chosen as an
  * answer.
  */
-import { chosenText } from '../../../content/lessons/poll-choices.ts';
+import { chosenOptionText } from '../../../content/lessons/poll-choices.ts';
 import { correctOptions, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
@@ -63,11 +63,11 @@ export function selectableMessages(messages: readonly MessageInFlight[]): readon
 export const MAX_ANSWER_LOG_LENGTH = 12;
 
 /**
- * Parses a typed log such as "1 1 4" into terms, ignoring other characters. With `oneDigit`, "114" gives the same
- * result.
+ * Parses a typed log such as "1 1 4" into terms, ignoring other characters. With single-digit terms, "114" gives the
+ * same result.
  */
-export function parseLogAnswer(text: string, oneDigit: boolean): readonly number[] {
-  const numbers = text.match(oneDigit ? /\d/g : /\d+/g) ?? [];
+export function parseLogAnswer(text: string, hasSingleDigitTerms: boolean): readonly number[] {
+  const numbers = text.match(hasSingleDigitTerms ? /\d/g : /\d+/g) ?? [];
   return numbers.slice(0, MAX_ANSWER_LOG_LENGTH).map(Number);
 }
 
@@ -78,29 +78,29 @@ export const termsOfLogAnswer = (log: string): readonly number[] => log.trim().s
  * has more than one.
  */
 export function allowsSeveralServers({
-  right: correctServers,
-  wrong: anticipatedMistakes = [],
+  correctAnswer: correctServers,
+  wrongAnswerFeedback: anticipatedMistakes = [],
 }: Extract<AnswerPrompt, { kind: 'server' }>): boolean {
   return correctServers.length > 1 || anticipatedMistakes.some(({ answer }) => [answer].flat().length > 1);
 }
 
-/** Toggles a server in the draft answer. Unless `several` is set, the server replaces the previous choice. */
+/** Toggles a server in the draft answer. Unless `allowsSeveral` is set, the server replaces the previous choice. */
 export function toggleServerInAnswer(
   draft: LessonAnswer | null,
   server: number,
-  several: boolean,
+  allowsSeveral: boolean,
 ): LessonAnswer | null {
   const previousServers = draft?.kind === 'server' ? draft.servers : [];
   const servers = previousServers.includes(server)
     ? previousServers.filter((id) => id !== server)
-    : [...(several ? previousServers : []), server].sort((a, b) => a - b);
+    : [...(allowsSeveral ? previousServers : []), server].sort((a, b) => a - b);
   return servers.length === 0 ? null : { kind: 'server', servers };
 }
 
 export function answerText(answer: LessonAnswer, { prompt }: LessonQuestion): string {
   switch (answer.kind) {
     case 'choice':
-      return chosenText(prompt, answer.option);
+      return chosenOptionText(prompt, answer.option);
     case 'server':
       return questionText.servers(answer.servers);
     case 'message':
@@ -111,8 +111,8 @@ export function answerText(answer: LessonAnswer, { prompt }: LessonQuestion): st
       return answer.log;
     case 'number':
       return questionText.amount(answer.number, prompt.kind === 'number' ? prompt.unit : '');
-    case 'hands':
-      return questionText.hands(answer.hands.reduce((sum, n) => sum + n, 0));
+    case 'classPoll':
+      return questionText.voteCount(answer.voteCounts.reduce((sum, n) => sum + n, 0));
   }
 }
 
@@ -121,15 +121,15 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
     case 'choice':
       return questionText.oneOf(correctOptions(prompt).map(optionText));
     case 'server':
-      return questionText.servers(prompt.right);
+      return questionText.servers(prompt.correctAnswer);
     case 'message':
-      return questionText.oneOf(prompt.right.map(questionText.message));
+      return questionText.oneOf(prompt.correctAnswer.map(questionText.message));
     case 'entry':
-      return questionText.oneOf(prompt.right.map(({ server, index }) => questionText.entry(server, index)));
+      return questionText.oneOf(prompt.correctAnswer.map(({ server, index }) => questionText.entry(server, index)));
     case 'log':
-      return prompt.right;
+      return prompt.correctAnswer;
     case 'number':
-      return questionText.amount(prompt.right, prompt.unit);
+      return questionText.amount(prompt.correctAnswer, prompt.unit);
   }
 }
 

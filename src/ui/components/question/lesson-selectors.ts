@@ -1,4 +1,5 @@
 /** Selectors for the open lesson. Each returns the same object for as long as the selected data is unchanged. */
+import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { LessonStep, LessonHighlight } from '../../../content/lessons/types.ts';
 import type { OpenLesson, State } from '../../store/index.ts';
 
@@ -8,26 +9,31 @@ export const selectLessonPhase = (state: State) => state.lesson?.position.phase 
 export const currentLessonStep = ({ lesson, position }: OpenLesson): LessonStep => lesson.steps[position.step]!;
 
 /** Returns the view that the current step asks for. A step that names no view keeps the previous step's view. */
-export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<LessonStep['shows']> {
-  return lesson.steps.slice(0, position.step + 1).findLast(({ shows }) => shows !== undefined)?.shows ?? 'timeline';
+export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<LessonStep['view']> {
+  return lesson.steps.slice(0, position.step + 1).findLast(({ view }) => view !== undefined)?.view ?? 'timeline';
 }
 
 /**
  * The phases between asking a question and explaining its answer. Views hide verdicts during these phases, and while
  * the run advances to a question.
  */
-const QUESTION_PHASES: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
+const QUESTION_PHASES: ReadonlySet<LessonPhase> = new Set(['asking', 'watching', 'observing', 'replaying']);
 export const selectShowsVerdicts = ({ lesson }: State): boolean =>
-  // In the `going` phase, the run is still advancing to the step.
-  lesson?.position.phase === 'going'
+  lesson?.position.phase === 'movingToStep'
     ? currentLessonStep(lesson).question === undefined
-    : !QUESTION_PHASES.has(lesson?.position.phase ?? '');
+    : !lesson || !QUESTION_PHASES.has(lesson.position.phase);
 
 /**
  * The phases that show a step's highlights. While the run is advancing to the step, the highlighted items may not exist
  * yet.
  */
-const HIGHLIGHT_PHASES: ReadonlySet<string> = new Set(['reading', 'doing', 'asking', 'observing', 'explaining']);
+const HIGHLIGHT_PHASES: ReadonlySet<LessonPhase> = new Set([
+  'reading',
+  'doingTask',
+  'asking',
+  'observing',
+  'explaining',
+]);
 const NO_HIGHLIGHTS: readonly LessonHighlight[] = [];
 
 export function selectHighlights({ lesson }: State): readonly LessonHighlight[] {
@@ -37,14 +43,15 @@ export function selectHighlights({ lesson }: State): readonly LessonHighlight[] 
 }
 
 /** Selects the draft answer, or the submitted answer if there is no draft. Views mark it until the step ends. */
-export const selectPickedAnswer = ({ lesson }: State) => (lesson ? (lesson.draft ?? lesson.position.answer) : null);
+export const selectPickedAnswer = ({ lesson }: State) =>
+  lesson ? (lesson.answerDraft ?? lesson.position.answer) : null;
 
 /**
  * Creates a selector for the highlighted and chosen entries in one server's log, such as "pick 2,hi 3" (entry 2 is
  * chosen and entry 3 is highlighted). The result is a string, so that a row renders again only when its own marks
  * change.
  */
-export const markedEntries = (server: number) => (state: State) => {
+export const createEntryMarksSelector = (server: number) => (state: State) => {
   if (state.lesson === null) return '';
   const answer = selectPickedAnswer(state);
   const answerMark = answer?.kind === 'entry' && answer.server === server ? `pick ${answer.index}` : '';

@@ -22,10 +22,10 @@ const MESSAGES: Readonly<Record<AnswerMessageRef['type'], string>> = {
 
 export const questionText = {
   options: 'Answers',
-  letter: (option: number) => String.fromCharCode(65 + option),
-  yourPick: 'Your answer',
-  right: 'Correct',
-  wrong: 'Not quite',
+  optionLetter: (option: number) => String.fromCharCode(65 + option),
+  yourAnswer: 'Your answer',
+  correct: 'Correct',
+  incorrect: 'Not quite',
   misconception: 'Common misconception:',
   inFact: 'In fact:',
 
@@ -39,9 +39,9 @@ export const questionText = {
   entry: (id: number, index: number) => `entry ${index} on S${id}`,
   oneOf: (items: readonly string[]) => formatList(items, 'or'),
   amount: (n: number, unit: string) => pluralize(n, unit.replace(/s$/, ''), unit).trim(),
-  hands: (n: number) => pluralize(n, 'vote', 'votes'),
+  voteCount: (n: number) => pluralize(n, 'vote', 'votes'),
 
-  handsFor: (option: string) => `Votes for ${option}`,
-  less: (option: string) => `Remove a vote for ${option}`,
-  more: (option: string) => `Add a vote for ${option}`,
+  votesFor: (option: string) => `Votes for ${option}`,
+  removeVote: (option: string) => `Remove a vote for ${option}`,
+  addVote: (option: string) => `Add a vote for ${option}`,
 } as const;

@@ -1,5 +1,5 @@
 import { actions, type Syllabus } from '../../store/index.ts';
-import { useLoaded } from '../page/OverlayPage.tsx';
+import { useAsyncResult } from '../page/OverlayPage.tsx';
 
 /** Returns the syllabus, or undefined if it is still loading or failed to load. */
-export const useSyllabus = (): Syllabus | undefined => useLoaded(actions.fetchSyllabus)[0] ?? undefined;
+export const useSyllabus = (): Syllabus | undefined => useAsyncResult(actions.fetchSyllabus)[0] ?? undefined;

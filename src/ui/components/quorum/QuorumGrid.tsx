@@ -8,13 +8,13 @@ export interface QuorumGridRow {
   readonly name: ReactNode;
   readonly note: string;
   readonly members: readonly number[];
-  readonly agreed: readonly number[];
-  /** The count at the end of the row. `verdict` says what the count means. */
-  readonly count: string;
-  readonly verdict: string;
+  readonly agreedServers: readonly number[];
+  /** The count at the end of the row, and a caption that says what it means. */
+  readonly countText: string;
+  readonly countCaption: string;
   readonly tone?: 'safe' | 'danger';
   /** A description of the row for screen readers. */
-  readonly sentence: string;
+  readonly accessibleDescription: string;
   /** The term whose color fills the boxes of the servers that agreed. */
   readonly term: number;
   /** If this is set, the row's name is a button that opens the row's details. */
@@ -29,7 +29,7 @@ interface Props {
    * A footer row for the overlap of the groups. It has no members of its own, and shows a dash for each server that
    * didn't agree in every group.
    */
-  readonly foot?: QuorumGridRow;
+  readonly overlapRow?: QuorumGridRow;
 }
 
 /** With more servers than this, the grid shows only counts. */
@@ -39,7 +39,7 @@ const MAX_COLUMNS = 9;
  * Shows which servers must agree and which have agreed. It has a column for each server, and a row for each group that
  * needs its own majority.
  */
-export function QuorumGrid({ label, rows, foot: footerRow }: Props) {
+export function QuorumGrid({ label, rows, overlapRow: footerRow }: Props) {
   const columns = useMemo(() => columnsOf(rows), [rows]);
   return (
     <div className={styles.grid}>
@@ -60,7 +60,7 @@ export function QuorumGrid({ label, rows, foot: footerRow }: Props) {
         {rows.map((row, i) => (
           <Row key={i} columns={columns} {...row} />
         ))}
-        {footerRow && <Row columns={columns} {...footerRow} isFoot />}
+        {footerRow && <Row columns={columns} {...footerRow} isOverlapRow />}
       </ul>
     </div>
   );
@@ -73,21 +73,39 @@ function columnsOf(rows: readonly QuorumGridRow[]): readonly number[] {
 
 interface RowProps extends QuorumGridRow {
   readonly columns: readonly number[];
-  readonly isFoot?: boolean;
+  readonly isOverlapRow?: boolean;
 }
 
-function Row({ columns, isFoot = false, ...row }: RowProps) {
-  const { name, note, members, agreed, count, verdict, tone, sentence, term, onOpen, isOpen } = row;
+function Row({ columns, isOverlapRow = false, ...row }: RowProps) {
+  const {
+    name,
+    note,
+    members,
+    agreedServers,
+    countText,
+    countCaption,
+    tone,
+    accessibleDescription,
+    term,
+    onOpen,
+    isOpen,
+  } = row;
   const [firstMember, lastMember] = [members[0] ?? 0, members.at(-1) ?? 0];
   return (
-    <li className={styles.row} data-foot={isFoot || undefined} data-term={termColorSlot(term)}>
+    <li className={styles.row} data-foot={isOverlapRow || undefined} data-term={termColorSlot(term)}>
       {onOpen ? (
-        <button type="button" className={styles.name} aria-label={sentence} aria-pressed={isOpen} onClick={onOpen}>
+        <button
+          type="button"
+          className={styles.name}
+          aria-label={accessibleDescription}
+          aria-pressed={isOpen}
+          onClick={onOpen}
+        >
           <Name name={name} note={note} />
         </button>
       ) : (
         <span className={styles.name}>
-          <span className="visually-hidden">{sentence}</span>
+          <span className="visually-hidden">{accessibleDescription}</span>
           <Name name={name} note={note} />
         </span>
       )}
@@ -99,12 +117,16 @@ function Row({ columns, isFoot = false, ...row }: RowProps) {
             data-before={(firstMember < id && id <= lastMember) || undefined}
             data-after={(firstMember <= id && id < lastMember) || undefined}
           >
-            {members.includes(id) || agreed.includes(id) ? <Box agreed={agreed.includes(id)} /> : <i />}
+            {members.includes(id) || agreedServers.includes(id) ? (
+              <Box hasAgreed={agreedServers.includes(id)} />
+            ) : (
+              <i />
+            )}
           </span>
         ))}
         <span className={styles.end} data-tone={tone}>
-          <b>{count}</b>
-          <small>{verdict}</small>
+          <b>{countText}</b>
+          <small>{countCaption}</small>
         </span>
       </span>
     </li>
@@ -120,9 +142,9 @@ const Name = ({ name, note }: Pick<QuorumGridRow, 'name' | 'note'>) => (
   </span>
 );
 
-const Box = ({ agreed }: { readonly agreed: boolean }) => (
-  <svg viewBox="0 0 24 24" data-agreed={agreed}>
+const Box = ({ hasAgreed }: { readonly hasAgreed: boolean }) => (
+  <svg viewBox="0 0 24 24" data-agreed={hasAgreed}>
     <rect x="1" y="1" width="22" height="22" rx="3" />
-    {agreed && <path d="M6 12.5l4.2 4.7l7.8-9.6" />}
+    {hasAgreed && <path d="M6 12.5l4.2 4.7l7.8-9.6" />}
   </svg>
 );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scene } from '../../testing/scene.ts';
+import { sampleState } from '../../testing/scene.ts';
 import { configurationName, selectHasMembershipChanged } from './configuration-names.ts';
 
 // During joint consensus, `outgoing` has the voters of C_old.
@@ -7,15 +7,15 @@ const oldEntry = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], l
 const jointEntry = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
 const newEntry = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
 const emptyEntry = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
-/** `configurationByServer` maps each server id (0 is unused) to an index in `known`. `now` is the current configuration. */
+/** `configurationByServer` maps each server id (0 is unused) to an index in `configurationsInUse`. */
 const namesOf = (members: Parameters<typeof configurationName>[0]) =>
   [1, 2, 3, 4, 5].map((id) => configurationName(members, id));
 
 test('uses the names C_old and C_old,new during joint consensus', () => {
   const members = {
-    ...scene.members,
-    now: jointEntry.configuration,
-    known: [oldEntry, jointEntry, emptyEntry],
+    ...sampleState.membership,
+    current: jointEntry.configuration,
+    configurationsInUse: [oldEntry, jointEntry, emptyEntry],
     configurationByServer: [-1, 1, 0, 1, 2, 1],
   };
   expect(namesOf(members)).toEqual(['C_old,new', 'C_old', 'C_old,new', 'none yet', 'C_old,new']);
@@ -23,9 +23,9 @@ test('uses the names C_old and C_old,new during joint consensus', () => {
 
 test('lists the voters again once no member uses C_old,new, even if a removed server still does', () => {
   const members = {
-    ...scene.members,
-    now: newEntry.configuration,
-    known: [jointEntry, newEntry],
+    ...sampleState.membership,
+    current: newEntry.configuration,
+    configurationsInUse: [jointEntry, newEntry],
     configurationByServer: [-1, 0, 1, 1, 1, 0],
   };
   expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual([
@@ -45,7 +45,12 @@ test('lists the voters again once no member uses C_old,new, even if a removed se
 });
 
 test('detects whether the membership has ever changed', () => {
-  expect(selectHasMembershipChanged(scene)).toBe(false);
-  expect(selectHasMembershipChanged({ ...scene, size: 6 }), 'a server has come').toBe(true);
-  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [jointEntry] } })).toBe(true);
+  expect(selectHasMembershipChanged(sampleState)).toBe(false);
+  expect(selectHasMembershipChanged({ ...sampleState, serverCount: 6 }), 'a server has come').toBe(true);
+  expect(
+    selectHasMembershipChanged({
+      ...sampleState,
+      membership: { ...sampleState.membership, configurationsInUse: [jointEntry] },
+    }),
+  ).toBe(true);
 });

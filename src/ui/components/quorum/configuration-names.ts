@@ -6,11 +6,11 @@ import type { State } from '../../store/index.ts';
 
 const configurationLabels = { old: 'C_old', joint: 'C_old,new', new: 'C_new', none: 'none yet' } as const;
 
-type Members = State['members'];
+type Members = State['membership'];
 
 /** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the list of voters. */
 export function configurationName(members: Members, id: number): string {
-  const ownConfiguration = members.known[members.configurationByServer[id] ?? -1]?.configuration;
+  const ownConfiguration = members.configurationsInUse[members.configurationByServer[id] ?? -1]?.configuration;
   if (ownConfiguration === undefined) return '';
   // `outgoing` holds the voters of C_old during joint consensus, and is otherwise empty.
   const { voters, outgoing } = ownConfiguration;
@@ -27,9 +27,9 @@ export function configurationName(members: Members, id: number): string {
  * forever.
  */
 function findJointConfiguration({
-  now: currentConfiguration,
+  current: currentConfiguration,
   configurationByServer,
-  known: knownConfigurations,
+  configurationsInUse: knownConfigurations,
 }: Members): Configuration | undefined {
   return knownConfigurations.find(
     ({ configuration }, position) =>
@@ -41,12 +41,18 @@ function findJointConfiguration({
 }
 
 /** Whether the membership has ever changed. Until it has, views don't mention configurations. */
-export function selectHasMembershipChanged({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
+export function selectHasMembershipChanged({
+  run,
+  serverCount,
+  membership,
+}: Pick<State, 'run' | 'serverCount' | 'membership'>): boolean {
   if (run === null) return false;
   const { servers } = run.options;
   const initialConfigurationText = configurationText({ voters: range(1, servers + 1), outgoing: [], learners: [] });
   return (
-    size !== servers ||
-    members.known.some(({ configuration }) => configurationText(configuration) !== initialConfigurationText)
+    serverCount !== servers ||
+    membership.configurationsInUse.some(
+      ({ configuration }) => configurationText(configuration) !== initialConfigurationText,
+    )
   );
 }

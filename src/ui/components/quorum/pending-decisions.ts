@@ -9,11 +9,11 @@ import type { ServerState, State } from '../../store/index.ts';
 /** A decision that is still open, and therefore has no deciding event. */
 export type PendingDecision = Omit<QuorumDecision, 'event'>;
 
-type Situation = Pick<State, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
+type QuorumState = Pick<State, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
 /** Returns a candidate's election, with the servers that have granted their votes (EL-3) or pre-votes (PV-4). */
 export const pendingElection = (
-  state: Pick<State, 'members' | 'size'>,
+  state: Pick<State, 'membership' | 'serverCount'>,
   { id, currentTerm, votes }: ServerState,
 ): PendingDecision => ({
   kind: 'election',
@@ -22,14 +22,14 @@ export const pendingElection = (
   index: 0,
   configuration: configurationKnownTo(state, id).configuration,
   // `votes` is indexed by server id: 0 for no reply, 1 for granted, 2 for denied.
-  agreed: votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])),
+  agreeingServers: votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])),
 });
 
 /**
  * Returns the commit of an entry, with the servers that store the entry according to the leader's matchIndex (CM-1).
  */
 export const pendingCommit = (
-  state: Pick<State, 'members' | 'size'>,
+  state: Pick<State, 'membership' | 'serverCount'>,
   { id, currentTerm, matchIndex }: ServerState,
   index: number,
 ): PendingDecision => ({
@@ -38,20 +38,23 @@ export const pendingCommit = (
   term: currentTerm,
   index,
   configuration: configurationKnownTo(state, id).configuration,
-  agreed: matchIndex.flatMap((match, server) => (server > 0 && match >= index ? [server] : [])),
+  agreeingServers: matchIndex.flatMap((match, server) => (server > 0 && match >= index ? [server] : [])),
 });
 
 /** Returns the next entry that the leader can commit, which may not have been written yet. */
-export function nextPendingCommit(state: Situation, leader: ServerState): PendingDecision {
+export function nextPendingCommit(state: QuorumState, leader: ServerState): PendingDecision {
   const progress = leaderCommitProgress(state, leader);
-  // Without a `next` entry, the leader needs a new one, unless its newest entries are outside the known part of the
-  // log.
-  const index = 'next' in progress ? progress.next.index : leader.lastIndex + (progress.needs === 'unknown' ? 0 : 1);
+  // With no entry left to commit, the leader needs a new one, unless its newest entries are outside the known part of
+  // the log.
+  const index =
+    'nextToCommit' in progress
+      ? progress.nextToCommit.index
+      : leader.lastIndex + (progress.needs === 'unknown' ? 0 : 1);
   return pendingCommit(state, leader, index);
 }
 
 /** Returns the pending decision of the leader or candidate with the highest term, or null if there is neither. */
-export function nextDecision(state: Situation): PendingDecision | null {
+export function nextDecision(state: QuorumState): PendingDecision | null {
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   const candidates = state.servers.filter((server) => server?.status === 'up' && server.role === 'candidate');
   const [proposer] = [...(leader ? [leader] : []), ...candidates].sort((a, b) => b.currentTerm - a.currentTerm);

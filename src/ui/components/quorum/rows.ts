@@ -5,8 +5,8 @@ import type { QuorumGridRow } from './QuorumGrid.tsx';
 
 const quorumRowText = {
   groups: { all: 'Voters', old: 'C_old', new: 'C_new' },
-  of: (agreed: number, members: number) => `${agreed} of ${members}`,
-  agreed: 'majority',
+  agreedCount: (agreed: number, members: number) => `${agreed} of ${members}`,
+  hasMajority: 'majority',
   needs: (quorumSize: number) => `needs ${quorumSize}`,
 } as const;
 
@@ -20,16 +20,16 @@ export const quorumGridRows = (
 ): readonly QuorumGridRow[] => quorumRows(configuration, agreed).map((row) => ({ ...rowOf(row), term }));
 
 function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
-  const { group, members, agreed, needed: quorumSize } = row;
-  const hasQuorum = agreed.length >= quorumSize;
+  const { group, members, agreeingServers, quorumSize } = row;
+  const hasQuorum = agreeingServers.length >= quorumSize;
   return {
     name: quorumRowText.groups[group],
     note: serversText(members),
     members,
-    agreed,
-    count: quorumRowText.of(agreed.length, members.length),
-    verdict: hasQuorum ? quorumRowText.agreed : quorumRowText.needs(quorumSize),
+    agreedServers: agreeingServers,
+    countText: quorumRowText.agreedCount(agreeingServers.length, members.length),
+    countCaption: hasQuorum ? quorumRowText.hasMajority : quorumRowText.needs(quorumSize),
     ...(hasQuorum && { tone: 'safe' }),
-    sentence: quorumSentence(row),
+    accessibleDescription: quorumSentence(row),
   };
 }

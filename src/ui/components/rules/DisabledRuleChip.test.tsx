@@ -5,12 +5,11 @@ import { DisabledRuleChip } from './DisabledRuleChip.tsx';
 
 test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
-  // `unsafe` lists the rules that are turned off, each named after the resulting bug.
-  renderView(<DisabledRuleChip />, { unsafe: ['commitsByCount'] });
+  renderView(<DisabledRuleChip />, { disabledRules: ['commitsByCount'] });
   expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
     'Open this rule in the Rules tab',
   );
-  renderView(<DisabledRuleChip />, { unsafe: ['forgetsVote', 'commitsByCount'] });
+  renderView(<DisabledRuleChip />, { disabledRules: ['forgetsVote', 'commitsByCount'] });
   expect(screen.getByRole('button')).toHaveAccessibleName(
     '2 rules off: requirement to persist the vote, current-term commit rule',
   );

@@ -1,11 +1,11 @@
-import { brokenRulesSummary, ruleBrokenBy } from '../../../narration/rules/broken-rules.ts';
+import { disabledRulesSummary, catalogRuleOf } from '../../../narration/rules/disabled-rules.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './rules.module.css';
 
-/** A chip that is shown while any rule is turned off. A click opens the first such rule. */
+/** A chip that is shown while any rule is disabled. A click opens the first such rule. */
 export function DisabledRuleChip() {
-  const disabledRules = useStore((state) => state.unsafe);
+  const disabledRules = useStore((state) => state.disabledRules);
   const [firstDisabledRule] = disabledRules;
   if (firstDisabledRule === undefined) return null;
   return (
@@ -14,13 +14,13 @@ export function DisabledRuleChip() {
       className={styles.chip}
       data-control=""
       title="Open this rule in the Rules tab"
-      onClick={() => actions.openRule(ruleBrokenBy(firstDisabledRule))}
+      onClick={() => actions.openRule(catalogRuleOf(firstDisabledRule))}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
         <circle cx="7" cy="7" r="5.6" />
         <path d="M3 11L11 3" />
       </svg>
-      <SubscriptText text={brokenRulesSummary(disabledRules)} />
+      <SubscriptText text={disabledRulesSummary(disabledRules)} />
     </button>
   );
 }

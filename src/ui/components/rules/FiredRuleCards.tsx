@@ -19,14 +19,13 @@ const labels = {
 export function FiredRuleCards({ row }: { row: EventRow }) {
   const [isExpanded, setExpanded] = useState(false);
   const mainRule = sentenceOf(row).rule;
-  // `fired` lists each rule that was applied in the event, with its outcome (`verdict`).
-  const firings = [...row.fired].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
+  const firings = [...row.firedRules].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
   const hiddenCount = firings.length - 1;
   return (
     <>
       {(isExpanded ? firings : firings.slice(0, 1)).map((firing, i) => (
         <RuleCard key={i} rule={firing.rule} verdict={firing.verdict}>
-          <NarrationText parts={ruleSentence(firing, row)} bullets />
+          <NarrationText parts={ruleSentence(firing, row)} showsTermBullets />
         </RuleCard>
       ))}
       {hiddenCount > 0 && !isExpanded && (
@@ -40,7 +39,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
 
 interface CardProps {
   readonly rule: RuleId;
-  readonly verdict?: EventRow['fired'][number]['verdict'];
+  readonly verdict?: EventRow['firedRules'][number]['verdict'];
   readonly children: ReactNode;
 }
 

@@ -1,6 +1,6 @@
 import { FaultShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
-import { cutCornersPath, cutCornersFootPath } from '../../geometry/logs/cut-corners.ts';
+import { cutCornersPath, cutCornersBottomStripPath } from '../../geometry/logs/cut-corners.ts';
 import {
   CELL_GAP,
   columnLayout,
@@ -10,7 +10,7 @@ import {
 } from '../../geometry/logs/cells.ts';
 import { previewLayout } from '../../geometry/timeline/preview.ts';
 import { textWidth } from '../../geometry/text-width.ts';
-import { formatUpTo } from '../../../narration/core/numbers.ts';
+import { formatEntryRange } from '../../../narration/core/numbers.ts';
 import type { ScenarioPreview } from '../../store/index.ts';
 import { countCoveredColumns, logOfServer, logRowCells, visibleIndexRange } from '../../geometry/logs/table.ts';
 import styles from './Preview.module.css';
@@ -21,17 +21,17 @@ const MAX_CELL_WIDTH = 120;
 
 /** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
-  const { logs, servers, size: serverCount } = preview;
+  const { logs, servers, serverCount } = preview;
   const { left, contentWidth, rowSpacing, firstRowY, fontScale } = previewLayout(serverCount);
-  // The cells show terms only. The layout has the number of `columns` and their spacing (`pitch`).
+  // The cells show terms only.
   const columns = columnLayout(contentWidth, logs.entries, true);
-  const visibleRange = visibleIndexRange(logs, columns.columns);
+  const visibleRange = visibleIndexRange(logs, columns.columnCount);
   const height = Math.min(MAX_CELL_HEIGHT, rowSpacing - 4);
-  const lastDrawnIndex = Math.min(visibleRange.last, logs.longest);
+  const lastDrawnIndex = Math.min(visibleRange.last, logs.longestLogLength);
   const drawnRange = { first: visibleRange.first, last: lastDrawnIndex };
   // Short logs get wider cells, so that half of the preview isn't left empty.
   const columnSpacing = Math.max(
-    columns.pitch,
+    columns.columnPitch,
     Math.min(MAX_CELL_WIDTH, contentWidth / (lastDrawnIndex - visibleRange.first + 1)),
   );
   const box = { y: -height / 2, width: columnSpacing - CELL_GAP, height, rx: 3 };
@@ -39,7 +39,7 @@ export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) 
     <g key={id} transform={`translate(${left} ${firstRowY + i * rowSpacing})`}>
       {snapshotIndex >= visibleRange.first && (
         <Snapshot
-          last={snapshotIndex}
+          lastIncludedIndex={snapshotIndex}
           box={{ ...box, x: 0, width: countCoveredColumns(drawnRange, snapshotIndex) * columnSpacing - CELL_GAP }}
           fontScale={fontScale}
         />
@@ -72,9 +72,9 @@ interface BoxProps {
 }
 
 /** Draws the snapshot at the start of a log as stacked sheets, labeled with the entries that it covers. */
-function Snapshot({ last: lastIncludedIndex, box, fontScale }: BoxProps & { readonly last: number }) {
+function Snapshot({ lastIncludedIndex, box, fontScale }: BoxProps & { readonly lastIncludedIndex: number }) {
   const { x, width } = box;
-  const text = formatUpTo(lastIncludedIndex);
+  const text = formatEntryRange(lastIncludedIndex);
   const labelWidth = textWidth(text, 12.6 * fontScale, true) + 8;
   return (
     <g>
@@ -116,7 +116,7 @@ function Entry({
       )}
       {bottomStripHeight > 0 &&
         (isConfiguration ? (
-          <path className={styles.foot} d={cutCornersFootPath(box, BOTTOM_STRIP_FRACTION)} />
+          <path className={styles.foot} d={cutCornersBottomStripPath(box, BOTTOM_STRIP_FRACTION)} />
         ) : (
           <rect className={styles.foot} {...box} y={y + height - bottomStripHeight} height={bottomStripHeight} rx={1} />
         ))}
@@ -130,7 +130,7 @@ function Entry({
       </text>
       {state === 'removed' && (
         <g transform={`translate(${x + width - 3} ${y + 2}) scale(0.65)`}>
-          <FaultShape kind="stop" unit={8.5} />
+          <FaultShape kind="circledCross" unit={8.5} />
         </g>
       )}
     </g>

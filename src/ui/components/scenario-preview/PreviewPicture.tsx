@@ -1,13 +1,13 @@
 import { range } from 'd3';
 import { memo } from 'react';
 import { TermBulletShape } from '../../kit/glyphs/index.ts';
-import { previewPieces, previewLayout, previewTimeRange } from '../../geometry/timeline/preview.ts';
+import { previewSegments, previewLayout, previewTimeRange } from '../../geometry/timeline/preview.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { pieceAt } from '../../geometry/timeline/role-bars.ts';
+import { segmentAt } from '../../geometry/timeline/role-bars.ts';
 import type { ScenarioPreview } from '../../store/index.ts';
 import { PartitionBands } from '../timeline/shapes.tsx';
 import { TileLines, bulletRadius, TileMarks } from '../timeline/tile-layers.tsx';
-import { tilePieces, type TimelineTile } from '../timeline/tiles.ts';
+import { lifelineSegmentsInTile, type TimelineTile } from '../timeline/tiles.ts';
 import { PreviewLogs } from './PreviewLogs.tsx';
 import styles from './Preview.module.css';
 
@@ -19,10 +19,10 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
   /** Whether to show the logs instead of the timeline. */
   readonly showsLogs: boolean;
   /** The cluster size to assume until the preview is available. */
-  readonly servers: number;
+  readonly defaultServerCount: number;
 }) {
-  const { preview, showsLogs, servers } = props;
-  const serverCount = preview?.size ?? servers;
+  const { preview, showsLogs, defaultServerCount } = props;
+  const serverCount = preview?.serverCount ?? defaultServerCount;
   const { width, height, left, rowSpacing, firstRowY, fontScale } = previewLayout(preview ? serverCount : 5);
   return (
     <svg className={styles.preview} viewBox={`0 0 ${width} ${height}`} data-known={preview !== null} aria-hidden="true">
@@ -53,30 +53,32 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 
 /** Draws the scenario's timeline as a single tile, without an axis or labels. */
 function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
-  const { timeline, end, size: serverCount } = preview;
+  const { timeline, end, serverCount } = preview;
   const { left, contentWidth, rowSpacing, firstRowY } = previewLayout(serverCount);
-  const ids = range(1, serverCount + 1);
+  const serverIds = range(1, serverCount + 1);
   const timeRange = previewTimeRange(timeline, end, contentWidth);
   const { from, to, scale } = timeRange;
   const tile: TimelineTile = { index: 0, from, to, timeline };
-  // A track is one server's lifeline, and its `pieces` are the segments between changes of role, term or status.
-  const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, timeRange) }));
+  const tracks = timeline.tracks.map(({ server, segments }) => ({
+    server,
+    segments: previewSegments(segments, timeRange),
+  }));
   const simplifiedTile: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
-  const tileProps = { scale, x: 0, ids, row: rowSpacing };
+  const tileProps = { scale, x: 0, serverIds, rowHeight: rowSpacing };
   return (
     <g className={styles.timeline} transform={`translate(${left} ${firstRowY - rowSpacing / 2})`}>
       <PartitionBands
-        bands={partitionBandsOf(timeline.partitions, ids, rowSpacing)}
+        bands={partitionBandsOf(timeline.partitions, serverIds, rowSpacing)}
         from={from}
         to={to}
         scale={scale}
-        row={rowSpacing}
+        rowHeight={rowSpacing}
       />
       <TileLines tile={tile} {...tileProps} />
       <TileMarks tile={simplifiedTile} {...tileProps} />
       {from > 0 &&
-        ids.map((id, i) => {
-          const segment = pieceAt(tilePieces(simplifiedTile, id), from);
+        serverIds.map((id, i) => {
+          const segment = segmentAt(lifelineSegmentsInTile(simplifiedTile, id), from);
           if (!segment || segment.status === 'down' || segment.at === from) return null;
           return (
             <TermBulletShape

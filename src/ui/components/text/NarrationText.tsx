@@ -3,13 +3,13 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import type { RichText } from '../../../narration/index.ts';
 import { SubscriptText } from './SubscriptText.tsx';
 
-/** Renders a sentence of the narration. With `bullets`, term numbers are drawn as colored bullets. */
+/** Renders a sentence of the narration. Term numbers can be drawn as colored bullets. */
 export const NarrationText = memo(function NarrationText({
   parts,
-  bullets = false,
+  showsTermBullets = false,
 }: {
   parts: RichText;
-  bullets?: boolean;
+  showsTermBullets?: boolean;
 }) {
   return parts.map((part, i) => (
     <Fragment key={i}>
@@ -17,7 +17,7 @@ export const NarrationText = memo(function NarrationText({
         <SubscriptText text={part} />
       ) : 'server' in part ? (
         `S${part.server}`
-      ) : bullets ? (
+      ) : showsTermBullets ? (
         <TermBullet term={part.term} size={20} label={String(part.term)} />
       ) : (
         part.term

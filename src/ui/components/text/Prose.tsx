@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { rulesByBox } from '../../../narration/index.ts';
+import { ruleGroups } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { actions } from '../../store/index.ts';
 import { openRuleLabel, ruleLabel } from './rule-label.ts';
@@ -10,15 +10,21 @@ import { SubscriptText } from './SubscriptText.tsx';
 /** The accessible name of the panel in which a lesson step shows a rule. */
 export const proseText = { openRule: (id: string): string => `Rule: ${ruleLabel(id as RuleId)}` };
 
-const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));
+const RULES = new Set<string>(ruleGroups().flatMap(({ rules }) => rules.map(({ id }) => id)));
 const isRule = (id: string) => RULES.has(id);
 
-/** Renders lesson text. Set `plain` inside another control, so that rule ids are not rendered as buttons. */
-export const Prose = memo(function Prose({ text, plain = false }: { readonly text: string; readonly plain?: boolean }) {
-  return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
+/** Renders lesson text. Rule ids are buttons, unless the text is inside another control. */
+export const Prose = memo(function Prose({
+  text,
+  isInsideControl = false,
+}: {
+  readonly text: string;
+  readonly isInsideControl?: boolean;
+}) {
+  return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} isInsideControl={isInsideControl} />);
 });
 
-function Piece({ part, plain }: { readonly part: ParsedProse; readonly plain: boolean }) {
+function Piece({ part, isInsideControl }: { readonly part: ParsedProse; readonly isInsideControl: boolean }) {
   if (typeof part === 'string') return <SubscriptText text={part} />;
   switch (part.kind) {
     case 'server':
@@ -28,7 +34,7 @@ function Piece({ part, plain }: { readonly part: ParsedProse; readonly plain: bo
     case 'code':
       return <code className={styles.code}>{part.text}</code>;
     case 'rule':
-      return plain ? (
+      return isInsideControl ? (
         <b className={styles.server}>{part.rule}</b>
       ) : (
         <button

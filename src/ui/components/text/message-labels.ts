@@ -3,7 +3,7 @@ import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { MessageKind } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
 
-const LABELS = STATE_TEXT.names.message;
+const LABELS = STATE_TEXT.nameParts.message;
 
 /** `count` is the number of entries in an AppendEntries RPC. */
 export const messageLabel = (kind: MessageKind, count: number): string =>
@@ -12,7 +12,12 @@ export const messageLabel = (kind: MessageKind, count: number): string =>
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 
 /** A message in flight can also be labeled with its purpose. */
-export function inFlightMessageLabel({ kind, count, asks: requestKind, forRead: isForRead }: MessageInFlight): string {
+export function inFlightMessageLabel({
+  kind,
+  count,
+  requestKind,
+  isAwaitedByRead: isForRead,
+}: MessageInFlight): string {
   if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[requestKind ?? 'write'];
   return isForRead ? 'Heartbeat for a read' : messageLabel(kind, count);
 }

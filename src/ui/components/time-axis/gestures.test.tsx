@@ -14,7 +14,7 @@ describe('useAxisPointer', () => {
 
   function setUp() {
     const calls = { onDragStart: vi.fn(), onDrag: vi.fn(), onPinch: vi.fn(), onTap: vi.fn() };
-    render(<Plot gutter={100} startsDrag={(horizontalDistance) => horizontalDistance >= 5} {...calls} />);
+    render(<Plot gutterWidth={100} startsDrag={(horizontalDistance) => horizontalDistance >= 5} {...calls} />);
     return calls;
   }
   const pointerAt = (clientX: number, pointerId = 1) => ({
@@ -54,8 +54,7 @@ describe('useAxisPointer', () => {
     fireEvent.pointerMove(plot(), pointerAt(300, 2));
     fireEvent.pointerUp(plot(), pointerAt(300, 2));
     fireEvent.pointerUp(plot(), pointerAt(200));
-    // `before` and `after` are the distances between the fingers, and `middle` is the x halfway between them.
-    expect(onPinch.mock.calls).toEqual([[{ before: 40, after: 100, x: 200, middle: 150 }]]);
+    expect(onPinch.mock.calls).toEqual([[{ previousDistance: 40, distance: 100, x: 200, midpointX: 150 }]]);
     expect(onDrag).not.toHaveBeenCalled();
     expect(onTap).not.toHaveBeenCalled();
   });
@@ -87,7 +86,7 @@ describe('useAxisWheel', () => {
   });
 
   const createActions = () => ({
-    gutter: 100,
+    gutterWidth: 100,
     onZoom: vi.fn(),
     onPan: vi.fn(),
     scrollsRows: (_: WheelEvent, x: number) => x < 0,

@@ -25,10 +25,10 @@ export function timeSliderProps({ label, clock, end, positionText }: TimeSlider)
     const action = {
       ArrowRight: actions.step,
       ArrowLeft: actions.stepBack,
-      ArrowUp: () => actions.nudge(step),
-      ArrowDown: () => actions.nudge(-step),
-      PageUp: () => actions.nudge(10 * step),
-      PageDown: () => actions.nudge(-10 * step),
+      ArrowUp: () => actions.seekBy(step),
+      ArrowDown: () => actions.seekBy(-step),
+      PageUp: () => actions.seekBy(10 * step),
+      PageDown: () => actions.seekBy(-10 * step),
       Home: actions.goToStart,
       End: actions.goToEnd,
     }[event.key];

@@ -4,17 +4,17 @@ import { pointerPositionIn } from '../pointer-position.ts';
 
 export interface AxisPinch {
   /** The horizontal distance between the two fingers, before and after the move. */
-  readonly before: number;
-  readonly after: number;
+  readonly previousDistance: number;
+  readonly distance: number;
   /** The x of the finger that moved, and the x halfway between the fingers. */
   readonly x: number;
-  readonly middle: number;
+  readonly midpointX: number;
 }
 
 /** What the gestures do in one view. All positions are in pixels from the left edge of the plot. */
 export interface AxisGestures {
   /** Pixels between the left edge of the element and the plot. */
-  readonly gutter?: number;
+  readonly gutterWidth?: number;
   /** Whether a pointer that has moved this far from where it was pressed starts a drag. */
   readonly startsDrag: (distanceX: number, distanceY: number) => boolean;
   /** A pointer was pressed, including the second finger of a pinch. */
@@ -34,7 +34,7 @@ export function useAxisPointer(gestures: AxisGestures) {
 
   const positionOf = (event: MouseEvent): Point => {
     const { x, y } = pointerPositionIn(event);
-    return { x: x - (gestures.gutter ?? 0), y };
+    return { x: x - (gestures.gutterWidth ?? 0), y };
   };
 
   function onPointerDown(event: PointerEvent): void {
@@ -60,10 +60,10 @@ export function useAxisPointer(gestures: AxisGestures) {
     const otherPointer = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
     if (!otherPointer) return gestures.onDrag(x, previousPosition.x);
     gestures.onPinch({
-      before: Math.abs(previousPosition.x - otherPointer.x),
-      after: Math.abs(x - otherPointer.x),
+      previousDistance: Math.abs(previousPosition.x - otherPointer.x),
+      distance: Math.abs(x - otherPointer.x),
       x,
-      middle: (x + otherPointer.x) / 2,
+      midpointX: (x + otherPointer.x) / 2,
     });
   }
 

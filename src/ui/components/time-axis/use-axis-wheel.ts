@@ -4,7 +4,7 @@ import { pointerPositionIn } from '../pointer-position.ts';
 /** What the wheel does in one view. All positions are in pixels from the left edge of the plot. */
 export interface AxisWheelActions {
   /** Pixels between the left edge of the element and the plot. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
   /** Ctrl with the wheel, which is also what a pinch on a touchpad sends. A positive delta zooms out. */
   readonly onZoom: (delta: number, x: number) => void;
   readonly onPan: (pixels: number) => void;
@@ -18,7 +18,7 @@ export interface AxisWheelActions {
 export function useAxisWheel(element: RefObject<HTMLElement | null>, actions: AxisWheelActions): void {
   const onWheel = useEffectEvent((event: WheelEvent, currentTarget: HTMLElement) => {
     const { clientX, clientY, deltaX, deltaY } = event;
-    const x = pointerPositionIn({ clientX, clientY, currentTarget }).x - actions.gutter;
+    const x = pointerPositionIn({ clientX, clientY, currentTarget }).x - actions.gutterWidth;
     if (event.ctrlKey) actions.onZoom(deltaY, x);
     else if (!actions.scrollsRows(event, x)) actions.onPan(deltaX + deltaY);
     else if (actions.onScrollRows) actions.onScrollRows(deltaY);

@@ -3,23 +3,20 @@ import { live, useStore } from '../../store/index.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
-/**
- * A change to one of these fields moves the drawing while playback is paused. `epoch` changes whenever another run or
- * branch is shown.
- */
-const POSITION_FIELDS = ['clock', 'playing', 'epoch', 'end'] as const;
+/** A change to one of these fields moves the drawing while playback is paused. */
+const POSITION_FIELDS = ['clock', 'playing', 'historyVersion', 'recordedEnd'] as const;
 
 /**
- * Moves elements horizontally with transforms, without rendering. `places` returns the current x of each element, in whole
- * pixels if it contains text. It is called on every frame during playback, and whenever the clock, the run or the timeline's
- * viewport changes. Returns a ref for each element.
+ * Moves elements horizontally with transforms, without rendering. `getPositions` returns the current x of each element,
+ * in whole pixels if it contains text. It is called on every frame during playback, and whenever the clock, the run or
+ * the timeline's viewport changes. Returns a ref for each element.
  */
 export function useTranslateX<Name extends string>(
   names: readonly Name[],
-  places: () => Readonly<Record<Name, number>>,
+  getPositions: () => Readonly<Record<Name, number>>,
 ): Readonly<Record<Name, RefCallback<HTMLElement>>> {
   const [{ refs, follow }] = useState(() => createTranslator(names));
-  useLayoutEffect(() => follow(places), [follow, places]);
+  useLayoutEffect(() => follow(getPositions), [follow, getPositions]);
   useEffect(
     () =>
       useStore.subscribe(
@@ -38,10 +35,10 @@ function createTranslator<Name extends string>(names: readonly Name[]) {
   const refs = Object.fromEntries(names.map((name) => [name, refOf(name)])) as Record<Name, RefCallback<HTMLElement>>;
 
   /** Moves the elements now and on each frame, until the returned function is called. */
-  function follow(places: () => Readonly<Record<Name, number>>): () => void {
+  function startTranslating(getPositions: () => Readonly<Record<Name, number>>): () => void {
     const appliedXByName = new Map<Name, number>();
     const move = () => {
-      const xByName = places();
+      const xByName = getPositions();
       for (const [name, element] of elements) {
         if (appliedXByName.get(name) === xByName[name]) continue;
         appliedXByName.set(name, xByName[name]);
@@ -52,5 +49,5 @@ function createTranslator<Name extends string>(names: readonly Name[]) {
     move();
     return onAnimationFrame(move);
   }
-  return { refs, follow };
+  return { refs, follow: startTranslating };
 }

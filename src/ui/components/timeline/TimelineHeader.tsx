@@ -4,7 +4,7 @@ import { termColorSlot } from '../../kit/term-colors.ts';
 import { horizontalLinesPath } from '../../geometry/paths.ts';
 import {
   findCrowdedMarks,
-  headerSides,
+  chooseLabelSides,
   type HeaderObstacle,
   chooseVisibleMarks,
   headerTextWidth,
@@ -14,7 +14,14 @@ import { actionName, configurationText, serversText } from '../../../narration/i
 import type { Micros } from '../../../sim/state/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
-import { isSnapshot, marksOf, configurationSpansOf, rowPieces, termAt, type TimelineTile } from './tiles.ts';
+import {
+  isSnapshot,
+  headerMarksOf,
+  configurationSpansOf,
+  lifelineSegmentsOf,
+  termAt,
+  type TimelineTile,
+} from './tiles.ts';
 import { findCommand } from '../commands/available-commands.ts';
 import { transferGaps } from './transfer-gaps.ts';
 import { timelineText } from './text.ts';
@@ -25,14 +32,14 @@ interface Props {
   readonly bookmarks: readonly Bookmark[];
   readonly scale: number;
   /** The time at x = 0. */
-  readonly base: number;
+  readonly originTime: number;
   /** The height of the header, in pixels. `rowsHeight` is the height of the rows below it. */
   readonly height: number;
   readonly rowsHeight: number;
   /** Whether to omit the labels, as on a phone. */
   readonly hidesLabels: boolean;
   /** The playhead's flag while playback is paused. Labels must not overlap it. */
-  readonly flag: HeaderObstacle | null;
+  readonly playheadFlag: HeaderObstacle | null;
 }
 
 /** Draws faults and key events above the rows, each with a guide line down through the rows. */
@@ -40,47 +47,47 @@ export const TimelineHeader = memo(function TimelineHeader({
   tiles,
   bookmarks,
   scale,
-  base: originTime,
+  originTime,
   height,
   rowsHeight,
   hidesLabels,
-  flag,
+  playheadFlag,
 }: Props) {
   const marks = useMemo(() => {
     const items = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
-    const allItems = items.map(({ at, label, priority, shape, small: isSmall }, key) => {
+    const allItems = items.map(({ at, label, priority, shape, isSmall }, key) => {
       const text = hidesLabels ? '' : label;
       return {
         key,
         x: (at - originTime) * scale,
         text,
-        width: text === '' ? 0 : headerTextWidth(text),
+        labelWidth: text === '' ? 0 : headerTextWidth(text),
         priority,
         shape,
         small: isSmall,
       };
     });
     const visibleItems = chooseVisibleMarks(allItems);
-    const labelSides = headerSides(visibleItems, flag);
+    const labelSides = chooseLabelSides(visibleItems, playheadFlag);
     const placedItems = visibleItems.map((item) => {
       const side = labelSides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
-      // `labeledFrom` is the time at which the playhead has passed both the mark and its label.
-      return { ...item, side, span, labeledFrom: originTime + Math.max(item.x, span.to) / scale };
+      // The label appears once the playhead has passed both the mark and the label.
+      return { ...item, side, span, labelShownAt: originTime + Math.max(item.x, span.to) / scale };
     });
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
     const isFree = (x: number) =>
       spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
     return placedItems.filter(({ x, small: isSmall }) => !isSmall || isFree(x));
-  }, [tiles, bookmarks, scale, originTime, hidesLabels, flag]);
+  }, [tiles, bookmarks, scale, originTime, hidesLabels, playheadFlag]);
 
   const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
 
   const middleY = height / 2 - 1;
   return (
     <g>
-      <ConfigurationSpans tiles={tiles} base={originTime} scale={scale} y={height - 3} />
-      {marks.map(({ key, shape, small: isSmall, x, text, side, labeledFrom: labelShownAt }) => (
+      <ConfigurationSpans tiles={tiles} originTime={originTime} scale={scale} y={height - 3} />
+      {marks.map(({ key, shape, small: isSmall, x, text, side, labelShownAt }) => (
         <g key={key} transform={`translate(${x} ${middleY})`}>
           {!isSmall && (
             <path className={styles.guide} d={`M0,${height - middleY - 4}V${height - middleY + rowsHeight}`} />
@@ -110,19 +117,19 @@ const SMALL_MARK_RADIUS = 3.5;
  * has passed all of it, so that it is never covered or clipped.
  */
 const selectLabeledUntil =
-  (marks: readonly { readonly labeledFrom: number }[]) =>
+  (marks: readonly { readonly labelShownAt: number }[]) =>
   ({ playing, clock }: State): number =>
     playing
-      ? Math.max(-Infinity, ...marks.map(({ labeledFrom: labelShownAt }) => labelShownAt).filter((at) => at <= clock))
+      ? Math.max(-Infinity, ...marks.map(({ labelShownAt }) => labelShownAt).filter((at) => at <= clock))
       : Infinity;
 
-interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> {
+interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'originTime' | 'height'> {
   readonly until: number;
 }
 
 /** Draws the marks up to the time `until`, without labels. */
 export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
-  const { tiles, scale, base: originTime, height, until } = props;
+  const { tiles, scale, originTime, height, until } = props;
   const marks = useMemo(
     () => [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles)].filter(({ at }) => at <= until),
     [tiles, scale, until],
@@ -141,7 +148,7 @@ interface HeaderItem {
   readonly priority: number;
   readonly shape: ReactNode;
   /** Whether the mark is crowded by others. A small mark has no label and no guide line. */
-  readonly small: boolean;
+  readonly isSmall: boolean;
 }
 
 /**
@@ -149,8 +156,8 @@ interface HeaderItem {
  * drawn small to let faults and elections stand out.
  */
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
-  const marks = marksOf(tiles);
-  const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
+  const marks = headerMarksOf(tiles);
+  const gaps = transferGaps(marks, (server) => lifelineSegmentsOf(tiles, server));
   const crowdedXs = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
@@ -161,9 +168,9 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
       label: isSmall ? '' : (addedServersLabel(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
       priority: isSmall ? 0 : priorityOf(mark),
       shape: (
-        <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={isSmall ? SMALL_MARK_RADIUS : 7} />
+        <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} glyphSize={isSmall ? SMALL_MARK_RADIUS : 7} />
       ),
-      small: isSmall,
+      isSmall,
     };
   });
 }
@@ -175,13 +182,13 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
 function addedServersLabel({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
   if (kind !== 'command' || name !== 'addServer') return undefined;
   const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
-  const addedServers = tracks.filter(({ pieces }) => pieces[0]?.at === at).map(({ server }) => server);
-  return addedServers.length === 0 ? undefined : timelineText.added(serversText(addedServers));
+  const addedServers = tracks.filter(({ segments }) => segments[0]?.at === at).map(({ server }) => server);
+  return addedServers.length === 0 ? undefined : timelineText.serversAdded(serversText(addedServers));
 }
 
 /** Whether the mark is a command that isn't a fault and has no glyph of its own. */
 const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
-  kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
+  kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'command' && !isFault(name, args);
 
 /** Builds a header item for each configuration change. */
 const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
@@ -191,7 +198,7 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
     const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
     // The shape matches a configuration entry in the logs.
     const shape = <path className={styles.configurationMark} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
-    return [{ at, label, priority: 7, shape, small: false }];
+    return [{ at, label, priority: 7, shape, isSmall: false }];
   });
 
 /**
@@ -200,12 +207,12 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
  */
 function ConfigurationSpans({
   tiles,
-  base: originTime,
+  originTime,
   scale,
   y,
 }: {
   tiles: readonly TimelineTile[];
-  base: number;
+  originTime: number;
   scale: number;
   y: number;
 }) {
@@ -228,10 +235,10 @@ const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   label: note,
   priority: 8,
   shape: <path className={styles.bookmark} d="M-4.5,-7h9v13l-4.5,-4.2l-4.5,4.2z" />,
-  small: false,
+  isSmall: false,
 });
 
-function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; unit: number }) {
+function MarkShape({ mark, term, glyphSize }: { mark: TimelineMark; term: number; glyphSize: number }) {
   switch (mark.name === 'timeout' ? 'timeout' : isSnapshot(mark) ? 'snapshot' : mark.kind) {
     case 'timeout':
       return <path data-term={termColorSlot(term)} className={styles.keyed} d={outlinePath('diamond', 5.2)} />;
@@ -247,29 +254,31 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
     case 'client':
       return <MessageShape kind="clientRequest" term={term} unit={5} />;
     case 'violation':
-      return <FaultShape kind="act" unit={8} />;
+      return <FaultShape kind="command" unit={8} />;
     case 'snapshot':
       return <MessageShape kind="snapshot" term={term} unit={5.5} />;
     case 'command':
       return (
         <g className={mark.kind === 'command' && isFault(mark.name, mark.args) ? undefined : styles.userCommand}>
-          <FaultShape kind={glyphOf(mark.name)} unit={unit} />
+          <FaultShape kind={glyphOf(mark.name)} unit={glyphSize} />
         </g>
       );
   }
 }
 
-/** Returns a command's glyph. `act` is the generic one, for commands without their own. */
-const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'act';
+/** Returns a command's glyph, or the generic glyph if it has none of its own. */
+const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'command';
 
-/** Returns the label of a mark. For a leadership transfer, `gap` is how long the cluster had no leader. */
-export function markLabel(mark: TimelineMark, gap?: Micros): string {
+/** Returns the label of a mark. For a leadership transfer, the label includes the time without a leader. */
+export function markLabel(mark: TimelineMark, leaderlessTime?: Micros): string {
   const { kind, name, args, server } = mark;
   switch (kind) {
     case 'timeout':
       return timelineText.timesOut(server);
     case 'leader':
-      return gap === undefined ? timelineText.elected(server) : timelineText.takesOver(server, gap);
+      return leaderlessTime === undefined
+        ? timelineText.elected(server)
+        : timelineText.electedAfterTransfer(server, leaderlessTime);
     case 'violation':
       return timelineText.violation;
     case 'client':

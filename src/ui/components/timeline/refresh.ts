@@ -13,13 +13,13 @@ const WHOLE_RUN_INTERVAL = 700;
 /**
  * Calls `refresh` immediately and after each change, and returns a function that stops it.
  * @param refresh May reject if the worker is gone or the run was replaced. The next change then tries again.
- * @param interval Returns the minimum wall-clock time between two calls, in milliseconds.
- * @param listen Subscribes to changes, and returns the functions that unsubscribe.
+ * @param getInterval Returns the minimum wall-clock time between two calls, in milliseconds.
+ * @param subscribe Subscribes to changes, and returns the functions that unsubscribe.
  */
 export function keepRefreshing(
   refresh: (stopped: () => boolean) => Promise<void>,
-  interval: () => number,
-  listen: (onChange: () => void) => readonly (() => void)[],
+  getInterval: () => number,
+  subscribe: (onChange: () => void) => readonly (() => void)[],
 ): () => void {
   let isStopped = false;
   let isRequestPending = false;
@@ -40,10 +40,10 @@ export function keepRefreshing(
   const schedule = () => {
     if (isRequestPending) isStale = true;
     if (isRequestPending || timer !== 0) return;
-    timer = window.setTimeout(() => void run(), Math.max(0, lastRequestAt + interval() - performance.now()));
+    timer = window.setTimeout(() => void run(), Math.max(0, lastRequestAt + getInterval() - performance.now()));
   };
   schedule();
-  const subscriptions = listen(schedule);
+  const subscriptions = subscribe(schedule);
   return () => {
     isStopped = true;
     window.clearTimeout(timer);
@@ -56,19 +56,20 @@ export function keepRefreshing(
  * `maxMessages`.
  */
 export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
-  // The epoch changes whenever another run or branch is shown.
-  const epoch = useStore((state) => state.epoch);
+  const historyVersion = useStore((state) => state.historyVersion);
   const [timeline, setTimeline] = useState<TimelineData | null>(null);
   useEffect(() => {
     const refresh = async (stopped: () => boolean) => {
-      const { end } = useStore.getState();
-      const reply = await actions.fetchTimeline(0, Math.max(1, end.now), maxMessages);
+      const { recordedEnd } = useStore.getState();
+      const reply = await actions.fetchTimeline(0, Math.max(1, recordedEnd.now), maxMessages);
       if (!stopped() && reply.tracks.length > 0) setTimeline(reply);
     };
-    const listen = (onChange: () => void) => [
-      useStore.subscribe(({ end }, previousState) => end.events !== previousState.end.events && onChange()),
+    const subscribe = (onChange: () => void) => [
+      useStore.subscribe(
+        ({ recordedEnd }, previousState) => recordedEnd.events !== previousState.recordedEnd.events && onChange(),
+      ),
     ];
-    return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL, listen);
-  }, [epoch, maxMessages]);
+    return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL, subscribe);
+  }, [historyVersion, maxMessages]);
   return timeline;
 }

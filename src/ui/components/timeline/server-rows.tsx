@@ -28,23 +28,23 @@ export interface ServerRows {
   readonly hiddenCount: number;
   readonly hiddenAboveCount: number;
   /** The number of rows that stay at the top while the others scroll. */
-  readonly pinned: number;
+  readonly pinnedCount: number;
 }
 
 export function useServerRows(screen: ScreenClass): ServerRows {
-  const serverCount = useStore((state) => state.size);
+  const serverCount = useStore((state) => state.serverCount);
   const pinnedIdList = useStore(selectPinnedIds);
   const firstRow = useStore((state) => state.firstServerRow);
-  const clientCount = useStore((state) => state.verdict.clients);
+  const clientCount = useStore((state) => state.clientVerdict.clientCount);
   const availableHeight = useTimelineHeight();
   return useMemo(() => {
     const layout = rowLayout(serverCount || DEFAULT_SERVER_COUNT, screen, availableHeight, clientCount);
     const pinnedIds = new Set(pinnedIdList.split(' ').filter(Boolean).map(Number));
-    const servers = range(1, serverCount + 1).map((id) => ({ id, pinned: pinnedIds.has(id) }));
+    const servers = range(1, serverCount + 1).map((id) => ({ id, isPinned: pinnedIds.has(id) }));
     const ids = chooseVisibleRows(servers, layout.visibleRowCount, firstRow);
     const hiddenCount = serverCount - ids.length;
     const pinnedRows = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
-    return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinned: pinnedRows };
+    return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinnedCount: pinnedRows };
   }, [serverCount, screen, availableHeight, clientCount, pinnedIdList, firstRow]);
 }
 
@@ -54,53 +54,52 @@ export function scrollRows(rowCount: number, { hiddenCount }: ServerRows): void 
 }
 
 const selectRowHeader = (id: number) => (state: State) => {
-  const { servers, selection, viewAs, network } = state;
+  const { servers, selection, viewAsServer, network } = state;
   const server = servers[id];
   const side = network.sides.findIndex((members) => members.includes(id));
   return {
     role: server?.role ?? 'follower',
     // The membership status, such as 'learner'. It is undefined for a voter.
-    standing: server?.standing,
+    membership: server?.nonVoterStatus,
     status: server?.status ?? 'up',
     term: server?.currentTerm ?? 0,
-    letter: side < 0 ? '' : String.fromCharCode(65 + (side % 26)),
+    partitionSideLetter: side < 0 ? '' : String.fromCharCode(65 + (side % 26)),
     selected: selection.kind === 'server' && selection.server === id,
     /** While the user views the cluster as another server, this server's role is unknown. */
-    isUnknown: viewAs !== 0 && viewAs !== id,
+    isRoleUnknown: viewAsServer !== 0 && viewAsServer !== id,
   };
 };
 
-/** Returns the current state for a server's row header. `letter` identifies the server's side of a partition. */
 export const useRowHeader = (id: number) => useStore(useShallow(selectRowHeader(id)));
 
 /**
- * A row's header, with the server's role and id. Set `letters` to also show its side of a partition that can't be drawn
- * as a hatched band.
+ * A row's header, with the server's role and id. It also shows the server's side of a partition if the partition can't
+ * be drawn as a hatched band.
  */
 export const RowHeader = memo(function RowHeader({
   id,
-  small,
-  letters,
+  isSmall,
+  showsPartitionSide,
 }: {
   id: number;
-  small: boolean;
-  letters: boolean;
+  isSmall: boolean;
+  showsPartitionSide: boolean;
 }) {
-  const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
+  const { role, membership, status, term, partitionSideLetter, selected, isRoleUnknown } = useRowHeader(id);
   return (
     <span
       className={styles.head}
       data-selected={selected || undefined}
-      data-small={small || undefined}
-      data-unknown={isUnknown || undefined}
+      data-small={isSmall || undefined}
+      data-unknown={isRoleUnknown || undefined}
     >
       <span className="visually-hidden">
-        {timelineText.server(id, standing === 'learner' ? standing : role, status, term, letter)}
+        {timelineText.server(id, membership === 'learner' ? membership : role, status, term, partitionSideLetter)}
       </span>
-      <span className={styles.letter} data-shown={letters && letter !== ''} aria-hidden="true">
-        {letter}
+      <span className={styles.letter} data-shown={showsPartitionSide && partitionSideLetter !== ''} aria-hidden="true">
+        {partitionSideLetter}
       </span>
-      <RoleGlyph role={role} standing={standing} status={status} term={term} size={small ? 22 : 30} />
+      <RoleGlyph role={role} membership={membership} status={status} term={term} size={isSmall ? 22 : 30} />
       <span className={styles.id} aria-hidden="true">
         S{id}
       </span>

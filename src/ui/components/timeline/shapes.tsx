@@ -4,10 +4,10 @@ import { FaultShape, MessageShape, TermBulletShape } from '../../kit/glyphs/inde
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { horizontalLinesPath } from '../../geometry/paths.ts';
 import type { Point } from '../../geometry/plane.ts';
-import { bracketPath, bracketText, type FoldedRounds } from '../../geometry/timeline/heartbeat-rounds.ts';
-import { type TimelineBand, bandHeight, bandSpan } from '../../geometry/timeline/partition-bands.ts';
+import { bracketPath, bracketText, type CollapsedHeartbeats } from '../../geometry/timeline/heartbeat-rounds.ts';
+import { type TimelinePartitionBand, bandHeight, bandSpan } from '../../geometry/timeline/partition-bands.ts';
 import type { RoleBar, layOutRow, ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
-import { dropOverlappingSigns, type RowSign, type StrokePath } from '../../geometry/timeline/strokes.ts';
+import { dropOverlappingMarks, type RowMark, type StrokePath } from '../../geometry/timeline/strokes.ts';
 import styles from './shapes.module.css';
 
 /** The thickness of a server's lifeline in each state, in pixels. */
@@ -25,10 +25,10 @@ interface LifelineHeights {
  * dotted line shows a crash.
  */
 export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifelineHeights }) {
-  const { x, width, look, term, role } = bar;
+  const { x, width, barStyle, term, role } = bar;
   const colorSlot = termColorSlot(term);
-  if (look === 'down') return <path className={styles.down} d={horizontalLinesPath(x, width, y)} />;
-  if (look === 'follower')
+  if (barStyle === 'down') return <path className={styles.down} d={horizontalLinesPath(x, width, y)} />;
+  if (barStyle === 'follower')
     return (
       <path
         data-term={colorSlot}
@@ -37,33 +37,30 @@ export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights
         d={horizontalLinesPath(x, width, y)}
       />
     );
-  const kind = look === 'preCandidate' ? 'candidate' : look;
-  const height = look === 'paused' && role === 'leader' ? heights.leader : heights[kind];
+  const kind = barStyle === 'preCandidate' ? 'candidate' : barStyle;
+  const height = barStyle === 'paused' && role === 'leader' ? heights.leader : heights[kind];
   const top = y - height / 2;
   return (
-    <g data-term={colorSlot} className={styles[look]}>
+    <g data-term={colorSlot} className={styles[barStyle]}>
       <rect x={x} y={top} width={width} height={height} />
       <path d={horizontalLinesPath(x, width, top, y + height / 2)} />
     </g>
   );
 }
 
-/**
- * Draws the marks on a server's lifeline: a bullet for each new term, and a sign for each fault. `candidate` is the
- * radius of a candidate's bullet.
- */
+/** Draws the marks on a server's lifeline: a bullet for each new term, and a glyph for each fault. */
 export function RowMarks(props: {
-  row: Pick<ReturnType<typeof layOutRow>, 'bullets' | 'signs'>;
+  row: Pick<ReturnType<typeof layOutRow>, 'termBullets' | 'faultMarks'>;
   x?: number;
   y: number;
   radius: number;
-  candidate: number;
-  unit: number;
+  candidateRadius: number;
+  glyphSize: number;
 }) {
-  const { row, x = 0, y, radius, candidate: candidateRadius, unit: glyphSize } = props;
+  const { row, x = 0, y, radius, candidateRadius, glyphSize } = props;
   return (
     <>
-      {row.bullets.map((bullet, i) => (
+      {row.termBullets.map((bullet, i) => (
         <TermBulletShape
           key={i}
           term={bullet.term}
@@ -72,7 +69,7 @@ export function RowMarks(props: {
           y={y}
         />
       ))}
-      {row.signs.map((sign, i) => (
+      {row.faultMarks.map((sign, i) => (
         <g key={i} transform={`translate(${x + sign.x} ${y})`}>
           <FaultShape kind={sign.kind} unit={glyphSize} />
         </g>
@@ -83,16 +80,16 @@ export function RowMarks(props: {
 
 /** Draws messages with one path per style and term. The caller's style sheet, `classes`, sets the line widths. */
 export function StrokePaths({ paths, classes }: { paths: readonly StrokePath[]; classes: CSSModuleClasses }) {
-  return paths.map(({ key, look, term, lines, dots }) => (
-    <g key={key} data-term={termColorSlot(term)} data-look={look} className={classes.stroke}>
-      <path d={lines} />
-      {dots !== '' && <path className={classes.dots} d={dots} />}
+  return paths.map(({ key, lineStyle, term, linesPath, arrivalDotsPath }) => (
+    <g key={key} data-term={termColorSlot(term)} data-look={lineStyle} className={classes.stroke}>
+      <path d={linesPath} />
+      {arrivalDotsPath !== '' && <path className={classes.dots} d={arrivalDotsPath} />}
     </g>
   ));
 }
 
 /** Draws a hollow dot on the lifeline wherever a server ignored a request. */
-export function IgnoredRequestMarks({ at: positions, radius }: { at: readonly Point[]; radius: number }) {
+export function IgnoredRequestMarks({ positions, radius }: { positions: readonly Point[]; radius: number }) {
   return positions.map(({ x, y }) => <circle key={`${x} ${y}`} className={styles.ignored} cx={x} cy={y} r={radius} />);
 }
 
@@ -104,7 +101,7 @@ export const PreVoteMarks = memo(function PreVoteMarks({
   preVotes,
   radius,
 }: {
-  preVotes: readonly RowSign[];
+  preVotes: readonly RowMark[];
   radius: number;
 }) {
   const fontSize = radius * 1.35;
@@ -130,12 +127,12 @@ const COMPACTION_MARK_SPACING = 16;
 /** Draws a mark on a server's row wherever it compacted its log. */
 export const CompactionMarks = memo(function CompactionMarks({
   snapshots,
-  unit: glyphSize,
+  glyphSize,
 }: {
-  snapshots: readonly RowSign[];
-  unit: number;
+  snapshots: readonly RowMark[];
+  glyphSize: number;
 }) {
-  return dropOverlappingSigns(snapshots, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
+  return dropOverlappingMarks(snapshots, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
     <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
       <MessageShape kind="snapshot" term={term} unit={glyphSize} />
     </g>
@@ -143,17 +140,23 @@ export const CompactionMarks = memo(function CompactionMarks({
 });
 
 /**
- * Draws collapsed heartbeat rounds, as one tick each or as a bracket with a count. Brackets are `rise` pixels above the
- * middle of the row.
+ * Draws collapsed heartbeat rounds, as one tick each or as a bracket with a count. Brackets are `bracketOffset` pixels
+ * above the middle of the row.
  */
-export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
+export const HeartbeatRounds = memo(function HeartbeatRounds({
+  rounds,
+  bracketOffset,
+}: {
+  rounds: CollapsedHeartbeats;
+  bracketOffset: number;
+}) {
   return (
     <>
-      {rounds.ticks.map(({ term, lines }) => (
-        <path key={term} className={styles.beat} d={lines} />
+      {rounds.ticks.map(({ term, path }) => (
+        <path key={term} className={styles.beat} d={path} />
       ))}
       {rounds.brackets.map((bracket) => {
-        const y = bracket.y - rise;
+        const y = bracket.y - bracketOffset;
         return (
           <g key={`${bracket.y} ${bracket.from}`} className={styles.bracket}>
             <path d={bracketPath(bracket, y - BRACKET_HEIGHT, BRACKET_HEIGHT)} />
@@ -169,10 +172,10 @@ export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: {
 
 /** Draws partitions as hatched bands between the rows, for the times `from` to `to`. The time `from` is at x = 0. */
 export const PartitionBands = memo(function PartitionBands(
-  props: ScaledTimeRange & { bands: readonly TimelineBand[]; row: number },
+  props: ScaledTimeRange & { bands: readonly TimelinePartitionBand[]; rowHeight: number },
 ) {
-  const { bands, from, to, scale, row } = props;
-  const height = bandHeight(row);
+  const { bands, from, to, scale, rowHeight } = props;
+  const height = bandHeight(rowHeight);
   return bands.map((band, i) => {
     const span = bandSpan(band, { from, to, scale });
     if (!span) return null;

@@ -2,7 +2,7 @@
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 
-const roles = STATE_TEXT.names.role;
+const roles = STATE_TEXT.nameParts.role;
 const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
 
 export const timelineText = {
@@ -12,28 +12,28 @@ export const timelineText = {
   backToNow: 'Back to now',
   wholeRun: 'Whole run',
   time: 'Time',
-  place: (at: number, end: number, leader: number, term: number) =>
+  sliderPosition: (at: number, end: number, leader: number, term: number) =>
     `${seconds(at)} of ${seconds(end)}, ${leader === 0 ? `no leader, term ${term}` : `S${leader} is the leader of term ${term}`}`,
   bookmark: (note: string, at: number) => `Bookmark at ${seconds(at)}${note === '' ? '' : `: ${note}`}.`,
-  widen: 'Zoom out',
-  narrow: 'Zoom in',
-  unfold: 'Timeline ↑',
-  fold: 'Collapse the timeline',
+  zoomOut: 'Zoom out',
+  zoomIn: 'Zoom in',
+  expand: 'Timeline ↑',
+  collapse: 'Collapse the timeline',
   shownOf: (shownCount: number, totalCount: number) => `${shownCount} of ${totalCount}`,
   noLeader: 'No leader',
   leader: (id: number) => `S${id} leads`,
   elected: (id: number) => `S${id} elected`,
-  takesOver: (id: number, leaderlessTime: number) =>
+  electedAfterTransfer: (id: number, leaderlessTime: number) =>
     `S${id} elected after ${Math.round(leaderlessTime / 1000)} ms without a leader`,
   timesOut: (id: number) => `S${id} times out`,
   violation: 'Violation',
   joint: 'C_old,new',
-  added: (servers: string) => `${servers} added`,
+  serversAdded: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
   server: (id: number, role: RoleName | 'learner', status: string, term: number, partitionSide: string) =>
     `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${partitionSide === '' ? '' : `, side ${partitionSide}`}.`,
-  piece: (id: number, role: RoleName, status: string, term: number, from: number) =>
+  lifelineSegment: (id: number, role: RoleName, status: string, term: number, from: number) =>
     status === 'up'
       ? `S${id}, ${roles[role]} in term ${term}, starting at ${seconds(from)}.`
       : `S${id}, ${status}, starting at ${seconds(from)}.`,

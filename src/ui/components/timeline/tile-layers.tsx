@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
-import { partitionBandsOf, stopAtBands } from '../../geometry/timeline/partition-bands.ts';
-import { pieceAt, layOutRow } from '../../geometry/timeline/role-bars.ts';
+import { partitionBandsOf, createBlockedMessageEndY } from '../../geometry/timeline/partition-bands.ts';
+import { segmentAt, layOutRow } from '../../geometry/timeline/role-bars.ts';
 import { layOutTileStrokes } from '../../geometry/timeline/strokes.ts';
 import {
   PreVoteMarks,
@@ -13,7 +13,7 @@ import {
   RowMarks,
   StrokePaths,
 } from './shapes.tsx';
-import { tilePieces, snapshotsOf, type TimelineTile } from './tiles.ts';
+import { lifelineSegmentsInTile, snapshotsOf, type TimelineTile } from './tiles.ts';
 import styles from './Timeline.module.css';
 
 interface TileProps {
@@ -23,9 +23,9 @@ interface TileProps {
   /** The x of the tile's left edge within the strip. */
   readonly x: number;
   /** The servers that have a row, from top to bottom. */
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   /** The height of a row, in pixels. */
-  readonly row: number;
+  readonly rowHeight: number;
 }
 
 /**
@@ -42,9 +42,12 @@ export const leaderBarHalfHeight = (rowHeight: number): number => Math.max(5.2, 
 export const bulletRadius = (rowHeight: number): number => (rowHeight < 21 ? 9.5 : 10);
 
 /** Lays out a tile's messages, lifelines and snapshot marks. */
-function useTileLayout({ tile, scale, ids: serverIds, row: rowHeight }: TileProps) {
+function useTileLayout({ tile, scale, serverIds, rowHeight }: TileProps) {
   return useMemo(() => {
-    const stopAtPartition = stopAtBands(partitionBandsOf(tile.timeline.partitions, serverIds, rowHeight), rowHeight);
+    const stopAtPartition = createBlockedMessageEndY(
+      partitionBandsOf(tile.timeline.partitions, serverIds, rowHeight),
+      rowHeight,
+    );
     const timeRange = { from: tile.from, to: tile.to, scale };
     return {
       strokes: layOutTileStrokes(
@@ -53,10 +56,10 @@ function useTileLayout({ tile, scale, ids: serverIds, row: rowHeight }: TileProp
         (server) => timelineRowY(serverIds, rowHeight, server),
         stopAtPartition,
       ),
-      rows: serverIds.map((id) => layOutRow(tilePieces(tile, id), timeRange)),
+      rows: serverIds.map((id) => layOutRow(lifelineSegmentsInTile(tile, id), timeRange)),
       snapshots: snapshotsOf(tile).flatMap(({ server, at }) => {
         const y = timelineRowY(serverIds, rowHeight, server);
-        const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
+        const term = segmentAt(lifelineSegmentsInTile(tile, server), at)?.term ?? 0;
         return y === undefined ? [] : [{ x: (at - tile.from) * scale, y, term }];
       }),
     };
@@ -65,7 +68,7 @@ function useTileLayout({ tile, scale, ids: serverIds, row: rowHeight }: TileProp
 
 /** Draws a tile's messages and lifelines. */
 export const TileLines = memo(function TileLines(props: TileProps) {
-  const { x, ids: serverIds, row: rowHeight } = props;
+  const { x, serverIds, rowHeight } = props;
   const { strokes, rows } = useTileLayout(props);
   const leaderBarHeight = 2 * leaderBarHalfHeight(rowHeight);
   const heights = { follower: rowHeight < 30 ? 3 : 3.5, candidate: rowHeight / 4, leader: leaderBarHeight, paused: 8 };
@@ -77,34 +80,31 @@ export const TileLines = memo(function TileLines(props: TileProps) {
           <Lifeline key={`${serverIds[i]} ${j}`} bar={bar} y={(i + 0.5) * rowHeight} heights={heights} />
         )),
       )}
-      <HeartbeatRounds rounds={strokes.rounds} rise={leaderBarHeight / 2 + 2} />
+      <HeartbeatRounds rounds={strokes.heartbeatRounds} bracketOffset={leaderBarHeight / 2 + 2} />
     </g>
   );
 });
 
-/**
- * Draws the marks on a tile's rows, such as new terms, faults and lost messages. `until` is the x at which the marks
- * stop.
- */
-export const TileMarks = memo(function TileMarks(props: TileProps & { until?: number }) {
-  const { x, ids: serverIds, row: rowHeight, until = Infinity } = props;
+/** Draws the marks on a tile's rows, such as new terms, faults and lost messages. */
+export const TileMarks = memo(function TileMarks(props: TileProps & { maxX?: number }) {
+  const { x, serverIds, rowHeight, maxX = Infinity } = props;
   const { strokes, rows, snapshots } = useTileLayout(props);
   const radius = bulletRadius(rowHeight);
-  const isShown = (mark: { readonly x: number }) => mark.x <= until;
+  const isShown = (mark: { readonly x: number }) => mark.x <= maxX;
   return (
     <g transform={`translate(${x} 0)`}>
-      <LostMessageMarks path={strokes.crosses} />
-      <IgnoredRequestMarks at={strokes.ignored.filter(isShown)} radius={4} />
-      <PreVoteMarks preVotes={strokes.preVotes.filter(isShown)} radius={radius} />
-      <CompactionMarks snapshots={snapshots.filter(isShown)} unit={6} />
-      {rows.map(({ bullets, signs }, i) => (
+      <LostMessageMarks path={strokes.lostMessageCrosses} />
+      <IgnoredRequestMarks positions={strokes.ignoredRequestPoints.filter(isShown)} radius={4} />
+      <PreVoteMarks preVotes={strokes.preVoteMarks.filter(isShown)} radius={radius} />
+      <CompactionMarks snapshots={snapshots.filter(isShown)} glyphSize={6} />
+      {rows.map(({ termBullets, faultMarks }, i) => (
         <g key={serverIds[i]}>
           <RowMarks
-            row={{ bullets: bullets.filter(isShown), signs: signs.filter(isShown) }}
+            row={{ termBullets: termBullets.filter(isShown), faultMarks: faultMarks.filter(isShown) }}
             y={(i + 0.5) * rowHeight}
             radius={radius}
-            candidate={radius + 1}
-            unit={7}
+            candidateRadius={radius + 1}
+            glyphSize={7}
           />
         </g>
       ))}
@@ -117,19 +117,19 @@ export const TilePendingArrivals = memo(function TilePendingArrivals({
   tile,
   scale,
   x,
-  ids: serverIds,
-  row: rowHeight,
+  serverIds,
+  rowHeight,
 }: TileProps) {
   const paths = useMemo(() => {
-    const inFlightMessages = tile.timeline.messages.filter(({ end }) => end === 'flying');
+    const inFlightMessages = tile.timeline.messages.filter(({ end }) => end === 'inFlight');
     const timeRange = { from: tile.from, to: tile.to, scale };
     return layOutTileStrokes(inFlightMessages, timeRange, (server) => timelineRowY(serverIds, rowHeight, server)).paths;
   }, [tile, scale, serverIds, rowHeight]);
   if (paths.length === 0) return null;
   return (
     <g transform={`translate(${x} 0)`}>
-      {paths.map(({ key, look, term, lines }) => (
-        <path key={key} data-term={termColorSlot(term)} data-look={look} className={styles.ahead} d={lines} />
+      {paths.map(({ key, lineStyle, term, linesPath }) => (
+        <path key={key} data-term={termColorSlot(term)} data-look={lineStyle} className={styles.ahead} d={linesPath} />
       ))}
     </g>
   );

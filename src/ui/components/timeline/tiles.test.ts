@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { TimelineMessage, TimelineData } from '../../store/index.ts';
 import { drawableTiles, type TimelineTile, TileCache } from './tiles.ts';
 
-const track = { server: 1, pieces: [{ at: 0, role: 'follower', term: 1, status: 'up' }] } as const;
+const track = { server: 1, segments: [{ at: 0, role: 'follower', term: 1, status: 'up' }] } as const;
 const timeline = (from: number, to: number, messages: readonly TimelineMessage[] = []): TimelineData => ({
   from,
   to,
@@ -16,20 +16,24 @@ const timeline = (from: number, to: number, messages: readonly TimelineMessage[]
   eventsOmitted: false,
   commits: [],
 });
-// `sentBy` and `endedBy` are event ids. No event has ended this message yet.
-const timing = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };
+// No event has ended this message yet.
+const timing = { sentAt: 150, endAt: 250, sendEventId: 1, endEventId: -1 };
 const inFlightMessage: TimelineMessage = {
   id: 1,
   from: 1,
   to: 2,
   kind: 'heartbeat',
   term: 1,
-  count: 0,
-  end: 'flying',
+  entryCount: 0,
+  end: 'inFlight',
   ...timing,
 };
 
-const tiling = (firstIndex: number, lastIndex: number) => ({ length: 100, first: firstIndex, last: lastIndex });
+const tiling = (firstIndex: number, lastIndex: number) => ({
+  tileDuration: 100,
+  firstTile: firstIndex,
+  lastTile: lastIndex,
+});
 
 function createCache(reply: (from: number, to: number) => TimelineData = timeline) {
   const fetchedStartTimes: number[] = [];

@@ -4,7 +4,7 @@
  */
 import type { Tiling } from '../../geometry/time-axis/tiling.ts';
 import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts';
-import { joinPieces, type RolePiece, pieceAt } from '../../geometry/timeline/role-bars.ts';
+import { joinSegments, type RoleSegment, segmentAt } from '../../geometry/timeline/role-bars.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { TimelineData, TimelineCommit, TimelineMark, TimelineConfiguration } from '../../store/index.ts';
 
@@ -16,7 +16,7 @@ export interface TimelineTile {
 }
 interface CachedTile extends TimelineTile {
   /** Whether the tile can no longer change. */
-  readonly settled: boolean;
+  readonly isFinal: boolean;
 }
 
 /** After a zoom, the old tiles are stretched until the new ones arrive, but by no more than this factor. */
@@ -32,7 +32,7 @@ export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): r
 
 export class TileCache {
   private readonly cachedTiles = new Map<string, CachedTile>();
-  private readonly continuations = new WeakMap<TimelineTile, TimelineTile>();
+  private readonly extendedTiles = new WeakMap<TimelineTile, TimelineTile>();
   private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
   private readonly drawsPassingMessages: boolean;
 
@@ -46,47 +46,49 @@ export class TileCache {
   }
 
   /** Fetches the tiles that are missing or may have changed, newest first, up to the end of the run. */
-  async refresh({ length, first, last }: Tiling, end: Micros, stopped = () => false): Promise<void> {
-    for (let index = Math.min(last, Math.floor(end / length)); index >= first && !stopped(); index--) {
-      const key = `${length} ${index}`;
-      if (this.cachedTiles.get(key)?.settled) continue;
-      const from = index * length;
-      const to = from + length;
+  async refresh({ tileDuration, firstTile, lastTile }: Tiling, end: Micros, stopped = () => false): Promise<void> {
+    for (let index = Math.min(lastTile, Math.floor(end / tileDuration)); index >= firstTile && !stopped(); index--) {
+      const key = `${tileDuration} ${index}`;
+      if (this.cachedTiles.get(key)?.isFinal) continue;
+      const from = index * tileDuration;
+      const to = from + tileDuration;
       // Start one microsecond early, so that a change exactly at the tile's start is recognized as a change.
       const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
       // An empty reply means that the worker is still starting, or that the run has been replaced.
       if (timeline.tracks.length === 0) break;
       const hasMessageInFlight = timeline.messages.some(
-        (message) => message.end === 'flying' && (this.drawsPassingMessages || message.sentAt >= from),
+        (message) => message.end === 'inFlight' && (this.drawsPassingMessages || message.sentAt >= from),
       );
-      this.cachedTiles.set(key, { index, from, to, timeline, settled: end >= to && !hasMessageInFlight });
+      this.cachedTiles.set(key, { index, from, to, timeline, isFinal: end >= to && !hasMessageInFlight });
     }
     for (const [key, { index, from, to }] of this.cachedTiles)
-      if (this.cachedTiles.size > MAX_CACHED_TILES && (to - from !== length || index < first - 1 || index > last + 1))
+      if (
+        this.cachedTiles.size > MAX_CACHED_TILES &&
+        (to - from !== tileDuration || index < firstTile - 1 || index > lastTile + 1)
+      )
         this.cachedTiles.delete(key);
   }
 
-  /** Returns the cached tiles. If `continues` is set, a missing tile is filled in by extending the previous tile. */
-  tiles({ length, first, last }: Tiling, continues = true): readonly TimelineTile[] {
+  tiles({ tileDuration, firstTile, lastTile }: Tiling, fillsMissingTiles = true): readonly TimelineTile[] {
     const tiles: TimelineTile[] = [];
-    for (let index = first; index <= last; index++) {
-      const cachedTile = this.cachedTiles.get(`${length} ${index}`);
+    for (let index = firstTile; index <= lastTile; index++) {
+      const cachedTile = this.cachedTiles.get(`${tileDuration} ${index}`);
       const previous = tiles.at(-1);
       if (cachedTile) tiles.push(cachedTile);
-      else if (previous && continues) tiles.push(this.continued(previous));
+      else if (previous && fillsMissingTiles) tiles.push(this.extendTile(previous));
     }
     return tiles;
   }
 
-  private continued(previous: TimelineTile): TimelineTile {
-    const cached = this.continuations.get(previous);
+  private extendTile(previous: TimelineTile): TimelineTile {
+    const cached = this.extendedTiles.get(previous);
     if (cached) return cached;
     const from = previous.to;
     const to = from + previous.to - previous.from;
-    const tracks = previous.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));
+    const tracks = previous.timeline.tracks.map(({ server, segments }) => ({ server, segments: segments.slice(-1) }));
     const partitions = previous.timeline.partitions.filter(({ until }) => until > from);
     const tile = { index: previous.index + 1, from, to, timeline: { ...EMPTY_TIMELINE, from, to, tracks, partitions } };
-    this.continuations.set(previous, tile);
+    this.extendedTiles.set(previous, tile);
     return tile;
   }
 }
@@ -111,11 +113,11 @@ export const areSameTiles = (tiles: readonly TimelineTile[], previous: readonly 
   tiles.length === previous.length && tiles.every((tile, i) => tile === previous[i]);
 
 /** Returns the segments of a server's lifeline within a tile. */
-export const tilePieces = (tile: TimelineTile, server: number): readonly RolePiece[] =>
-  tile.timeline.tracks.find((track) => track.server === server)?.pieces ?? [];
+export const lifelineSegmentsInTile = (tile: TimelineTile, server: number): readonly RoleSegment[] =>
+  tile.timeline.tracks.find((track) => track.server === server)?.segments ?? [];
 
-export const rowPieces = (tiles: readonly TimelineTile[], server: number): readonly RolePiece[] =>
-  joinPieces(tiles.map((tile) => tilePieces(tile, server)));
+export const lifelineSegmentsOf = (tiles: readonly TimelineTile[], server: number): readonly RoleSegment[] =>
+  joinSegments(tiles.map((tile) => lifelineSegmentsInTile(tile, server)));
 
 const marksWithin = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
   timeline.marks.filter(({ at }) => at >= from && at < to);
@@ -124,7 +126,7 @@ const marksWithin = ({ from, to, timeline }: TimelineTile): readonly TimelineMar
  * Returns the marks for the header. Automatic snapshots are left out, because there are many and they appear on the
  * rows.
  */
-export const marksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
+export const headerMarksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
   tiles.flatMap((tile) => marksWithin(tile).filter(({ kind }) => kind !== 'snapshot'));
 
 /** Returns all snapshots in a tile, both automatic and requested. */
@@ -147,7 +149,7 @@ export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly T
  * Returns each interval of cut links according to the newest tile that includes it, because an older tile may not have
  * the end time.
  */
-export function cutsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
+export function linkCutIntervalsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
   const cuts = new Map<Micros, LinkCutInterval>();
   for (const { timeline } of tiles) for (const cut of timeline.partitions) cuts.set(cut.at, cut);
   return [...cuts.values()];
@@ -155,4 +157,4 @@ export function cutsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval
 
 /** Returns a server's term at the given time, or 0 if the tiles don't cover it. */
 export const termAt = (tiles: readonly TimelineTile[], server: number, at: Micros): number =>
-  pieceAt(rowPieces(tiles, server), at)?.term ?? 0;
+  segmentAt(lifelineSegmentsOf(tiles, server), at)?.term ?? 0;

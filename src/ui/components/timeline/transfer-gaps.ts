@@ -1,5 +1,5 @@
 /** Measures how long a leadership transfer leaves the cluster without a leader. */
-import { type RolePiece, pieceAfter } from '../../geometry/timeline/role-bars.ts';
+import { type RoleSegment, segmentAfter } from '../../geometry/timeline/role-bars.ts';
 import type { EventId, Micros } from '../../../sim/state/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
 
@@ -12,14 +12,14 @@ const MAX_TRANSFER_TIME = 1_000_000;
  */
 export function transferGaps(
   marks: readonly TimelineMark[],
-  piecesOf: (server: number) => readonly RolePiece[],
+  getLifelineSegments: (server: number) => readonly RoleSegment[],
 ): ReadonlyMap<EventId, Micros> {
   const gaps = new Map<EventId, Micros>();
   for (const { at, name, args } of marks) {
     if (name !== 'transfer') continue;
     const election = marks.find((mark) => mark.kind === 'leader' && mark.at > at);
     if (!election || election.server !== args['to'] || election.at - at > MAX_TRANSFER_TIME) continue;
-    const stepDown = pieceAfter(piecesOf(Number(args['server'])), at);
+    const stepDown = segmentAfter(getLifelineSegments(Number(args['server'])), at);
     // If the old leader steps down only after the target is elected, the gap is 0.
     if (stepDown) gaps.set(election.event, Math.max(0, election.at - stepDown.at));
   }

@@ -25,7 +25,7 @@ export function TourOffer() {
     <div role="group" aria-label={tourText.offer} className={styles.offer}>
       <p>{tourText.offer}</p>
       <Button onClick={startTour}>{tourText.tour}</Button>
-      <IconButton label={tourText.decline} look="quiet" onClick={decline}>
+      <IconButton label={tourText.decline} variant="quiet" onClick={decline}>
         <icons.Cross />
       </IconButton>
     </div>

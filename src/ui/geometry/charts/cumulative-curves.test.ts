@@ -1,8 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
-import { curvePlane, curveTicks, nearestTrial, spreadLabels, stepCurve, straightCurve } from './cumulative-curves.ts';
+import {
+  createPlotArea,
+  curveTicks,
+  nearestTrial,
+  spreadLabels,
+  stepCurve,
+  straightCurve,
+} from './cumulative-curves.ts';
 
-const plane = curvePlane(700, 400, 100 * MS, 100_000 * MS);
+const plane = createPlotArea(700, 400, 100 * MS, 100_000 * MS);
 
 test('uses a logarithmic time axis and a linear share axis', () => {
   const decade = plane.x(1000 * MS) - plane.x(100 * MS);
@@ -25,8 +32,8 @@ test('raises a step curve by one trial at each finishing time', () => {
 
 test('joins given points with straight lines', () => {
   const points = [
-    { at: 100 * MS, share: 0 },
-    { at: 1000 * MS, share: 1 },
+    { time: 100 * MS, fraction: 0 },
+    { time: 1000 * MS, fraction: 1 },
   ];
   const x = Number(plane.x(1000 * MS).toFixed(1));
   expect(straightCurve(points, plane)).toBe(`M${plane.left},${plane.bottom}L${x},${plane.top}`);

@@ -6,7 +6,7 @@ import { bisectLeft, cumsum, curveStepAfter, greatest, line, pairs, scaleLinear,
 import type { Micros } from '../../../sim/state/types.ts';
 import type { Point } from '../plane.ts';
 
-export interface CurvePlane {
+export interface PlotArea {
   /** Converts a time to an x coordinate. `y` does the same for a share from 0 to 1. */
   x(at: Micros): number;
   y(share: number): number;
@@ -19,7 +19,7 @@ export interface CurvePlane {
 /** The margins around the plot, which hold the labels. */
 const MARGINS = { left: 56, right: 14, top: 34, bottom: 46 };
 
-export function curvePlane(width: number, height: number, from: Micros, to: Micros): CurvePlane {
+export function createPlotArea(width: number, height: number, from: Micros, to: Micros): PlotArea {
   const [left, right, top, bottom] = [MARGINS.left, width - MARGINS.right, MARGINS.top, height - MARGINS.bottom];
   const x = scaleLog([from, to], [left, right]);
   const y = scaleLinear([0, 1], [bottom, top]);
@@ -30,21 +30,21 @@ export function curvePlane(width: number, height: number, from: Micros, to: Micr
  * Returns the path of a curve that rises by one trial at each time. `times` must be sorted, and `trialCount` includes
  * unfinished trials.
  */
-export function stepCurve(times: readonly Micros[], trialCount: number, plane: CurvePlane): string {
+export function stepCurve(times: readonly Micros[], trialCount: number, plane: PlotArea): string {
   if (times.length === 0) return '';
   const corners = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / trialCount)]);
-  return path(curveStepAfter)([[corners[0]![0], plane.bottom], ...corners]) ?? '';
+  return lineGenerator(curveStepAfter)([[corners[0]![0], plane.bottom], ...corners]) ?? '';
 }
 
 /** Returns the path that joins the points with straight lines. */
 export function straightCurve(
-  points: readonly { readonly at: Micros; readonly share: number }[],
-  plane: CurvePlane,
+  points: readonly { readonly time: Micros; readonly fraction: number }[],
+  plane: PlotArea,
 ): string {
-  return path()(points.map(({ at, share }) => [plane.x(at), plane.y(share)])) ?? '';
+  return lineGenerator()(points.map(({ time, fraction }) => [plane.x(time), plane.y(fraction)])) ?? '';
 }
 
-const path = (curve?: typeof curveStepAfter) => (curve ? line().curve(curve) : line()).digits(1);
+const lineGenerator = (curve?: typeof curveStepAfter) => (curve ? line().curve(curve) : line()).digits(1);
 
 /** Returns the ticks within the range, at 1, 2 and 5 times each power of ten. */
 export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; readonly labeled: boolean }[] {
@@ -87,7 +87,7 @@ export function spreadLabels(
 export function nearestTrial(
   curves: readonly { readonly times: readonly Micros[]; readonly trialCount: number }[],
   pointer: Point,
-  plane: CurvePlane,
+  plane: PlotArea,
 ): { readonly curve: number; readonly rank: number } | null {
   const nearbyTrials = curves.flatMap(({ times, trialCount }, curve) => {
     if (times.length === 0) return [];

@@ -38,8 +38,12 @@ test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully
     expect(operations.map((b) => bar.right < bars.get(b.id)!.left)).toEqual(operations.map((b) => a.return! < b.call));
   }
   const barsInOrder = verdict.order.map((id) => bars.get(id)!);
-  expect(barsInOrder.filter(({ left, point, right }) => point === null || point < left || point > right)).toEqual([]);
-  const points = barsInOrder.map(({ point }) => point!);
+  expect(
+    barsInOrder.filter(
+      ({ left, linearizationX, right }) => linearizationX === null || linearizationX < left || linearizationX > right,
+    ),
+  ).toEqual([]);
+  const points = barsInOrder.map(({ linearizationX }) => linearizationX!);
   expect(points).toEqual(points.toSorted((a, b) => a - b));
 });
 

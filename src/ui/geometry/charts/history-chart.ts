@@ -37,7 +37,7 @@ export interface HistoryChartLayout {
 
 const LANE_HEIGHT = 34;
 /** The room above a lane for the numbers of its linearization points. */
-const NUMBER_ROOM = 14;
+const ORDER_NUMBER_HEIGHT = 14;
 const LABEL_INSET = 5;
 const MARGIN = 20;
 /** The least distance between two events at different times. */
@@ -49,20 +49,20 @@ const MAX_STRETCH = 6;
 export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
   const { spans, width } = placeOnAxis(operations, minWidth);
   // The spans are already in pixels, so the area starts at 0 and has a scale of 1.
-  const barArea = { base: 0, scale: 1, width, now: width, playing: false, row: LANE_HEIGHT };
+  const barArea = { originTime: 0, scale: 1, width, now: width, playing: false, rowHeight: LANE_HEIGHT };
   const byClient = group(operations, ({ client }) => client);
   const bars = new Map<number, PlacedClientBar>();
-  const numberRoom = operations.some(({ orderNumber }) => orderNumber > 0) ? NUMBER_ROOM : 0;
+  const orderNumberHeight = operations.some(({ orderNumber }) => orderNumber > 0) ? ORDER_NUMBER_HEIGHT : 0;
   let height = 0;
   const rows = [...byClient.keys()].sort(compareClients).map((client) => {
     const top = height;
     const clientBars = byClient.get(client)!.map(({ id, label, conflictNumber }) => ({
       bar: spans.get(id)!,
-      texts: [label],
-      number: conflictNumber,
+      labelVariants: [label],
+      conflictNumber,
     }));
     for (const lane of splitIntoLanes(clientBars.sort((a, b) => a.bar.from - b.bar.from))) {
-      height += numberRoom;
+      height += orderNumberHeight;
       for (const placed of placeClientBars(lane, barArea)) {
         bars.set(placed.bar.id, { ...placed, y: height + placed.y, label: labelInside(placed) });
       }
@@ -77,17 +77,16 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
  * Keeps a label inside its bar, even if it then crosses the linearization point. Every bar here is wide enough for its
  * label.
  */
-function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
+function labelInside({ label, labelVariants, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
-  // `across` leaves a gap for the label in the linearization point's line.
-  return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
+  return { text: labelVariants[0]!, x: left + LABEL_INSET, anchor: 'start', crossesLinearizationPoint: true };
 }
 
 /** "c2" comes before "c10". */
 const compareClients = (a: string, b: string): number => a.length - b.length || ascending(a, b);
 
 /** The width that a bar needs for its bold label and its conflict badge. */
-const widthFor = ({ label, conflictNumber }: ChartOperation): number =>
+const minBarWidth = ({ label, conflictNumber }: ChartOperation): number =>
   textWidth(label, BAR_FONT_SIZE, true) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
 
 function placeOnAxis(
@@ -100,7 +99,7 @@ function placeOnAxis(
   const times = new Set(operations.flatMap((operation) => [operation.call, operation.return ?? operation.call]));
   const callX = new Map<number, number>();
   const returnX = new Map<number | null, number>();
-  const minEndX = (operation: ChartOperation): number => callX.get(operation.call)! + widthFor(operation);
+  const minEndX = (operation: ChartOperation): number => callX.get(operation.call)! + minBarWidth(operation);
   let x = -MIN_EVENT_GAP;
   for (const time of [...times].sort(ascending)) {
     if (calls.has(time)) callX.set(time, (x += MIN_EVENT_GAP));
@@ -128,7 +127,7 @@ function placeOnAxis(
       from: toPixels(callX.get(operation.call)!),
       to: toPixels(end),
       outcome: operation.return === null ? 'unknown' : 'done',
-      ...(point !== undefined && { point: toPixels(point) }),
+      ...(point !== undefined && { linearizationPoint: toPixels(point) }),
     };
   });
   const width = Math.max(minWidth, Math.ceil((max(spans, ({ to }) => to) ?? 0) + MARGIN));

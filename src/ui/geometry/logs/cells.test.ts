@@ -28,35 +28,41 @@ function logs(rows: readonly string[], lastCommittedIndex = 0, firstIndex = 1): 
         term,
         command: `x=${index}`,
         committed: isCommitted,
-        majority: isCommitted,
-        // Whether the entry will be overwritten.
-        doomed: false,
+        isOnMajority: isCommitted,
+        willBeOverwritten: false,
       });
       return entries.length - 1;
     }),
   );
-  return { first: firstIndex, last: lastIndex, longest: lastIndex, entries, rows: [[], ...positions] };
+  return { first: firstIndex, last: lastIndex, longestLogLength: lastIndex, entries, rows: [[], ...positions] };
 }
 
 describe('log columns', () => {
   test('fits seven cells in the default width', () => {
-    // The last argument says whether to show only terms. `pitch` is the distance between cells, and `cell` their width.
+    // The last argument says whether to show only terms.
     const layout = columnLayout(372, logs(['1 1 2 3 3 3 3']).entries, false);
-    expect(layout).toEqual({ columns: 7, pitch: 53, cell: 49 });
+    expect(layout).toEqual({ columnCount: 7, columnPitch: 53, cellWidth: 49 });
   });
 
   test('widens cells up to 88 px for long commands, so that fewer fit', () => {
-    const entry = { index: 1, term: 12, command: 'account=1000', committed: false, majority: false, doomed: false };
+    const entry = {
+      index: 1,
+      term: 12,
+      command: 'account=1000',
+      committed: false,
+      isOnMajority: false,
+      willBeOverwritten: false,
+    };
     const layout = columnLayout(372, [entry], false);
-    expect(layout.columns).toBe(4);
-    expect(layout.cell).toBeLessThanOrEqual(88);
+    expect(layout.columnCount).toBe(4);
+    expect(layout.cellWidth).toBeLessThanOrEqual(88);
   });
 
   test('fits more cells when only terms are shown', () => {
-    expect(columnLayout(300, logs(['1 1']).entries, true).columns).toBe(7);
+    expect(columnLayout(300, logs(['1 1']).entries, true).columnCount).toBe(7);
   });
 
-  test('keeps at least one column at any width', () => expect(columnLayout(10, [], false).columns).toBe(1));
+  test('keeps at least one column at any width', () => expect(columnLayout(10, [], false).columnCount).toBe(1));
 
   test('shows the end of a long log, and starts a short log at its first index', () => {
     expect(visibleIndexRange(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
@@ -98,12 +104,12 @@ test.each([
 });
 
 test('derives an entry’s state, and doesn’t reveal a future overwrite while verdicts are hidden', () => {
-  const entry = { index: 1, term: 1, command: '', committed: false, majority: false, doomed: false };
+  const entry = { index: 1, term: 1, command: '', committed: false, isOnMajority: false, willBeOverwritten: false };
   expect(entryState(entry)).toBe('open');
-  expect(entryState({ ...entry, majority: true })).toBe('majority');
-  expect(entryState({ ...entry, majority: true, committed: true })).toBe('committed');
-  expect(entryState({ ...entry, doomed: true })).toBe('removed');
-  expect(entryState({ ...entry, doomed: true }, false)).toBe('open');
+  expect(entryState({ ...entry, isOnMajority: true })).toBe('majority');
+  expect(entryState({ ...entry, isOnMajority: true, committed: true })).toBe('committed');
+  expect(entryState({ ...entry, willBeOverwritten: true })).toBe('removed');
+  expect(entryState({ ...entry, willBeOverwritten: true }, false)).toBe('open');
 });
 
 test('finds an entry by server and index, but only within the window', () => {

@@ -6,18 +6,18 @@ export interface LogEntryData {
   readonly term: Term;
   readonly command: string;
   /** If this entry is a duplicate that won't be executed, the index of the original. */
-  readonly repeats?: Index | undefined;
+  readonly duplicateOfIndex?: Index | undefined;
   /** Defaults to 'command'. */
   readonly kind?: 'noop' | 'command' | 'configuration';
   /** Set on the two entries of a change by joint consensus. */
   readonly jointPhase?: 'joint' | 'new';
   readonly committed: boolean;
   /** Set for an entry from the starting logs, which may or may not have been committed before the run. */
-  readonly historyUnknown?: true;
+  readonly isCommitStatusUnknown?: true;
   /** Whether the entry is stored on a majority of the voters. */
-  readonly majority: boolean;
+  readonly isOnMajority: boolean;
   /** Whether the entry will be overwritten, because its log conflicts with a committed entry. */
-  readonly doomed: boolean;
+  readonly willBeOverwritten: boolean;
 }
 /**
  * All servers' entries for the indexes `first` to `last`. `rows` is indexed by server id, and holds positions in
@@ -26,16 +26,15 @@ export interface LogEntryData {
 export interface LogWindowData {
   readonly first: Index;
   readonly last: Index;
-  /** The last index of the longest log. */
-  readonly longest: Index;
+  readonly longestLogLength: Index;
   readonly entries: readonly LogEntryData[];
   readonly rows: readonly ArrayLike<number>[];
 }
 export interface LogColumnLayout {
-  readonly columns: number;
-  /** The distance from one cell to the next, in pixels. `cell` is the width of the cell itself. */
-  readonly pitch: number;
-  readonly cell: number;
+  readonly columnCount: number;
+  /** The distance from one cell to the next, in pixels. */
+  readonly columnPitch: number;
+  readonly cellWidth: number;
 }
 
 const MIN_CELL_WIDTH = 44;
@@ -47,16 +46,18 @@ export const CELL_GAP = 4;
  * the padding.
  */
 const DIGIT_WIDTH = 8;
-const LETTER_WIDTH = 7.9;
+const CHARACTER_WIDTH = 7.9;
 const TEXT_GAP = 6;
 const PADDING = 14;
 
 /**
- * Returns the width that a cell needs for its term and a command of `letters` characters. Pass 0 for a cell without a
+ * Returns the width that a cell needs for its term and a command of `characterCount` characters. Pass 0 for a cell without a
  * command.
  */
-export function cellWidth(term: Term, letters: number): number {
-  return String(term).length * DIGIT_WIDTH + (letters > 0 ? TEXT_GAP + letters * LETTER_WIDTH : 0) + PADDING;
+export function requiredCellWidth(term: Term, characterCount: number): number {
+  return (
+    String(term).length * DIGIT_WIDTH + (characterCount > 0 ? TEXT_GAP + characterCount * CHARACTER_WIDTH : 0) + PADDING
+  );
 }
 
 /**
@@ -70,15 +71,18 @@ export function columnLayout(
 ): LogColumnLayout {
   let contentWidth = termsOnly ? TERM_ONLY_WIDTH : MIN_CELL_WIDTH;
   for (const entry of entries)
-    contentWidth = Math.max(contentWidth, cellWidth(entry.term, termsOnly ? 0 : widthInLetters(shortEntryText(entry))));
+    contentWidth = Math.max(
+      contentWidth,
+      requiredCellWidth(entry.term, termsOnly ? 0 : widthInCharacters(shortEntryText(entry))),
+    );
   // Round up to a multiple of 4 px, so that small changes in content rarely shift the columns.
   const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(contentWidth / 4) * 4);
-  const columns = Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
-  const pitch = Math.floor((availableWidth + CELL_GAP) / columns);
+  const columnCount = Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
+  const pitch = Math.floor((availableWidth + CELL_GAP) / columnCount);
   return {
-    columns,
-    pitch: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP),
-    cell: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP) - CELL_GAP,
+    columnCount,
+    columnPitch: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP),
+    cellWidth: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP) - CELL_GAP,
   };
 }
 
@@ -99,7 +103,7 @@ export function shortConfiguration(members: string): string {
   return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
 }
 
-type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'repeats' | 'jointPhase'>;
+type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'duplicateOfIndex' | 'jointPhase'>;
 
 export const JOINT_ENTRY_NAMES = { joint: 'C_old,new', new: 'C_new' } as const;
 
@@ -110,13 +114,13 @@ const configurationEntryText = ({ command, jointPhase }: EntryContent): string =
  * Returns a text's width in monospace characters. C_old,new counts for less than its length, because its subscript is
  * narrower.
  */
-export const widthInLetters = (text: string): number => (text === JOINT_ENTRY_NAMES.joint ? 5.5 : text.length);
+export const widthInCharacters = (text: string): number => (text === JOINT_ENTRY_NAMES.joint ? 5.5 : text.length);
 /**
  * Marks a duplicate with an asterisk. Also abbreviates `register`, which would otherwise be too long for any command to
  * be shown in full.
  */
-const withDuplicateMark = (text: string, { repeats }: EntryContent): string =>
-  text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
+const withDuplicateMark = (text: string, { duplicateOfIndex }: EntryContent): string =>
+  text === 'register' ? 'reg' : duplicateOfIndex === undefined ? text : `${text}*`;
 /** Returns an entry's text for a cell that has room for the full command. Configurations are always shortened. */
 export const fullEntryText = (entry: EntryContent): string =>
   entry.kind === 'configuration' ? configurationEntryText(entry) : withDuplicateMark(entry.command, entry);
@@ -126,18 +130,21 @@ export const shortEntryText = (entry: EntryContent): string =>
 /** 'removed' will be overwritten. 'majority' is uncommitted but on a majority, and 'open' is on fewer servers. */
 export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
 /** How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. */
-export function entryState({ committed, majority, doomed }: LogEntryData, showsVerdicts = true): EntryState {
+export function entryState(
+  { committed, isOnMajority, willBeOverwritten }: LogEntryData,
+  showsVerdicts = true,
+): EntryState {
   if (committed) return 'committed';
-  if (doomed && showsVerdicts) return 'removed';
-  return majority ? 'majority' : 'open';
+  if (willBeOverwritten && showsVerdicts) return 'removed';
+  return isOnMajority ? 'majority' : 'open';
 }
 
 /**
  * Returns the state to describe in text. An entry from the starting logs is not called uncommitted, unless it will be
  * removed.
  */
-export const spokenEntryState = ({ historyUnknown }: LogEntryData, state: EntryState): EntryState | 'starting' =>
-  historyUnknown && state !== 'removed' ? 'starting' : state;
+export const spokenEntryState = ({ isCommitStatusUnknown }: LogEntryData, state: EntryState): EntryState | 'starting' =>
+  isCommitStatusUnknown && state !== 'removed' ? 'starting' : state;
 
 export function entryAt(window: LogWindowData, server: ServerId, index: Index): LogEntryData | undefined {
   if (index < window.first || index > window.last) return undefined;

@@ -5,12 +5,12 @@
 import type { Index } from '../../../raft/core/types.ts';
 import {
   CELL_GAP,
-  cellWidth,
+  requiredCellWidth,
   columnLayout,
   type LogColumnLayout,
   MAX_CELL_WIDTH,
   fullEntryText,
-  widthInLetters,
+  widthInCharacters,
   type LogWindowData,
 } from './cells.ts';
 
@@ -25,51 +25,63 @@ export interface LogColumns extends LogColumnLayout {
 const MIN_TERM_CELL_WIDTH = 32;
 
 /**
- * Chooses the columns for `room` pixels. `beside` is the space to keep free after the last entry, as long as the cells
+ * Chooses the columns for the available width. `reservedWidth` is the space to keep free after the last entry, as long as the cells
  * don't need it. `hasSnapshot` is whether any log starts with a snapshot.
  */
 export function logColumns(
-  room: number,
+  availableWidth: number,
   window: LogWindowData,
   termsOnly: boolean,
-  { beside = 0, hasSnapshot = false } = {},
+  { reservedWidth = 0, hasSnapshot = false } = {},
 ): LogColumns {
-  // `longest` is the last index of the longest log.
-  const { entries, longest } = window;
-  const standardLayout = columnLayout(room, entries, termsOnly);
+  const { entries, longestLogLength } = window;
+  const standardLayout = columnLayout(availableWidth, entries, termsOnly);
   if (termsOnly) return { ...standardLayout, termsOnly, fitsFullCommands: false };
-  const narrowColumnCount = countFitting(
-    room,
-    Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => cellWidth(term, 0))),
+  const narrowColumnCount = countFittingColumns(
+    availableWidth,
+    Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => requiredCellWidth(term, 0))),
   );
   // Switch to narrow columns if only they reach back to the snapshot or to the first conflict.
-  const importantIndex = hasSnapshot ? 1 : firstDifference(window);
-  if (importantIndex < longest - standardLayout.columns + 1 && importantIndex >= longest - narrowColumnCount + 1)
-    return { ...stretchColumns(room, Math.min(narrowColumnCount, longest)), termsOnly: true, fitsFullCommands: false };
+  const importantIndex = hasSnapshot ? 1 : firstConflictIndex(window);
+  if (
+    importantIndex < longestLogLength - standardLayout.columnCount + 1 &&
+    importantIndex >= longestLogLength - narrowColumnCount + 1
+  )
+    return {
+      ...stretchColumns(availableWidth, Math.min(narrowColumnCount, longestLogLength)),
+      termsOnly: true,
+      fitsFullCommands: false,
+    };
   // Lay out at least as many columns as fit at the maximum cell width, so that the first few entries don't resize the
   // cells.
-  const usableWidth = Math.max(room - beside, Math.min(room, longest * standardLayout.pitch));
-  const columns = Math.min(standardLayout.columns, Math.max(longest, countFitting(usableWidth, MAX_CELL_WIDTH)));
+  const usableWidth = Math.max(
+    availableWidth - reservedWidth,
+    Math.min(availableWidth, longestLogLength * standardLayout.columnPitch),
+  );
+  const columns = Math.min(
+    standardLayout.columnCount,
+    Math.max(longestLogLength, countFittingColumns(usableWidth, MAX_CELL_WIDTH)),
+  );
   const wideLayout = stretchColumns(usableWidth, columns);
   const fitsFullCommands = entries.every(
-    (entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wideLayout.cell,
+    (entry) => requiredCellWidth(entry.term, widthInCharacters(fullEntryText(entry))) <= wideLayout.cellWidth,
   );
   return { ...wideLayout, termsOnly: false, fitsFullCommands };
 }
 
-const countFitting = (room: number, cell: number): number =>
-  Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
+const countFittingColumns = (availableWidth: number, cell: number): number =>
+  Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
 
-function stretchColumns(room: number, columns: number): LogColumnLayout {
-  const pitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((room + CELL_GAP) / columns));
-  return { columns, pitch, cell: pitch - CELL_GAP };
+function stretchColumns(availableWidth: number, columnCount: number): LogColumnLayout {
+  const columnPitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((availableWidth + CELL_GAP) / columnCount));
+  return { columnCount, columnPitch, cellWidth: columnPitch - CELL_GAP };
 }
 
 /**
  * Returns the lowest index in the window at which two logs have entries with different terms, or Infinity if there is
  * none.
  */
-export function firstDifference({ first, last, entries, rows }: LogWindowData): Index {
+export function firstConflictIndex({ first, last, entries, rows }: LogWindowData): Index {
   for (let index = first; index <= last; index++) {
     const terms = new Set(
       rows.map((row) => entries[row?.[index - first] ?? -1]?.term).filter((term) => term !== undefined),

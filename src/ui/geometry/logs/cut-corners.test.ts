@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutCornersPath, cutCornersFootPath } from './cut-corners.ts';
+import { cutCornersPath, cutCornersBottomStripPath } from './cut-corners.ts';
 
 const box = { x: 0, y: 0, width: 60, height: 28 };
 
@@ -9,6 +9,6 @@ test('cuts the upper left and lower right corners, by less for a short box', () 
 });
 
 test('makes the bottom strip follow the outline, whether it is taller or shorter than the cut corner', () => {
-  expect(cutCornersFootPath(box, 0.5)).toBe('M0,14H60v7L53,28H0Z');
-  expect(cutCornersFootPath(box, 0.125)).toBe('M0,24.5H56.5v0L53,28H0Z');
+  expect(cutCornersBottomStripPath(box, 0.5)).toBe('M0,14H60v7L53,28H0Z');
+  expect(cutCornersBottomStripPath(box, 0.125)).toBe('M0,24.5H56.5v0L53,28H0Z');
 });

@@ -20,7 +20,7 @@ export function cutCornersPath(box: Box): string {
 }
 
 /** Returns the path of the strip at the bottom of the outline. `fraction` is the strip's share of the height. */
-export function cutCornersFootPath(box: Box, fraction: number): string {
+export function cutCornersBottomStripPath(box: Box, fraction: number): string {
   const { x, y, width, height } = box;
   const [cut, stripHeight] = [cutSizeOf(box), fraction * height];
   const bottom = y + height;

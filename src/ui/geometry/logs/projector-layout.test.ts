@@ -12,33 +12,31 @@ const HEIGHT = 242;
 function log(length: number, command = 'x=1', term = 1): LogWindowData {
   const entries = Array.from({ length }, (_, i) => ({
     ...{ index: i + 1, term, command },
-    // `majority` means stored on a majority, and `doomed` means that the entry will be overwritten.
-    ...{ committed: false, majority: false, doomed: false },
+    ...{ committed: false, isOnMajority: false, willBeOverwritten: false },
   }));
-  return { first: 1, last: length, longest: length, entries, rows: [[], [...entries.keys()]] };
+  return { first: 1, last: length, longestLogLength: length, entries, rows: [[], [...entries.keys()]] };
 }
 
 test('draws terms at about 50 px and commands at about 38 px on a 1080p projector, and no text below 26 px', () => {
-  // `term` and `command` are font sizes. `row` and `cell`, below, are heights.
-  const { term, command } = projectorRows(HEIGHT, 5);
-  expect(2 * term).toBeGreaterThanOrEqual(46);
-  expect(2 * command).toBeGreaterThanOrEqual(35);
+  const { termFontSize, commandFontSize } = projectorRows(HEIGHT, 5);
+  expect(2 * termFontSize).toBeGreaterThanOrEqual(46);
+  expect(2 * commandFontSize).toBeGreaterThanOrEqual(35);
   for (const servers of [1, 3, 7, 9, 40]) {
     const rows = projectorRows(HEIGHT, servers);
-    expect(2 * Math.min(rows.term, rows.command)).toBeGreaterThanOrEqual(26);
-    expect(rows.cell).toBeLessThan(rows.row);
-    expect(rows.term).toBeLessThan(rows.cell);
+    expect(2 * Math.min(rows.termFontSize, rows.commandFontSize)).toBeGreaterThanOrEqual(26);
+    expect(rows.cellHeight).toBeLessThan(rows.rowHeight);
+    expect(rows.termFontSize).toBeLessThan(rows.cellHeight);
   }
 });
 
 test('shows commands for up to four entries, and only terms for five or more', () => {
   const rows = projectorRows(HEIGHT, 5);
   const fourEntryLayout = projectorColumns(AVAILABLE_WIDTH, log(4), rows);
-  expect(fourEntryLayout).toMatchObject({ columns: 4, termsOnly: false, fitsFullCommands: true });
-  expect(4 * fourEntryLayout.pitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + 4);
+  expect(fourEntryLayout).toMatchObject({ columnCount: 4, termsOnly: false, fitsFullCommands: true });
+  expect(4 * fourEntryLayout.columnPitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + 4);
   expect(projectorColumns(AVAILABLE_WIDTH, log(1), rows)).toEqual(fourEntryLayout);
-  expect(projectorColumns(AVAILABLE_WIDTH, log(5), rows)).toMatchObject({ columns: 5, termsOnly: true });
-  expect(projectorColumns(AVAILABLE_WIDTH, log(400), rows).columns).toBeLessThan(20);
+  expect(projectorColumns(AVAILABLE_WIDTH, log(5), rows)).toMatchObject({ columnCount: 5, termsOnly: true });
+  expect(projectorColumns(AVAILABLE_WIDTH, log(400), rows).columnCount).toBeLessThan(20);
 });
 
 test('abbreviates a command that doesn’t fit, and omits it instead of truncating it', () => {
@@ -54,7 +52,7 @@ test('shrinks the command font to make commands fit, but not below the legible m
   const smallerFontLayout = fitCommandFont(300, window, rows);
   expect(projectorColumns(300, window, rows).termsOnly).toBe(true);
   expect(projectorColumns(300, window, smallerFontLayout).termsOnly).toBe(false);
-  expect(smallerFontLayout.command).toBeGreaterThanOrEqual(13);
+  expect(smallerFontLayout.commandFontSize).toBeGreaterThanOrEqual(13);
   expect(fitCommandFont(150, window, rows)).toBe(rows);
   expect(fitCommandFont(AVAILABLE_WIDTH, window, rows)).toEqual(rows);
 });

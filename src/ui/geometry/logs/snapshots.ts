@@ -12,26 +12,27 @@ export interface VisibleColumns extends LogColumnRange {
    */
   readonly mergedColumnCount: number;
   /** The distance from one cell to the next, in pixels. */
-  readonly pitch: number;
+  readonly columnPitch: number;
 }
 
 /**
- * Reserves enough columns for the snapshots' labels. `snapshots` has each server's lastIncludedIndex, or 0 for no
+ * Reserves enough columns for the snapshots' labels. `snapshotIndexes` has each server's lastIncludedIndex, or 0 for no
  * snapshot, and `labelWidth` is in pixels.
  */
-export function foldedColumns(
+export function visibleColumnsWithSnapshots(
   window: LogWindowData,
-  { columns, pitch }: LogColumnLayout,
-  snapshots: readonly Index[],
+  { columnCount, columnPitch }: LogColumnLayout,
+  snapshotIndexes: readonly Index[],
   labelWidth: number,
 ): VisibleColumns {
-  const visibleRange = visibleIndexRange(window, columns);
-  const widthOf = (upTo: Index) => (Math.min(upTo, visibleRange.last) - visibleRange.first + 1) * pitch - CELL_GAP;
-  if (visibleRange.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
-    return { ...visibleRange, mergedColumnCount: 0, pitch };
+  const visibleRange = visibleIndexRange(window, columnCount);
+  const widthOf = (upTo: Index) =>
+    (Math.min(upTo, visibleRange.last) - visibleRange.first + 1) * columnPitch - CELL_GAP;
+  if (visibleRange.first === 1 || snapshotIndexes.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
+    return { ...visibleRange, mergedColumnCount: 0, columnPitch };
   // Reserve whole columns, so that the remaining entries don't move.
-  const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / pitch), columns - 1);
-  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, mergedColumnCount, pitch };
+  const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / columnPitch), columnCount - 1);
+  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, mergedColumnCount, columnPitch };
 }
 
 /**
@@ -39,11 +40,13 @@ export function foldedColumns(
  * are out of view.
  */
 export function placeLogPrefix(
-  { first, last, mergedColumnCount, pitch }: VisibleColumns,
+  { first, last, mergedColumnCount, columnPitch }: VisibleColumns,
   upTo: Index,
   originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
   const from = first - mergedColumnCount;
   const to = mergedColumnCount > 0 ? Math.max(first - 1, Math.min(upTo, last)) : Math.min(upTo, last);
-  return to < from ? null : { left: (from - originIndex) * pitch, width: (to - from + 1) * pitch - CELL_GAP };
+  return to < from
+    ? null
+    : { left: (from - originIndex) * columnPitch, width: (to - from + 1) * columnPitch - CELL_GAP };
 }

@@ -2,25 +2,23 @@ import { describe, expect, test } from 'vitest';
 import type { LogEntryData, LogWindowData } from './cells.ts';
 import { countCoveredColumns, lastColumns, logOfServer, logRowCells } from './table.ts';
 
-const entry = (index: number, facts: Partial<LogEntryData> = {}): LogEntryData => ({
+const entry = (index: number, overrides: Partial<LogEntryData> = {}): LogEntryData => ({
   index,
   term: 1,
   command: 'x=1',
   committed: false,
-  majority: false,
-  // Whether the entry will be overwritten.
-  doomed: false,
-  ...facts,
+  isOnMajority: false,
+  willBeOverwritten: false,
+  ...overrides,
 });
 const window: LogWindowData = {
   first: 1,
   last: 4,
-  longest: 4,
+  longestLogLength: 4,
   entries: [
     entry(1, { committed: true }),
-    // Entry 2 is stored on a majority, and is a duplicate of entry 1.
-    entry(2, { majority: true, repeats: 1 }),
-    entry(3, { doomed: true }),
+    entry(2, { isOnMajority: true, duplicateOfIndex: 1 }),
+    entry(3, { willBeOverwritten: true }),
     entry(4),
   ],
   // One row per server id. Each cell is an index into `entries`, or -1 if the server has no entry there.
@@ -45,8 +43,8 @@ describe('logRowCells', () => {
   test('hides overwritten entries and duplicates while verdicts are hidden', () => {
     const cells = (showsVerdicts: boolean) =>
       logRowCells(logOfServer(window, 1, 0), { first: 2, last: 3 }, showsVerdicts);
-    expect(cells(true)).toMatchObject([{ index: 2, entry: { repeats: 1 } }, { state: 'removed' }]);
-    expect(cells(false)).toMatchObject([{ index: 2, entry: { repeats: undefined } }, { state: 'open' }]);
+    expect(cells(true)).toMatchObject([{ index: 2, entry: { duplicateOfIndex: 1 } }, { state: 'removed' }]);
+    expect(cells(false)).toMatchObject([{ index: 2, entry: { duplicateOfIndex: undefined } }, { state: 'open' }]);
   });
 });
 

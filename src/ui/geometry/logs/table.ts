@@ -36,7 +36,7 @@ export const lastColumns = ({ first, last }: LogColumnRange, count: number): Log
 
 /** The columns that fit, ending where the window ends. While all logs are empty, the columns start at index 1. */
 export const visibleIndexRange = (window: LogWindowData, columns: number): LogColumnRange =>
-  lastColumns({ first: window.first, last: window.longest === 0 ? columns : window.last }, columns);
+  lastColumns({ first: window.first, last: window.longestLogLength === 0 ? columns : window.last }, columns);
 
 export const columnIndexes = ({ first, last }: LogColumnRange): Index[] => range(first, last + 1);
 
@@ -56,8 +56,7 @@ export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsVer
     return {
       index,
       state: entryState(entry, showsVerdicts),
-      // `repeats` is the field that marks an entry as a duplicate.
-      entry: showsVerdicts ? entry : { ...entry, repeats: undefined },
+      entry: showsVerdicts ? entry : { ...entry, duplicateOfIndex: undefined },
     };
   });
 }

@@ -5,33 +5,32 @@ import { boxAround, chooseUnobstructedFlags, placeGlyphs, placeDiagramLabels, ty
 import type { PlacedStroke } from './strokes.ts';
 
 const strokeBetween = (ax: number, ay: number, bx: number, by: number): PlacedStroke => ({
-  stroke: { id: ax } as TimelineMessage,
+  message: { id: ax } as TimelineMessage,
   a: { x: ax, y: ay },
   b: { x: bx, y: by },
-  look: 'heavy',
+  lineStyle: 'heavy',
 });
 const frame: Box = { left: 0, right: 1000, top: 0, bottom: 500 };
 const labelRequest = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
   at: { x: 300, y: 200 },
   text: 'RequestVote',
-  // The radius of the shape that is drawn at the point.
-  reach: 16,
+  shapeRadius: 16,
   slope: 0,
   ...changes,
 });
-const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], lifelines: Box[] = []) =>
-  placeDiagramLabels(requests, { size: 15, taken, lifelines, frame });
+const placeLabels = (requests: readonly LabelRequest[], occupiedBoxes: Box[] = [], lifelines: Box[] = []) =>
+  placeDiagramLabels(requests, { fontSize: 15, occupiedBoxes, lifelines, frame });
 
 describe('message glyphs', () => {
   test('are placed at the midpoint of the message’s line', () => {
     // The other arguments are the playhead's x, half the glyph's height, and the boxes that are already occupied.
     const [glyph] = placeGlyphs([strokeBetween(100, 50, 300, 150)], 900, 12, []);
-    expect(glyph).toMatchObject({ at: { x: 200, y: 100 }, isNow: false });
+    expect(glyph).toMatchObject({ at: { x: 200, y: 100 }, isAtPlayhead: false });
   });
 
   test('are placed at the current time until the message reaches the midpoint', () => {
     const [glyph] = placeGlyphs([strokeBetween(100, 50, 300, 150)], 160, 12, []);
-    expect(glyph).toMatchObject({ at: { x: 160, y: 80 }, isNow: true });
+    expect(glyph).toMatchObject({ at: { x: 160, y: 80 }, isAtPlayhead: true });
   });
 
   test('are omitted for unsent messages and for very short lines', () => {
@@ -41,20 +40,20 @@ describe('message glyphs', () => {
 
   test('are omitted if they would overlap an earlier glyph', () => {
     const glyphs = placeGlyphs([strokeBetween(100, 50, 300, 150), strokeBetween(104, 50, 304, 150)], 900, 12, []);
-    expect(glyphs.map((glyph) => glyph.placed.a.x)).toEqual([100]);
+    expect(glyphs.map((glyph) => glyph.placedStroke.a.x)).toEqual([100]);
   });
 });
 
 describe('labels', () => {
   test('never overlap each other, occupied boxes or lifelines', () => {
-    const taken = [boxAround({ x: 250, y: 180 }, 30)];
-    const initialBoxes = [...taken];
+    const occupiedBoxes = [boxAround({ x: 250, y: 180 }, 30)];
+    const initialBoxes = [...occupiedBoxes];
     const lifelines = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
     const requests = Array.from({ length: 30 }, (_, i) => labelRequest({ at: { x: 200 + 12 * i, y: 200 } }));
-    const positions = placeLabels(requests, taken, lifelines).filter((spot) => spot !== null);
+    const positions = placeLabels(requests, occupiedBoxes, lifelines).filter((spot) => spot !== null);
     expect(positions.length).toBeGreaterThan(1);
     expect(positions.length).toBeLessThan(30);
-    const boxes = taken.slice(initialBoxes.length);
+    const boxes = occupiedBoxes.slice(initialBoxes.length);
     expect(boxes).toHaveLength(positions.length);
     boxes.forEach((box, i) => {
       for (const other of [...initialBoxes, ...lifelines, ...boxes.slice(0, i)])
@@ -80,10 +79,10 @@ describe('labels', () => {
   });
 
   test('go ahead of a message that is in flight', () =>
-    expect(placeLabels([labelRequest({ slope: 1, ahead: true })])[0]!.anchor).toBe('start'));
+    expect(placeLabels([labelRequest({ slope: 1, prefersRight: true })])[0]!.anchor).toBe('start'));
 
   test('keep their distance from a thick lifeline', () =>
-    expect(placeLabels([labelRequest({ rise: 30 })])[0]!.y).toBeLessThan(170));
+    expect(placeLabels([labelRequest({ verticalClearance: 30 })])[0]!.y).toBeLessThan(170));
 });
 
 test('omits a flag’s label if it would overlap another label or the next flag in its row', () => {

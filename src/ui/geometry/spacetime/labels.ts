@@ -10,28 +10,28 @@ export interface LabelPosition {
   readonly anchor: 'start' | 'end' | 'middle';
 }
 export interface PlacedGlyph {
-  readonly placed: PlacedStroke;
+  readonly placedStroke: PlacedStroke;
   readonly at: Point;
   /** The direction in radians, where 0 points to the right. */
   readonly angle: number;
   /** Whether the glyph is at the message's current position, because the message hasn't reached the midpoint yet. */
-  readonly isNow: boolean;
+  readonly isAtPlayhead: boolean;
 }
 /** A point in the diagram that needs a label. */
 export interface LabelRequest {
   readonly at: Point;
   readonly text: string;
   /** The radius of the shape that is drawn at the point. */
-  readonly reach: number;
+  readonly shapeRadius: number;
   /**
    * The direction of the line through the point, which the label avoids: 1 is down to the right, -1 is up, and 0 is
    * horizontal.
    */
   readonly slope: -1 | 0 | 1;
-  /** The vertical clearance from a horizontal line, for example from a thick lifeline. Defaults to `reach`. */
-  readonly rise?: number;
+  /** The vertical clearance from a horizontal line, for example from a thick lifeline. Defaults to `shapeRadius`. */
+  readonly verticalClearance?: number;
   /** Whether to prefer the right side, ahead of a message in flight. */
-  readonly ahead?: boolean;
+  readonly prefersRight?: boolean;
 }
 
 /** A line that is shorter than this many units has no room for a glyph. */
@@ -40,35 +40,35 @@ const GAP = 4;
 
 /**
  * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far. `playheadX`
- * is the x of the playhead. The glyphs' boxes are added to `taken`.
+ * is the x of the playhead. The glyphs' boxes are added to `occupiedBoxes`.
  */
 export function placeGlyphs(
   strokes: readonly PlacedStroke[],
   playheadX: number,
   glyphHalfHeight: number,
-  taken: Box[],
+  occupiedBoxes: Box[],
 ): readonly PlacedGlyph[] {
   const glyphs: PlacedGlyph[] = [];
-  for (const placed of strokes) {
-    const { a, b } = placed;
+  for (const placedStroke of strokes) {
+    const { a, b } = placedStroke;
     const length = distance(a, b);
     if (length < MIN_LENGTH * glyphHalfHeight || a.x > playheadX) continue;
     const fraction = b.x > a.x ? Math.min(0.5, (playheadX - a.x) / (b.x - a.x)) : 0.5;
     if (fraction * length < 1.6 * glyphHalfHeight) continue;
     const at = pointBetween(a, b, fraction);
     const box = boxAround(at, 1.4 * glyphHalfHeight);
-    if (taken.some((other) => boxesOverlap(box, other))) continue;
-    taken.push(box);
-    glyphs.push({ placed, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isNow: fraction < 0.5 });
+    if (occupiedBoxes.some((other) => boxesOverlap(box, other))) continue;
+    occupiedBoxes.push(box);
+    glyphs.push({ placedStroke, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isAtPlayhead: fraction < 0.5 });
   }
   return glyphs;
 }
 
 export interface LabelArea {
   /** The font size, in pixels. */
-  readonly size: number;
+  readonly fontSize: number;
   /** The boxes that are already occupied. Each label that is placed adds its own box. */
-  readonly taken: Box[];
+  readonly occupiedBoxes: Box[];
   /** Areas that labels must avoid but glyphs may cover, namely the lifelines. */
   readonly lifelines: readonly Box[];
   readonly frame: Box;
@@ -77,15 +77,15 @@ export interface LabelArea {
 /** Returns a position for each label, or null for a label that doesn't fit. */
 export function placeDiagramLabels(
   requests: readonly LabelRequest[],
-  { size, taken, lifelines, frame }: LabelArea,
+  { fontSize, occupiedBoxes, lifelines, frame }: LabelArea,
 ): readonly (LabelPosition | null)[] {
   return requests.map((request) => {
-    const width = textWidth(request.text, size, true);
-    for (const position of candidatePositions(request, size)) {
-      const box = boxOf(position, width, size);
+    const width = textWidth(request.text, fontSize, true);
+    for (const position of candidatePositions(request, fontSize)) {
+      const box = boxOf(position, width, fontSize);
       if (!boxContains(frame, box)) continue;
-      if ([...taken, ...lifelines].some((other) => boxesOverlap(box, other))) continue;
-      taken.push(box);
+      if ([...occupiedBoxes, ...lifelines].some((other) => boxesOverlap(box, other))) continue;
+      occupiedBoxes.push(box);
       return position;
     }
     return null;
@@ -102,13 +102,13 @@ export const FLAG_GAP = 5;
 export function chooseUnobstructedFlags(
   flags: readonly (Point & { readonly text: string })[],
   size: number,
-  taken: readonly Box[],
+  occupiedBoxes: readonly Box[],
 ): readonly boolean[] {
   return flags.map(({ x, y, text }, i) => {
     if (text === '') return false;
     const box = boxOf({ x: x + FLAG_GAP, y, anchor: 'start' }, textWidth(text, size), size);
     const isCrossed = flags.slice(i + 1).some((later) => later.y === y && later.x < box.right);
-    return !isCrossed && !taken.some((other) => boxesOverlap(box, other));
+    return !isCrossed && !occupiedBoxes.some((other) => boxesOverlap(box, other));
   });
 }
 
@@ -117,28 +117,28 @@ export function chooseUnobstructedFlags(
  * right and lower left for a falling line.
  */
 function candidatePositions(
-  { at: { x, y }, reach, slope, rise = reach, ahead = false }: LabelRequest,
+  { at: { x, y }, shapeRadius, slope, verticalClearance = shapeRadius, prefersRight = false }: LabelRequest,
   size: number,
 ): readonly LabelPosition[] {
-  const [left, right] = [x - reach - GAP, x + reach + GAP];
-  const upperY = y - (slope === 0 ? rise + 5 : 2);
-  const lowerY = y + (slope === 0 ? rise + size : 2 + size * 0.7);
-  const above: LabelPosition = { x, y: y - Math.max(reach, rise) - GAP - 2, anchor: 'middle' };
-  const below: LabelPosition = { x, y: y + Math.max(reach, rise) + size, anchor: 'middle' };
+  const [left, right] = [x - shapeRadius - GAP, x + shapeRadius + GAP];
+  const upperY = y - (slope === 0 ? verticalClearance + 5 : 2);
+  const lowerY = y + (slope === 0 ? verticalClearance + size : 2 + size * 0.7);
+  const above: LabelPosition = { x, y: y - Math.max(shapeRadius, verticalClearance) - GAP - 2, anchor: 'middle' };
+  const below: LabelPosition = { x, y: y + Math.max(shapeRadius, verticalClearance) + size, anchor: 'middle' };
   const upperLeft: LabelPosition = { x: left, y: upperY, anchor: 'end' };
   const upperRight: LabelPosition = { x: right, y: upperY, anchor: 'start' };
   const lowerLeft: LabelPosition = { x: left, y: lowerY, anchor: 'end' };
   const lowerRight: LabelPosition = { x: right, y: lowerY, anchor: 'start' };
-  if (slope < 0) return ahead ? [lowerRight, upperLeft, below, above] : [upperLeft, lowerRight, above, below];
-  if (slope > 0) return ahead ? [upperRight, lowerLeft, above, below] : [lowerLeft, upperRight, below, above];
+  if (slope < 0) return prefersRight ? [lowerRight, upperLeft, below, above] : [upperLeft, lowerRight, above, below];
+  if (slope > 0) return prefersRight ? [upperRight, lowerLeft, above, below] : [lowerLeft, upperRight, below, above];
   return [upperLeft, upperRight, lowerLeft, lowerRight, above, below];
 }
 
-export const boxAround = ({ x, y }: Point, reach: number): Box => ({
-  left: x - reach,
-  right: x + reach,
-  top: y - reach,
-  bottom: y + reach,
+export const boxAround = ({ x, y }: Point, radius: number): Box => ({
+  left: x - radius,
+  right: x + radius,
+  top: y - radius,
+  bottom: y + radius,
 });
 
 function boxOf({ x, y, anchor }: LabelPosition, width: number, size: number): Box {

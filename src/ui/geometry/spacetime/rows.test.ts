@@ -3,8 +3,8 @@ import { clientLineY, diagramLayout } from './rows.ts';
 
 test('uses full-size rows for five servers on a desktop', () => {
   // The arguments are the number of servers, the available height, and whether the layout is compact.
-  const { rowHeight, tokenRadius, bulletRadius } = diagramLayout(5, 640, false);
-  expect([rowHeight, tokenRadius, bulletRadius]).toEqual([108, 22, 15]);
+  const { rowHeight, serverRadius, bulletRadius } = diagramLayout(5, 640, false);
+  expect([rowHeight, serverRadius, bulletRadius]).toEqual([108, 22, 15]);
 });
 
 test('fits all rows down to a minimum height, and overflows beyond that', () => {

@@ -19,7 +19,7 @@ export interface DiagramLayout {
   /** The radius of a term's bullet. */
   readonly bulletRadius: number;
   /** The radius of a server's symbol in the gutter. */
-  readonly tokenRadius: number;
+  readonly serverRadius: number;
   readonly leaderThickness: number;
   readonly candidateThickness: number;
   readonly followerThickness: number;
@@ -33,27 +33,27 @@ const MAX_ROW_HEIGHT = 108;
 const TALL_VIEW_HEIGHT = 780;
 const TALL_VIEW_ROW_HEIGHT = 132;
 const MIN_ROW_HEIGHT = 24;
-const CLIENT_ROW = 36;
-const SMALL_CLIENT_ROW = 32;
+const CLIENT_ROW_HEIGHT = 36;
+const SMALL_CLIENT_ROW_HEIGHT = 32;
 
 /**
  * Fits the header and the rows into `height`. If the rows don't fit at their minimum height, the result is taller and
  * the diagram scrolls.
  */
 export function diagramLayout(
-  servers: number,
+  serverCount: number,
   height: number,
   compact: boolean,
   clients: readonly number[] = [],
 ): DiagramLayout {
   const header = compact ? 48 : 62;
-  const clientRow = compact ? SMALL_CLIENT_ROW : CLIENT_ROW;
+  const clientRow = compact ? SMALL_CLIENT_ROW_HEIGHT : CLIENT_ROW_HEIGHT;
   const clientRowsHeight = clientRow * Math.max(1, clients.length);
   const row = Math.max(
     MIN_ROW_HEIGHT,
     Math.min(
       height > TALL_VIEW_HEIGHT ? TALL_VIEW_ROW_HEIGHT : MAX_ROW_HEIGHT,
-      Math.floor((height - header - clientRowsHeight) / Math.max(1, servers)),
+      Math.floor((height - header - clientRowsHeight) / Math.max(1, serverCount)),
     ),
   );
   const gutter = compact ? 52 : 112;
@@ -63,11 +63,11 @@ export function diagramLayout(
     gutterWidth: gutter,
     clientRowHeight: clientRow,
     clients,
-    height: header + row * Math.max(1, servers) + clientRowsHeight,
+    height: header + row * Math.max(1, serverCount) + clientRowsHeight,
     glyphHalfHeight: Math.max(9, Math.min(13, row * 0.17)),
     bulletRadius: Math.max(9.5, Math.min(15, row * 0.2)),
     // A candidate's outline is 1.45 times as wide as a follower's, and must still fit in the gutter.
-    tokenRadius: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),
+    serverRadius: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),
     leaderThickness: Math.round(row * 0.34),
     candidateThickness: Math.round(row * 0.26),
     followerThickness: Math.max(2.6, Math.round(row * 0.9) / 10),
@@ -82,7 +82,7 @@ export const clientLineY = (
 
 /** Returns how many clients get a row. Client rows take up to a third of the height. */
 export const clientRowCount = (height: number, clients: number): number =>
-  Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW)));
+  Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW_HEIGHT)));
 
 /**
  * Returns the y at which a client's messages start and end, which is the top of its bars. Returns undefined if the
@@ -97,4 +97,4 @@ export function clientMessageY(layout: DiagramLayout, servers: number, client: n
 }
 
 /** Returns the y of the middle of the row at a zero-based position, measured from the bottom of the header. */
-export const diagramRowY = (position: number, row: number): number => (position + 0.5) * row;
+export const diagramRowY = (position: number, rowHeight: number): number => (position + 0.5) * rowHeight;

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { TimelineMessage } from '../../../history/index.ts';
-import { type StrokePlacementInput, placeStrokes, placedStrokeAt, strokeCrosses, strokePaths } from './strokes.ts';
+import {
+  type StrokePlacementInput,
+  placeStrokes,
+  placedStrokeAt,
+  lostMessageCrossesPath,
+  strokePaths,
+} from './strokes.ts';
 
 // In these tests, one pixel is 100 microseconds, and a row is 100 pixels high.
 const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
@@ -11,20 +17,19 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   endAt: 11_000,
   kind: 'voteRequest',
   term: 3,
-  count: 0,
+  entryCount: 0,
   end: 'arrived',
-  // The ids of the events that sent and ended the message.
-  sentBy: 5,
-  endedBy: 9,
+  sendEventId: 5,
+  endEventId: 9,
   ...changes,
 });
-const place = (strokes: readonly TimelineMessage[], changes: Partial<StrokePlacementInput> = {}) =>
+const place = (messages: readonly TimelineMessage[], changes: Partial<StrokePlacementInput> = {}) =>
   placeStrokes({
-    strokes,
+    messages,
     originTime: 0,
     scale: 0.01,
     rowY: (server) => (server <= 3 ? (server - 0.5) * 100 : undefined),
-    stopY: () => 97,
+    blockedMessageEndY: () => 97,
     collapsesHeartbeats: false,
     tickHalfHeight: 10,
     nextDeliveryAt: null,
@@ -33,23 +38,23 @@ const place = (strokes: readonly TimelineMessage[], changes: Partial<StrokePlace
 
 test('draws a message from its sender at the send time to its receiver at the arrival time', () => {
   const [placed] = place([stroke({})]).strokes;
-  expect(placed).toMatchObject({ a: { x: 10, y: 50 }, b: { x: 110, y: 150 }, look: 'heavy' });
+  expect(placed).toMatchObject({ a: { x: 10, y: 50 }, b: { x: 110, y: 150 }, lineStyle: 'heavy' });
 });
 
 test('ends a lost message at the point where it was lost', () => {
-  expect(place([stroke({ end: 'cut' })]).strokes[0]).toMatchObject({ b: { y: 97 }, look: 'lost' });
-  expect(place([stroke({ end: 'down' })]).strokes[0]).toMatchObject({ b: { y: 150 }, look: 'lost' });
+  expect(place([stroke({ end: 'cut' })]).strokes[0]).toMatchObject({ b: { y: 97 }, lineStyle: 'lost' });
+  expect(place([stroke({ end: 'down' })]).strokes[0]).toMatchObject({ b: { y: 150 }, lineStyle: 'lost' });
   expect(place([stroke({ end: 'loss' })]).strokes[0]!.b.y).toBeCloseTo(110);
 });
 
 test('gives a held message a line of finite length', () => {
-  const [placed] = place([stroke({ end: 'flying', endAt: Infinity })]).strokes;
+  const [placed] = place([stroke({ end: 'inFlight', endAt: Infinity })]).strokes;
   expect(placed!.b.x).toBeGreaterThan(placed!.a.x);
   expect(Number.isFinite(placed!.b.x)).toBe(true);
 });
 
 test('ends a held message at the earliest time at which the user can deliver it', () => {
-  const [placed] = place([stroke({ end: 'flying', endAt: Infinity })], { nextDeliveryAt: 40_000 }).strokes;
+  const [placed] = place([stroke({ end: 'inFlight', endAt: Infinity })], { nextDeliveryAt: 40_000 }).strokes;
   expect(placed!.b).toEqual({ x: 400, y: 150 });
 });
 
@@ -61,9 +66,9 @@ describe('collapsed heartbeats', () => {
   const heartbeatTraffic = [...round, stroke({ id: 7, kind: 'stored', from: 2, to: 1 })];
 
   test('become one tick per round on the sender’s row, without their replies', () => {
-    const { strokes, rounds } = place(heartbeatTraffic, { collapsesHeartbeats: true });
+    const { strokes, heartbeatRounds } = place(heartbeatTraffic, { collapsesHeartbeats: true });
     expect(strokes).toEqual([]);
-    expect(rounds).toEqual({ ticks: [{ term: 3, lines: 'M10,40L10,60' }], brackets: [] });
+    expect(heartbeatRounds).toEqual({ ticks: [{ term: 3, path: 'M10,40L10,60' }], brackets: [] });
   });
 
   test('do not affect other messages', () =>
@@ -72,8 +77,8 @@ describe('collapsed heartbeats', () => {
   test('are used automatically if the rounds are too close to tell apart', () => {
     const rounds = [0, 200, 400].map((sentAt, id) => stroke({ id, kind: 'heartbeat', sentAt }));
     expect(place(rounds).strokes).toEqual([]);
-    expect(place(rounds).rounds.ticks).toHaveLength(1);
-    expect(place(round).rounds.ticks).toEqual([]);
+    expect(place(rounds).heartbeatRounds.ticks).toHaveLength(1);
+    expect(place(round).heartbeatRounds.ticks).toEqual([]);
   });
 });
 
@@ -83,7 +88,7 @@ describe('message paths', () => {
     stroke({ id: 2, sentAt: 2000 }),
     stroke({ id: 3, term: 4 }),
     stroke({ id: 4, end: 'loss' }),
-    stroke({ id: 5, end: 'flying' }),
+    stroke({ id: 5, end: 'inFlight' }),
   ]);
 
   test('are grouped by style and term', () =>
@@ -91,14 +96,14 @@ describe('message paths', () => {
 
   test('have a dot where a message arrived, and a cross where a message was lost', () => {
     const countSubpaths = (text: string) => text.split('M').length - 1;
-    expect(strokePaths(strokes).map((path) => countSubpaths(path.dots))).toEqual([2, 1, 0]);
-    expect(countSubpaths(strokeCrosses(strokes))).toBe(2);
+    expect(strokePaths(strokes).map((path) => countSubpaths(path.arrivalDotsPath))).toEqual([2, 1, 0]);
+    expect(countSubpaths(lostMessageCrossesPath(strokes))).toBe(2);
   });
 });
 
 test('finds the message nearest to the pointer, or none if all are out of reach', () => {
   const { strokes } = place([stroke({ id: 1 }), stroke({ id: 2, sentAt: 4000, endAt: 14_000 })]);
-  expect(placedStrokeAt(strokes, { x: 62, y: 100 }, 14)?.stroke.id).toBe(1);
-  expect(placedStrokeAt(strokes, { x: 88, y: 100 }, 14)?.stroke.id).toBe(2);
+  expect(placedStrokeAt(strokes, { x: 62, y: 100 }, 14)?.message.id).toBe(1);
+  expect(placedStrokeAt(strokes, { x: 88, y: 100 }, 14)?.message.id).toBe(2);
   expect(placedStrokeAt(strokes, { x: 300, y: 100 }, 14)).toBeNull();
 });

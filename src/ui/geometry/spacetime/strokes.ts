@@ -4,37 +4,37 @@ import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { crossesPath } from '../paths.ts';
 import { distanceToSegment, type Point } from '../plane.ts';
-import { type FoldedRounds, foldRounds, roundsAreClose } from '../timeline/heartbeat-rounds.ts';
+import { type CollapsedHeartbeats, collapseHeartbeats, areHeartbeatsCrowded } from '../timeline/heartbeat-rounds.ts';
 import {
   lostMessageEndY,
   isHeartbeatTraffic,
   strokeStyleOf,
-  type StopY,
+  type BlockedMessageEndY,
   StrokeGroups,
   type StrokeStyle,
   type StrokePath,
 } from '../timeline/strokes.ts';
 
 export interface PlacedStroke {
-  readonly stroke: TimelineMessage;
+  readonly message: TimelineMessage;
   readonly a: Point;
   readonly b: Point;
-  readonly look: StrokeStyle;
+  readonly lineStyle: StrokeStyle;
 }
 export interface PlacedStrokes {
   readonly strokes: readonly PlacedStroke[];
   /** The heartbeat rounds that are collapsed into ticks. */
-  readonly rounds: FoldedRounds;
+  readonly heartbeatRounds: CollapsedHeartbeats;
 }
 export interface StrokePlacementInput {
-  readonly strokes: readonly TimelineMessage[];
+  readonly messages: readonly TimelineMessage[];
   /** The time at x = 0. */
   readonly originTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
   readonly rowY: (server: number, client?: number) => number | undefined;
   /** Returns the y at which a message over a cut link ends. */
-  readonly stopY: StopY;
+  readonly blockedMessageEndY: BlockedMessageEndY;
   /** Whether the user has chosen to collapse heartbeats and their replies. */
   readonly collapsesHeartbeats: boolean;
   /** Half the height of a heartbeat tick. */
@@ -45,63 +45,62 @@ export interface StrokePlacementInput {
 
 const CROSS_ARM_LENGTH = 4;
 /** A held message has no arrival time, so its line ends at least this many pixels after its start. */
-const HELD_LENGTH = 24;
+const MIN_HELD_MESSAGE_WIDTH = 24;
 
 export function placeStrokes({
-  strokes,
+  messages,
   originTime,
   scale,
   rowY,
-  stopY,
+  blockedMessageEndY,
   collapsesHeartbeats,
   tickHalfHeight,
   nextDeliveryAt,
 }: StrokePlacementInput): PlacedStrokes {
-  const areRoundsClose = roundsAreClose(strokes, scale);
+  const areRoundsClose = areHeartbeatsCrowded(messages, scale);
   const placed: PlacedStroke[] = [];
   const heartbeats: TimelineMessage[] = [];
-  for (const stroke of strokes) {
-    const y0 = rowY(stroke.from, stroke.client);
-    const y1 = rowY(stroke.to, stroke.client);
+  for (const message of messages) {
+    const y0 = rowY(message.from, message.client);
+    const y1 = rowY(message.to, message.client);
     if (y0 === undefined || y1 === undefined) continue;
-    const x0 = (stroke.sentAt - originTime) * scale;
-    if ((collapsesHeartbeats || areRoundsClose) && isHeartbeatTraffic(stroke.kind)) {
-      if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
+    const x0 = (message.sentAt - originTime) * scale;
+    if ((collapsesHeartbeats || areRoundsClose) && isHeartbeatTraffic(message.kind)) {
+      if (message.kind === 'heartbeat') heartbeats.push(message);
       continue;
     }
-    // `end` is 'arrived', 'flying' (still in flight), or the reason that the message was lost.
-    const lossCause = stroke.end !== 'arrived' && stroke.end !== 'flying' ? stroke.end : null;
-    const x1 = Number.isFinite(stroke.endAt)
-      ? (stroke.endAt - originTime) * scale
-      : Math.max(x0 + HELD_LENGTH, nextDeliveryAt === null ? 0 : (nextDeliveryAt - originTime) * scale);
-    const y = lossCause ? lostMessageEndY(lossCause, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const lossCause = message.end !== 'arrived' && message.end !== 'inFlight' ? message.end : null;
+    const x1 = Number.isFinite(message.endAt)
+      ? (message.endAt - originTime) * scale
+      : Math.max(x0 + MIN_HELD_MESSAGE_WIDTH, nextDeliveryAt === null ? 0 : (nextDeliveryAt - originTime) * scale);
+    const y = lossCause ? lostMessageEndY(lossCause, y0, y1, blockedMessageEndY(y0, y1, message.sentAt)) : y1;
     placed.push({
-      stroke,
+      message,
       a: { x: x0, y: y0 },
       b: { x: x1, y },
-      look: lossCause ? 'lost' : strokeStyleOf(stroke.kind),
+      lineStyle: lossCause ? 'lost' : strokeStyleOf(message.kind),
     });
   }
   const x = (at: Micros) => (at - originTime) * scale;
-  return { strokes: placed, rounds: foldRounds(heartbeats, x, rowY, tickHalfHeight) };
+  return { strokes: placed, heartbeatRounds: collapseHeartbeats(heartbeats, x, rowY, tickHalfHeight) };
 }
 
 /** Merges the messages into one path per style and term. */
 export function strokePaths(strokes: readonly PlacedStroke[]): readonly StrokePath[] {
   const groups = new StrokeGroups();
-  for (const { stroke, a, b, look } of strokes) groups.add(stroke, look, a, b, stroke.end === 'arrived');
+  for (const { message, a, b, lineStyle } of strokes) groups.add(message, lineStyle, a, b, message.end === 'arrived');
   return groups.paths();
 }
 
 /** Returns a path with a cross at the end of each lost message. */
-export const strokeCrosses = (strokes: readonly PlacedStroke[]): string =>
+export const lostMessageCrossesPath = (strokes: readonly PlacedStroke[]): string =>
   crossesPath(
-    strokes.filter(({ look }) => look === 'lost').map(({ b }) => b),
+    strokes.filter(({ lineStyle }) => lineStyle === 'lost').map(({ b }) => b),
     CROSS_ARM_LENGTH,
   );
 
-/** Returns the message nearest to `p`, or null if none is within `reach` pixels. */
-export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, reach: number): PlacedStroke | null {
-  const nearbyStrokes = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= reach);
+/** Returns the message nearest to `p`, or null if none is within `maxDistance` pixels. */
+export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, maxDistance: number): PlacedStroke | null {
+  const nearbyStrokes = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= maxDistance);
   return least(nearbyStrokes, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;
 }

@@ -41,20 +41,20 @@ test('centers a fitted range, with padding on both sides', () => {
 describe('tiles', () => {
   test('cover the window with at most five tiles', () => {
     for (const span of [4, 17, 64, 65, 300, 5000].map((ms) => ms * MS)) {
-      const { length, first, last } = diagramTiling({ origin: 1234 * MS + 0.6 * span, span });
-      expect(first * length).toBeLessThanOrEqual(1234 * MS);
-      expect((last + 1) * length).toBeGreaterThanOrEqual(1234 * MS + span);
-      expect(last - first).toBeLessThanOrEqual(4);
+      const { tileDuration, firstTile, lastTile } = diagramTiling({ origin: 1234 * MS + 0.6 * span, span });
+      expect(firstTile * tileDuration).toBeLessThanOrEqual(1234 * MS);
+      expect((lastTile + 1) * tileDuration).toBeGreaterThanOrEqual(1234 * MS + span);
+      expect(lastTile - firstTile).toBeLessThanOrEqual(4);
     }
   });
 
   test('keep their length during a small zoom', () => {
-    expect(diagramTiling({ origin: 0, span: 90 * MS }).length).toBe(
-      diagramTiling({ origin: 0, span: 120 * MS }).length,
+    expect(diagramTiling({ origin: 0, span: 90 * MS }).tileDuration).toBe(
+      diagramTiling({ origin: 0, span: 120 * MS }).tileDuration,
     );
   });
 
   test('never start before the run', () => {
-    expect(diagramTiling({ origin: 0, span: 100 * MS }).first).toBe(0);
+    expect(diagramTiling({ origin: 0, span: 100 * MS }).firstTile).toBe(0);
   });
 });

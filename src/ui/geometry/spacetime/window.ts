@@ -10,19 +10,19 @@ import {
   zoomOrigin,
 } from '../time-axis/scale.ts';
 import { tilesCovering, type Tiling } from '../time-axis/tiling.ts';
-import { WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
+import { ZOOM_LEVEL_SPANS } from '../time-axis/zoom-steps.ts';
 
 /** The position of the axis and how much time it shows, whatever the width of the plot. */
 export interface DiagramWindow {
-  /** The time at `NOW_FRACTION` of the plot's width. */
+  /** The time at `ORIGIN_FRACTION` of the plot's width. */
   readonly origin: Micros;
   readonly span: Micros;
 }
 
 const MIN_SPAN = 4_000;
-const MAX_SPAN = WINDOW_STEPS.at(-1)!;
+const MAX_SPAN = ZOOM_LEVEL_SPANS.at(-1)!;
 /** The position of the origin, as a fraction of the width. */
-const NOW_FRACTION = 0.6;
+const ORIGIN_FRACTION = 0.6;
 const LIMITS: OriginLimits = { min: 0, max: Infinity };
 /** The fraction of the width that stays free on each side of a fitted range. */
 const PADDING = 0.12;
@@ -35,7 +35,7 @@ const clampSpan = (span: Micros): Micros => Math.max(MIN_SPAN, Math.min(MAX_SPAN
 /** Without a width, x is a fraction of the plot's width. */
 export const diagramScale = (span: Micros, width = 1): AxisScale => ({
   scale: width / span,
-  nowX: NOW_FRACTION * width,
+  originX: ORIGIN_FRACTION * width,
   width,
 });
 
@@ -61,7 +61,7 @@ export function zoomWindow(window: DiagramWindow, at: Micros, factor: number): D
 /** The window that is centered on a time range and shows all of it. */
 export function fitWindow(from: Micros, to: Micros): DiagramWindow {
   const span = clampSpan((to - from) / (1 - 2 * PADDING));
-  return { origin: (from + to - span) / 2 + NOW_FRACTION * span, span };
+  return { origin: (from + to - span) / 2 + ORIGIN_FRACTION * span, span };
 }
 
 /** The visible tiles. Their length changes only by doubling, so that a small zoom fetches nothing new. */

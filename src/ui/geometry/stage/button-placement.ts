@@ -8,7 +8,7 @@ interface Size {
   readonly height: number;
 }
 
-interface ButtonPlacementProblem {
+interface ButtonPlacementInput {
   readonly ownerBox: Box;
   /** The edge of `ownerBox` that the buttons align with. */
   readonly anchor: LabelSlot['anchor'];
@@ -30,11 +30,11 @@ const EXTRA_ROW_COST = 30;
 const ABOVE_COST = 24;
 
 /** Returns the best box for the buttons, which wrap inside it. Returns null if no position is free. */
-export function placeButtons(problem: ButtonPlacementProblem): Box | null {
-  const { isFree, penalty } = problem;
+export function placeButtons(input: ButtonPlacementInput): Box | null {
+  const { isFree, penalty } = input;
   let best: Candidate | null = null;
   // Try the cheapest positions first, so that most positions never need a collision check.
-  for (const candidate of sort(candidatesFor(problem), ({ cost }) => cost)) {
+  for (const candidate of sort(candidatesFor(input), ({ cost }) => cost)) {
     if (best && best.cost <= candidate.cost) break;
     if (!isFree(candidate.box)) continue;
     const cost = candidate.cost + penalty(candidate.box);
@@ -48,7 +48,7 @@ interface Candidate {
   readonly cost: number;
 }
 
-function candidatesFor({ ownerBox, anchor, buttons, gap }: ButtonPlacementProblem): Candidate[] {
+function candidatesFor({ ownerBox, anchor, buttons, gap }: ButtonPlacementInput): Candidate[] {
   return wrappedSizes(buttons, gap).flatMap(({ width, height }, extraRows) => {
     const lefts = {
       start: ownerBox.left,
@@ -65,10 +65,10 @@ function candidatesFor({ ownerBox, anchor, buttons, gap }: ButtonPlacementProble
       range(-maxSteps, maxSteps + 1).flatMap((step) => {
         const left = lefts[anchor] + step * STEP;
         const box = { left, top, right: left + width, bottom: top + height };
-        const distanceFromHome = distanceBetweenBoxes(ownerBox, box);
+        const distanceFromOwner = distanceBetweenBoxes(ownerBox, box);
         const middle = { x: left + width / 2, y: top + height / 2 };
         if (
-          distanceFromHome > MAX_DISTANCE ||
+          distanceFromOwner > MAX_DISTANCE ||
           distanceToBox(middle, ownerBox) > MAX_CENTER_DISTANCE ||
           boxesOverlap(box, ownerBox)
         )
@@ -77,7 +77,7 @@ function candidatesFor({ ownerBox, anchor, buttons, gap }: ButtonPlacementProble
           {
             box,
             cost:
-              distanceFromHome +
+              distanceFromOwner +
               Math.abs(step * STEP) / 2 +
               (top < ownerBox.top ? ABOVE_COST : 0) +
               extraRows * EXTRA_ROW_COST,

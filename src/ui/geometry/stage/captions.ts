@@ -1,9 +1,9 @@
 /** Places the caption of each side of a partition in the nearest free corner on that side, if there is one. */
 import { least } from 'd3';
-import { boxesOverlap, distanceToBox, segmentMeetsBox, sideOfLine, type Box, type Point } from '../plane.ts';
+import { boxesOverlap, distanceToBox, segmentIntersectsBox, sideOfLine, type Box, type Point } from '../plane.ts';
 import type { PartitionBand } from './partition.ts';
 
-interface CaptionProblem {
+interface CaptionPlacementInput {
   /** The positions of the servers on each side. */
   readonly sides: readonly (readonly Point[])[];
   /**
@@ -11,15 +11,14 @@ interface CaptionProblem {
    * any corner will do.
    */
   readonly groups?: readonly (readonly Point[])[];
-  /** The positions of all servers. */
-  readonly tokens: readonly Point[];
+  readonly serverPositions: readonly Point[];
   /** The distance to keep from a server's center. */
-  readonly reach: number;
+  readonly serverClearanceRadius: number;
   readonly frame: Box;
   /** Boxes that already occupy the corners. */
   readonly obstacles: readonly Box[];
   /** The strip that is drawn between the two sides, or null if there is none. */
-  readonly band: PartitionBand | null;
+  readonly partitionBand: PartitionBand | null;
   readonly width: number;
   readonly height: number;
   /** Whether the cluster view is small, in which case its corners hold nothing else. */
@@ -35,9 +34,9 @@ const LEFT_CORNER_COST = 120;
 const MAX_LISTED_SERVERS = 5;
 
 /** Returns a box for each side and then for each group, or null where no corner is free. */
-export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
-  const { sides, groups = [], frame, width, height, compact = false } = problem;
-  const taken: Box[] = [...problem.obstacles];
+export function placeCaptions(input: CaptionPlacementInput): (Box | null)[] {
+  const { sides, groups = [], frame, width, height, compact = false } = input;
+  const occupiedBoxes: Box[] = [...input.obstacles];
   const insets = compact ? COMPACT_INSETS : INSETS;
   const rows = [
     insets.top.map((inset) => frame.top + inset),
@@ -50,22 +49,22 @@ export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
   }
 
   const placeFor = (side: readonly Point[], allowsAnyCorner: boolean): Box | null => {
-    const others = problem.tokens.filter((p) => !side.includes(p));
+    const others = input.serverPositions.filter((p) => !side.includes(p));
     const isFree = (corner: Box) =>
-      (allowsAnyCorner || isOnSide(corner, side, others, problem.band)) &&
-      !taken.some((other) => boxesOverlap(corner, other)) &&
-      !(problem.band && segmentMeetsBox(problem.band.a, problem.band.b, corner, 12)) &&
-      problem.tokens.every((p) => distanceToBox(p, corner) > problem.reach);
+      (allowsAnyCorner || isOnSide(corner, side, others, input.partitionBand)) &&
+      !occupiedBoxes.some((other) => boxesOverlap(corner, other)) &&
+      !(input.partitionBand && segmentIntersectsBox(input.partitionBand.a, input.partitionBand.b, corner, 12)) &&
+      input.serverPositions.every((p) => distanceToBox(p, corner) > input.serverClearanceRadius);
     // Each corner holds at most one caption.
     const freeCorners = corners.flatMap((places) =>
-      places.some((place) => taken.includes(place)) ? [] : (places.find(isFree) ?? []),
+      places.some((place) => occupiedBoxes.includes(place)) ? [] : (places.find(isFree) ?? []),
     );
     // Prefer a corner that is close to this side's servers and far from the others.
     const cornerPenalty = (corner: Box) => (!compact && corner.right < frame.right / 2 ? LEFT_CORNER_COST : 0);
     const score = (corner: Box) =>
       distanceToNearest(side, corner) - 0.3 * distanceToNearest(others, corner) + cornerPenalty(corner);
     const best = least(freeCorners, score) ?? null;
-    if (best) taken.push(best);
+    if (best) occupiedBoxes.push(best);
     return best;
   };
   const ownSideCaptions = sides.map((side) => placeFor(side, false));

@@ -4,15 +4,15 @@ import type { ClientPlacement } from './client-placement.ts';
 import { type Box, boxCenter } from '../plane.ts';
 
 export interface ClientListLayout {
-  readonly places: readonly ClientPlacement[];
+  readonly placements: readonly ClientPlacement[];
   /** The part of the frame that remains for the servers. */
-  readonly rest: Box;
+  readonly serverArea: Box;
 }
 
 const MARGIN = 6;
-/** The smallest space for one client, which fits its token but no label. */
+/** The smallest space for one client, which fits its name but no label. */
 const MIN_CELL_SIZE = { width: 37, height: 24 };
-const TOKEN_WIDTH = 40;
+const NAME_BOX_WIDTH = 40;
 const LABELED_WIDTH = 172;
 const MIN_LABELED_WIDTH = 120;
 const MAX_ROW_HEIGHT = 48;
@@ -23,20 +23,20 @@ const MAX_LABELED_ROWS = 2;
 /** The space to keep free above and below a short list, for partition captions. */
 const CAPTION_MARGIN = 80;
 
-/** Lays out the list. If the status labels don't fit, only the clients' tokens are shown. */
+/** Lays out the list. If the status labels don't fit, only the clients' names are shown. */
 export const layOutClientList = (count: number, frame: Box, compact: boolean): ClientListLayout =>
   compact ? layOutAtBottom(count, frame) : layOutAtRight(count, frame);
 
 function layOutAtBottom(count: number, frame: Box): ClientListLayout {
-  const room = frame.right - frame.left - 2 * MARGIN;
-  const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(room / cell)));
+  const availableWidth = frame.right - frame.left - 2 * MARGIN;
+  const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(availableWidth / cell)));
   const rows = rowsOf(rowsOf(MIN_LABELED_WIDTH) <= MAX_LABELED_ROWS ? MIN_LABELED_WIDTH : MIN_CELL_SIZE.width);
   const columns = Math.ceil(count / rows);
   // Center a single client, because lines from the corner would run through the nearest server.
-  const indent = count === 1 ? Math.floor((room - TOKEN_WIDTH) / 2) : 0;
-  const width = Math.floor((room - indent) / columns);
+  const indent = count === 1 ? Math.floor((availableWidth - NAME_BOX_WIDTH) / 2) : 0;
+  const width = Math.floor((availableWidth - indent) / columns);
   const top = frame.bottom - MARGIN - rows * BOTTOM_ROW_HEIGHT;
-  const places = range(count).map((i) => {
+  const placements = range(count).map((i) => {
     const place = placeAt(
       i + 1,
       frame.left + MARGIN + indent + (i % columns) * width,
@@ -44,46 +44,44 @@ function layOutAtBottom(count: number, frame: Box): ClientListLayout {
       width,
       BOTTOM_ROW_HEIGHT,
     );
-    // `port` is where the client's messages start and end.
-    return { ...place, port: { x: boxCenter(place.token).x, y: place.token.top } };
+    return { ...place, messageAnchor: { x: boxCenter(place.nameBox).x, y: place.nameBox.top } };
   });
-  return { places, rest: { ...frame, bottom: top } };
+  return { placements, serverArea: { ...frame, bottom: top } };
 }
 
 /** Spreads the clients from top to bottom, so that their message lines stay apart. */
 function layOutAtRight(count: number, frame: Box): ClientListLayout {
-  const room = frame.bottom - frame.top - 2 * MARGIN;
-  const columns = Math.ceil(count / Math.max(1, Math.floor(room / MIN_CELL_SIZE.height)));
+  const availableHeight = frame.bottom - frame.top - 2 * MARGIN;
+  const columns = Math.ceil(count / Math.max(1, Math.floor(availableHeight / MIN_CELL_SIZE.height)));
   const rows = Math.ceil(count / columns);
-  // Offset the second column by half a row, so that its lines pass between the first column's tokens.
+  // Offset the second column by half a row, so that its lines pass between the first column's names.
   const columnOffset = columns === 2 ? 0.5 : 0;
   const width = columns === 1 ? LABELED_WIDTH : MIN_CELL_SIZE.width + MARGIN;
-  const height = Math.min(MAX_ROW_HEIGHT, Math.floor(room / (rows + columnOffset)));
-  const captionMargin = Math.min(CAPTION_MARGIN, Math.floor((room - (rows + columnOffset) * height) / 2));
-  const pitch = Math.floor((room - 2 * captionMargin - height) / Math.max(1, rows - 1 + columnOffset));
+  const height = Math.min(MAX_ROW_HEIGHT, Math.floor(availableHeight / (rows + columnOffset)));
+  const captionMargin = Math.min(CAPTION_MARGIN, Math.floor((availableHeight - (rows + columnOffset) * height) / 2));
+  const rowSpacing = Math.floor((availableHeight - 2 * captionMargin - height) / Math.max(1, rows - 1 + columnOffset));
   const left = frame.right - MARGIN - columns * width;
-  const places = range(count).map((i) => {
+  const placements = range(count).map((i) => {
     const place = placeAt(
       i + 1,
       left + (i % columns) * width,
-      frame.top + MARGIN + captionMargin + (Math.floor(i / columns) + (i % columns) * columnOffset) * pitch,
+      frame.top + MARGIN + captionMargin + (Math.floor(i / columns) + (i % columns) * columnOffset) * rowSpacing,
       width,
       height,
     );
-    return { ...place, port: { x: columnOffset > 0 ? left : place.left, y: boxCenter(place).y } };
+    return { ...place, messageAnchor: { x: columnOffset > 0 ? left : place.left, y: boxCenter(place).y } };
   });
-  return { places, rest: { ...frame, right: left } };
+  return { placements, serverArea: { ...frame, right: left } };
 }
 
 function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
-  // The number of status lines that fit next to the token, which is the box with the client's name.
-  const lines = width < MIN_LABELED_WIDTH ? 0 : height < TWO_LINE_HEIGHT ? 1 : 2;
+  const statusLineCount = width < MIN_LABELED_WIDTH ? 0 : height < TWO_LINE_HEIGHT ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
-  const token = {
+  const nameBox = {
     left,
-    right: left + Math.min(TOKEN_WIDTH, width - 4),
+    right: left + Math.min(NAME_BOX_WIDTH, width - 4),
     top: top + inset,
     bottom: top + height - inset,
   };
-  return { id, left, top, right: left + width, bottom: top + height, token, lines };
+  return { id, left, top, right: left + width, bottom: top + height, nameBox, statusLineCount };
 }

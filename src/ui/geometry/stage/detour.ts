@@ -4,19 +4,19 @@
  */
 import { range, sum } from 'd3';
 import { type Box, distance, distanceToBox, distanceToSegment, type Point } from '../plane.ts';
-import { TOKEN_CLEARANCE_RADII } from './ring.ts';
+import { SERVER_CLEARANCE_RADII } from './ring.ts';
 import { routeSegments, pointOnRoute, createRoute, type MessageRoute } from './routes.ts';
 
-export interface DetourProblem {
+export interface DetourInput {
   readonly from: Point;
-  /** The center of the target server. The route ends `edge` pixels before it. */
+  /** The center of the target server. The route ends `targetClearance` pixels before it. */
   readonly to: Point;
-  readonly edge: number;
+  readonly targetClearance: number;
   /** The positions of the other servers. */
-  readonly tokens: readonly Point[];
-  readonly radius: number;
+  readonly serverPositions: readonly Point[];
+  readonly serverRadius: number;
   /** Labels, tools and other clients, which the route should avoid if it can. */
-  readonly boxes: readonly Box[];
+  readonly obstacles: readonly Box[];
   readonly frame: Box;
 }
 
@@ -33,39 +33,41 @@ const CROSSED_BOX_COST = 12;
 const OUTSIDE_COST = 2000;
 
 /** Returns the best curved route, or null if the straight route is clear. */
-export function detour(problem: DetourProblem): MessageRoute | null {
-  const { from, to, tokens, radius } = problem;
-  if (tokens.every((p) => distanceToSegment(p, from, to) >= radius * MIN_CLEARANCE_RADII)) return null;
-  let best = { way: null as MessageRoute | null, cost: Infinity };
+export function findDetour(input: DetourInput): MessageRoute | null {
+  const { from, to, serverPositions, serverRadius } = input;
+  if (serverPositions.every((p) => distanceToSegment(p, from, to) >= serverRadius * MIN_CLEARANCE_RADII)) return null;
+  let best = { route: null as MessageRoute | null, cost: Infinity };
   for (const fraction of CURVE_HEIGHTS) {
-    const route = curvedRoute(problem, fraction);
+    const route = curvedRoute(input, fraction);
     // The remaining curves are even higher, so none of them can cost less.
-    // `bow.height` is how far the curve bends away from the straight line.
-    if (Math.abs(route.bow!.height) >= best.cost) break;
-    const cost = costOf(route, problem);
-    if (cost < best.cost) best = { way: route, cost };
+    if (Math.abs(route.curve!.height) >= best.cost) break;
+    const cost = costOf(route, input);
+    if (cost < best.cost) best = { route, cost };
   }
-  return best.way;
+  return best.route;
 }
 
 /** Builds a curved route that points at the server's center when it ends. */
-function curvedRoute({ from, to, edge }: DetourProblem, fraction: number): MessageRoute {
+function curvedRoute({ from, to, targetClearance }: DetourInput, fraction: number): MessageRoute {
   const arrivalAngle = createRoute(from, to, 0).angle - Math.atan(4 * fraction);
-  const end = { x: to.x - Math.cos(arrivalAngle) * edge, y: to.y - Math.sin(arrivalAngle) * edge };
+  const end = {
+    x: to.x - Math.cos(arrivalAngle) * targetClearance,
+    y: to.y - Math.sin(arrivalAngle) * targetClearance,
+  };
   const span = Math.max(1, distance(from, end));
-  return { ...createRoute(from, end, 0), bow: { height: fraction * span, span } };
+  return { ...createRoute(from, end, 0), curve: { height: fraction * span, span } };
 }
 
-function costOf(route: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
-  const clearance = radius * TOKEN_CLEARANCE_RADII;
+function costOf(route: MessageRoute, { serverPositions, serverRadius, obstacles, frame }: DetourInput): number {
+  const clearance = serverRadius * SERVER_CLEARANCE_RADII;
   const segments = routeSegments(route);
   const clearanceShortfall = (p: Point) =>
     clearance - Math.min(clearance, ...segments.map(({ a, b }) => distanceToSegment(p, a, b)));
-  const segmentsOnBoxes = segments.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
+  const segmentsOnBoxes = segments.filter(({ b }) => obstacles.some((box) => distanceToBox(b, box) === 0));
   const outsideCost = segments.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE_COST : 0;
   return (
-    Math.abs(route.bow!.height) +
-    TOO_NEAR_COST * sum(tokens, clearanceShortfall) +
+    Math.abs(route.curve!.height) +
+    TOO_NEAR_COST * sum(serverPositions, clearanceShortfall) +
     CROSSED_BOX_COST * segmentsOnBoxes.length +
     outsideCost
   );
@@ -73,11 +75,11 @@ function costOf(route: MessageRoute, { tokens, radius, boxes, frame }: DetourPro
 
 /** Reverses a curved route, so that a response follows the same path as its request. */
 export function reverseDetour(route: MessageRoute): MessageRoute {
-  const { length, angle, bow } = route;
+  const { length, angle, curve } = route;
   return {
     from: pointOnRoute(route, length),
     length,
     angle: angle + Math.PI,
-    ...(bow && { bow: { ...bow, height: -bow.height } }),
+    ...(curve && { curve: { ...curve, height: -curve.height } }),
   };
 }

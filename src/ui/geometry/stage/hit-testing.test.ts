@@ -7,7 +7,7 @@ const targets: StageHitAreas = {
     { id: 1, at: at(100, 100) },
     { id: 2, at: at(400, 100) },
   ],
-  radius: 33,
+  serverRadius: 33,
   clients: [{ id: 2, left: 0, right: 84, top: 200, bottom: 238 }],
   messages: [
     { id: 7, at: at(250, 100), deliverAt: 20 },
@@ -15,8 +15,7 @@ const targets: StageHitAreas = {
     { id: 9, at: at(150, 100), deliverAt: 30 },
   ],
   links: [{ from: 1, to: 2, a: at(100, 100), b: at(400, 100) }],
-  // How far a hit area extends beyond its shape, in pixels.
-  slack: 24,
+  hitMargin: 24,
 };
 
 test('orders overlapping messages by arrival time, before the link beneath them', () => {

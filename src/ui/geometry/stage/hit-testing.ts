@@ -12,12 +12,12 @@ export type StageTarget =
 
 export interface StageHitAreas {
   readonly servers: readonly { readonly id: number; readonly at: Point }[];
-  readonly radius: number;
+  readonly serverRadius: number;
   readonly clients: readonly (Box & { readonly id: number })[];
   readonly messages: readonly { readonly id: number; readonly at: Point; readonly deliverAt: number }[];
   readonly links: readonly { readonly from: number; readonly to: number; readonly a: Point; readonly b: Point }[];
   /** How far a hit area extends beyond its shape, in pixels: 24 for a mouse and 46 for touch. */
-  readonly slack: number;
+  readonly hitMargin: number;
 }
 
 const GLYPH_RADIUS = 14;
@@ -28,39 +28,44 @@ const GLYPH_RADIUS = 14;
  */
 export function targetsAt(
   p: Point,
-  { servers, radius, clients, messages, links, slack }: StageHitAreas,
+  { servers, serverRadius, clients, messages, links, hitMargin }: StageHitAreas,
 ): StageTarget[] {
-  // `away` is the distance from the pointer to the shape's edge, which is negative or 0 inside the shape.
-  const glyphs = messages
-    .map((message) => ({ message, away: distance(p, message.at) - GLYPH_RADIUS }))
-    .filter(({ away }) => away <= slack)
+  // `edgeDistance` is negative or 0 inside the shape.
+  const messageHits = messages
+    .map((message) => ({ message, edgeDistance: distance(p, message.at) - GLYPH_RADIUS }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
     .sort((a, b) => a.message.deliverAt - b.message.deliverAt);
-  const tokens = servers
-    .map((server) => ({ server, away: distance(p, server.at) - radius * 1.3 }))
-    .filter(({ away }) => away <= slack)
-    .sort((a, b) => a.away - b.away);
-  const boxes = clients
-    .map((box) => ({ id: box.id, away: distanceToBox(p, box) }))
-    .filter(({ away }) => away <= slack / 2)
-    .sort((a, b) => a.away - b.away);
-  const lines = links
-    .map((link) => ({ link, away: distanceToSegment(p, link.a, link.b) }))
-    .filter(({ away }) => away <= slack / 2)
-    .sort((a, b) => a.away - b.away);
+  const serverHits = servers
+    .map((server) => ({ server, edgeDistance: distance(p, server.at) - serverRadius * 1.3 }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
+  const clientHits = clients
+    .map((box) => ({ id: box.id, edgeDistance: distanceToBox(p, box) }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin / 2)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
+  const linkHits = links
+    .map((link) => ({ link, edgeDistance: distanceToSegment(p, link.a, link.b) }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin / 2)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
 
-  const message = ({ message: { id } }: (typeof glyphs)[number]): StageTarget => ({ kind: 'message', message: id });
-  const server = ({ server: { id } }: (typeof tokens)[number]): StageTarget => ({ kind: 'server', server: id });
-  const client = ({ id }: (typeof boxes)[number]): StageTarget => ({ kind: 'client', client: id });
-  const directHits = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away <= 0);
-  const nearbyHits = <T extends { away: number }>(hits: readonly T[]) => hits.filter(({ away }) => away > 0);
+  const message = ({ message: { id } }: (typeof messageHits)[number]): StageTarget => ({
+    kind: 'message',
+    message: id,
+  });
+  const server = ({ server: { id } }: (typeof serverHits)[number]): StageTarget => ({ kind: 'server', server: id });
+  const client = ({ id }: (typeof clientHits)[number]): StageTarget => ({ kind: 'client', client: id });
+  const directHits = <T extends { edgeDistance: number }>(hits: readonly T[]) =>
+    hits.filter(({ edgeDistance }) => edgeDistance <= 0);
+  const nearbyHits = <T extends { edgeDistance: number }>(hits: readonly T[]) =>
+    hits.filter(({ edgeDistance }) => edgeDistance > 0);
   return [
-    ...directHits(glyphs).map(message),
-    ...directHits(tokens).map(server),
-    ...directHits(boxes).map(client),
-    ...nearbyHits(glyphs).map(message),
-    ...nearbyHits(tokens).map(server),
-    ...nearbyHits(boxes).map(client),
-    ...lines.map(({ link: { from, to } }): StageTarget => ({ kind: 'link', from, to })),
+    ...directHits(messageHits).map(message),
+    ...directHits(serverHits).map(server),
+    ...directHits(clientHits).map(client),
+    ...nearbyHits(messageHits).map(message),
+    ...nearbyHits(serverHits).map(server),
+    ...nearbyHits(clientHits).map(client),
+    ...linkHits.map(({ link: { from, to } }): StageTarget => ({ kind: 'link', from, to })),
   ];
 }
 

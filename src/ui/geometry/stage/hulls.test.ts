@@ -1,14 +1,12 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
-import { hullPath } from './hulls.ts';
+import { groupOutlinePath } from './hulls.ts';
 import { distance, type Point } from '../plane.ts';
 import { layOutRing } from './ring.ts';
 
-// `reach` is the distance from a member's center to the outline. `clearance` is the distance to keep from other
-// servers.
-const [reach, clearance] = [10, 5];
-const hull = (members: readonly Point[], nonMembers: readonly Point[], centre = { x: 50, y: 50 }) =>
-  hullPath({ members, nonMembers, centre, reach, clearance });
+const [outlineRadius, clearance] = [10, 5];
+const hull = (members: readonly Point[], nonMembers: readonly Point[], center = { x: 50, y: 50 }) =>
+  groupOutlinePath({ members, nonMembers, center, outlineRadius, clearance });
 
 test('outlines two servers as a band with round ends', () => {
   const [a, b] = [
@@ -43,13 +41,19 @@ const pointsOf = (path: string): readonly Point[] =>
 // An outline must keep its distance from every member, whichever servers are in the group.
 test.each(range(3, 10))('outlines every group of adjacent servers in a ring of %i', (size) => {
   const ring = layOutRing(size, { left: 0, top: 0, right: 1020, bottom: 520 });
-  const radius = ring.radius * 1.6;
+  const radius = ring.serverRadius * 1.6;
   const servers = ring.positions.slice(1);
   for (const first of range(size))
     for (const count of range(1, Math.min(5, size) + 1)) {
       const members = range(count).map((i) => servers[(first + i) % size]!);
       const nonMembers = servers.filter((p) => !members.includes(p));
-      const path = hullPath({ members, nonMembers, centre: ring.centre, reach: radius, clearance: ring.radius });
+      const path = groupOutlinePath({
+        members,
+        nonMembers,
+        center: ring.center,
+        outlineRadius: radius,
+        clearance: ring.serverRadius,
+      });
       expect(path).not.toBe('');
       for (const p of pointsOf(path))
         expect(Math.min(...members.map((member) => distance(p, member)))).toBeGreaterThan(radius - 0.2);

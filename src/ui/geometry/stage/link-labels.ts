@@ -1,7 +1,7 @@
 /** Places a label next to a link, clear of its messages and of everything else in the cluster view. */
-import { boxesOverlap, boxContains, distanceToBox, segmentMeetsBox, type Box, type Point } from '../plane.ts';
+import { boxesOverlap, boxContains, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 
-interface LinkProblem {
+interface LinkLabelInput {
   readonly a: Point;
   readonly b: Point;
   readonly width: number;
@@ -11,13 +11,12 @@ interface LinkProblem {
    * The center of the ring. The side of the link that faces away from it is preferred, because other messages cross the
    * inside.
    */
-  readonly centre: Point;
-  /** The positions of all servers. */
-  readonly tokens: readonly Point[];
+  readonly center: Point;
+  readonly serverPositions: readonly Point[];
   /** The distance to keep from a server's center. */
-  readonly reach: number;
+  readonly serverClearanceRadius: number;
   /** The boxes of other labels. */
-  readonly texts: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** All links, including this one. */
   readonly links: readonly { readonly a: Point; readonly b: Point }[];
 }
@@ -33,11 +32,11 @@ const EDGE_MARGIN = 10;
 const FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /** Returns null if there is no free position. */
-export function placeLinkLabel(problem: LinkProblem): Box | null {
-  const { a, b, width, height, centre, frame, tokens, reach, texts, links } = problem;
+export function placeLinkLabel(input: LinkLabelInput): Box | null {
+  const { a, b, width, height, center, frame, serverPositions, serverClearanceRadius, occupiedBoxes, links } = input;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
-  const outwardSign = nx * (a.x - centre.x) + ny * (a.y - centre.y) < 0 ? -1 : 1;
+  const outwardSign = nx * (a.x - center.x) + ny * (a.y - center.y) < 0 ? -1 : 1;
   // How far the box extends from its center toward the link.
   const halfExtent = (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
   const insetFrame = {
@@ -48,9 +47,9 @@ export function placeLinkLabel(problem: LinkProblem): Box | null {
   };
   const isFree = (box: Box) =>
     boxContains(insetFrame, box) &&
-    texts.every((text) => !boxesOverlap(text, box)) &&
-    tokens.every((token) => distanceToBox(token, box) >= reach) &&
-    links.every((link) => !segmentMeetsBox(link.a, link.b, box, GAP));
+    occupiedBoxes.every((text) => !boxesOverlap(text, box)) &&
+    serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
+    links.every((link) => !segmentIntersectsBox(link.a, link.b, box, GAP));
   for (const side of [outwardSign, -outwardSign]) {
     for (const fraction of FRACTIONS) {
       const x = a.x + (b.x - a.x) * fraction + side * nx * (halfExtent + MESSAGE_LANE_WIDTH);

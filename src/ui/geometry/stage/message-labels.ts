@@ -5,13 +5,13 @@ import { least, range } from 'd3';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../plane.ts';
 import { pointOnRoute, type MessageRoute } from './routes.ts';
 
-interface Spot {
+interface LabelOffset {
   /** The offset from the glyph's center to the text's anchor point on its baseline. */
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
 }
-export interface MessageLabelPlacement extends Spot {
+export interface MessageLabelPlacement extends LabelOffset {
   /**
    * The label follows the glyph only between these distances along the route. Beyond them, it would cover a server.
    */
@@ -34,29 +34,29 @@ export const messageLabelCandidates = {
   left: { x: -20, y: -12, anchor: 'end' },
   lowerRight: { x: 20, y: 22, anchor: 'start' },
   lowerLeft: { x: -20, y: 22, anchor: 'end' },
-} as const satisfies Record<string, Spot>;
+} as const satisfies Record<string, LabelOffset>;
 
 /** Considers the two positions that the route itself doesn't cross, and picks the one with the fewest collisions. */
 export function placeMessageLabel(
   route: MessageRoute,
   width: number,
-  tokens: readonly Point[],
-  reach: number,
+  serverPositions: readonly Point[],
+  serverClearanceRadius: number,
   boxes: readonly Box[],
 ): MovingLabelPlacement {
   const slope = Math.tan(route.angle);
-  const candidates: readonly Spot[] =
+  const candidates: readonly LabelOffset[] =
     Math.abs(slope) < MAX_FLAT_SLOPE
       ? [messageLabelCandidates.above, messageLabelCandidates.below]
       : slope > 0
         ? [messageLabelCandidates.right, messageLabelCandidates.lowerLeft]
         : [messageLabelCandidates.left, messageLabelCandidates.lowerRight];
-  const countCollisions = (spot: Spot) => {
+  const countCollisions = (spot: LabelOffset) => {
     let count = 0;
     for (const fraction of [0.15, 0.35, 0.5, 0.65, 0.85]) {
       const box = messageLabelBox(pointOnRoute(route, route.length * fraction), spot, width);
       count += boxes.filter((other) => boxesOverlap(box, other)).length;
-      count += tokens.filter((token) => distanceToBox(token, box) < reach).length;
+      count += serverPositions.filter((token) => distanceToBox(token, box) < serverClearanceRadius).length;
     }
     return count;
   };
@@ -64,7 +64,7 @@ export function placeMessageLabel(
   const isClearAt = (routeDistance: number, obstacles: readonly Box[] = []) => {
     const box = messageLabelBox(pointOnRoute(route, routeDistance), spot, width);
     return (
-      tokens.every((token) => distanceToBox(token, box) >= reach) &&
+      serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
       !obstacles.some((other) => boxesOverlap(box, other))
     );
   };
@@ -81,7 +81,7 @@ export function placeMessageLabel(
 }
 
 /** Returns the box of a label of the given width next to a glyph at `p`. */
-export function messageLabelBox(p: Point, { x, y, anchor }: Spot, width: number): Box {
+export function messageLabelBox(p: Point, { x, y, anchor }: LabelOffset, width: number): Box {
   const left = p.x + x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: p.y + y - LABEL_HEIGHT, bottom: p.y + y + 3 };
 }

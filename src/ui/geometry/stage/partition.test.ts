@@ -1,15 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { pointBetween, distance, distanceToSegment, sideOfLine, type Box } from '../plane.ts';
-import { bandCrossingFraction, BAND_WIDTH, placeStopSigns, separatingBand, STOP_RADIUS } from './partition.ts';
-import { layOutRing, TOKEN_CLEARANCE_RADII } from './ring.ts';
+import {
+  bandCrossingFraction,
+  PARTITION_BAND_WIDTH,
+  placeStopSigns,
+  separatingBand,
+  STOP_SIGN_RADIUS,
+} from './partition.ts';
+import { layOutRing, SERVER_CLEARANCE_RADII } from './ring.ts';
 
 const frame: Box = { left: 0, top: 0, right: 1020, bottom: 462 };
 const groups = (servers: number, firstSideIds: readonly number[]) => {
-  const { positions, radius } = layOutRing(servers, frame);
+  const { positions, serverRadius } = layOutRing(servers, frame);
   const ids = Array.from({ length: servers }, (_, i) => i + 1);
   const pick = (isFirstSide: boolean) =>
     ids.filter((id) => firstSideIds.includes(id) === isFirstSide).map((id) => positions[id]!);
-  return { one: pick(true), other: pick(false), radius };
+  return { firstSide: pick(true), secondSide: pick(false), radius: serverRadius };
 };
 /** Returns every subset of the servers, except for the empty and the full set. */
 const subsets = (servers: number) =>
@@ -21,23 +27,25 @@ describe('the partition band', () => {
   test.each([2, 3, 4, 5, 6, 7, 8, 9])('separates the two sides whenever it is drawn for %i servers', (servers) => {
     let bandCount = 0;
     for (const firstSideIds of subsets(servers)) {
-      const { one: firstSide, other: secondSide, radius } = groups(servers, firstSideIds);
-      const band = separatingBand(firstSide, secondSide, radius * 1.4 + BAND_WIDTH / 2, frame);
+      const { firstSide, secondSide, radius } = groups(servers, firstSideIds);
+      const band = separatingBand(firstSide, secondSide, radius * 1.4 + PARTITION_BAND_WIDTH / 2, frame);
       if (!band) continue;
       bandCount++;
       const sign = Math.sign(sideOfLine(band.a, band.b, firstSide[0]!));
       for (const p of firstSide) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(sign);
       for (const p of secondSide) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(-sign);
       for (const p of [...firstSide, ...secondSide])
-        expect(distanceToSegment(p, band.a, band.b)).toBeGreaterThanOrEqual(radius * 1.4 + BAND_WIDTH / 2 - 1);
+        expect(distanceToSegment(p, band.a, band.b)).toBeGreaterThanOrEqual(
+          radius * 1.4 + PARTITION_BAND_WIDTH / 2 - 1,
+        );
     }
     expect(bandCount).toBeGreaterThan(0);
   });
 
   test('is drawn if each side’s servers are adjacent, but not if the sides are interleaved', () => {
     const band = (firstSideIds: number[]) => {
-      const { one: firstSide, other: secondSide, radius } = groups(5, firstSideIds);
-      return separatingBand(firstSide, secondSide, radius * 1.4 + BAND_WIDTH / 2, frame);
+      const { firstSide, secondSide, radius } = groups(5, firstSideIds);
+      return separatingBand(firstSide, secondSide, radius * 1.4 + PARTITION_BAND_WIDTH / 2, frame);
     };
     expect(band([1, 2])).not.toBeNull();
     expect(band([3])).not.toBeNull();
@@ -53,18 +61,19 @@ describe('the partition band', () => {
 
 describe('stop signs', () => {
   test('avoid the servers and each other in an interleaved partition of nine servers', () => {
-    const { positions, radius } = layOutRing(9, frame);
+    const { positions, serverRadius } = layOutRing(9, frame);
     const firstSideServers = [1, 3, 5, 9];
-    const tokens = positions.slice(1);
+    const serverPositions = positions.slice(1);
     const links = firstSideServers.flatMap((from) =>
       [2, 4, 6, 7, 8].map((to) => ({ from: positions[from]!, to: positions[to]! })),
     );
-    const fractions = placeStopSigns(links, tokens, [], radius * TOKEN_CLEARANCE_RADII);
+    const fractions = placeStopSigns(links, serverPositions, [], serverRadius * SERVER_CLEARANCE_RADII);
     const signs = links.map(({ from, to }, i) => pointBetween(from, to, fractions[i]!));
     for (const disc of signs)
-      for (const token of tokens) expect(distance(disc, token)).toBeGreaterThan(radius + STOP_RADIUS);
+      for (const token of serverPositions)
+        expect(distance(disc, token)).toBeGreaterThan(serverRadius + STOP_SIGN_RADIUS);
     for (const [i, p] of signs.entries())
-      for (const q of signs.slice(i + 1)) expect(distance(p, q)).toBeGreaterThan(STOP_RADIUS);
+      for (const q of signs.slice(i + 1)) expect(distance(p, q)).toBeGreaterThan(STOP_SIGN_RADIUS);
   });
 
   test('go in the middle of a link if nothing is in the way', () => {

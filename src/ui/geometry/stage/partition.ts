@@ -9,7 +9,7 @@ export interface PartitionBand {
   readonly a: Point;
   readonly b: Point;
 }
-export const BAND_WIDTH = 15;
+export const PARTITION_BAND_WIDTH = 15;
 
 /**
  * Returns the line that is farthest from both groups, clipped to the frame, or null if no line keeps `clearance` from
@@ -97,7 +97,7 @@ export interface LinkSegment {
   readonly from: Point;
   readonly to: Point;
 }
-export const STOP_RADIUS = 9;
+export const STOP_SIGN_RADIUS = 9;
 
 /**
  * Places one stop sign on each link, as far as possible from servers, labels and earlier signs. Returns each position
@@ -105,21 +105,21 @@ export const STOP_RADIUS = 9;
  */
 export function placeStopSigns(
   links: readonly LinkSegment[],
-  tokens: readonly Point[],
+  serverPositions: readonly Point[],
   boxes: readonly Box[],
-  reach: number,
+  serverClearanceRadius: number,
 ): number[] {
   const placedSigns: Point[] = [];
   return links.map(({ from, to }) => {
     const length = distance(from, to);
-    const margin = Math.min(0.45, (reach + STOP_RADIUS + 4) / length);
+    const margin = Math.min(0.45, (serverClearanceRadius + STOP_SIGN_RADIUS + 4) / length);
     const fractions = range(21).map((step) => margin + ((1 - 2 * margin) * step) / 20);
     const best = greatest(fractions, (fraction) => {
       const p = pointBetween(from, to, fraction);
       const freeDistance = Math.min(
         60,
-        ...tokens.map((token) => distance(token, p) - reach),
-        ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_RADIUS),
+        ...serverPositions.map((token) => distance(token, p) - serverClearanceRadius),
+        ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_SIGN_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),
       );
       // Other things being equal, prefer the middle of the link.

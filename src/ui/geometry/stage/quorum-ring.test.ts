@@ -9,7 +9,7 @@ const turnOf = ([x, y]: number[]) => (Math.atan2(x!, -y!) / (2 * Math.PI) + 1) %
 test('draws an arc per server clockwise from the top, starting with the servers that replied', () => {
   // The arguments are the radius, the number of replies, the number of servers, and the size of a majority.
   const { repliedArcs, remainingArcs } = quorumRingPaths(50, 3, 5, 3);
-  expect([repliedArcs.arcs, remainingArcs.arcs]).toEqual([3, 2]);
+  expect([repliedArcs.arcCount, remainingArcs.arcCount]).toEqual([3, 2]);
   const turns = [...subpathStarts(repliedArcs.path), ...subpathStarts(remainingArcs.path)].map(turnOf);
   turns.forEach((turn, i) => expect(turn).toBeCloseTo(i / 5 + 3.5 / (50 * 2 * Math.PI), 2));
 });
@@ -20,7 +20,7 @@ test('puts the bar after the number of arcs that make a majority', () => {
     [5, 3],
     [9, 5],
   ] as const)
-    expect(turnOf(subpathStarts(quorumRingPaths(50, 1, total, majority).bar)[0]!)).toBeCloseTo(
+    expect(turnOf(subpathStarts(quorumRingPaths(50, 1, total, majority).majorityBar)[0]!)).toBeCloseTo(
       (majority / total) % 1,
       2,
     );
@@ -28,8 +28,11 @@ test('puts the bar after the number of arcs that make a majority', () => {
 
 test('draws a full ring for one server, and merges arcs of the same kind in a large cluster', () => {
   expect(quorumRingPaths(50, 1, 1, 1)).toMatchObject({
-    repliedArcs: { arcs: 1 },
-    remainingArcs: { arcs: 0, path: '' },
+    repliedArcs: { arcCount: 1 },
+    remainingArcs: { arcCount: 0, path: '' },
   });
-  expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({ repliedArcs: { arcs: 1 }, remainingArcs: { arcs: 1 } });
+  expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({
+    repliedArcs: { arcCount: 1 },
+    remainingArcs: { arcCount: 1 },
+  });
 });

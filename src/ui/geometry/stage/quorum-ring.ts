@@ -15,9 +15,9 @@ interface QuorumRing {
    * The arcs for the servers that replied, clockwise from the top. The arcs in `remainingArcs`, for the other servers, follow
    * them.
    */
-  readonly repliedArcs: { readonly path: string; readonly arcs: number };
-  readonly remainingArcs: { readonly path: string; readonly arcs: number };
-  readonly bar: string;
+  readonly repliedArcs: { readonly path: string; readonly arcCount: number };
+  readonly remainingArcs: { readonly path: string; readonly arcCount: number };
+  readonly majorityBar: string;
 }
 
 /**
@@ -27,20 +27,20 @@ export function quorumRingPaths(radius: number, repliedCount: number, total: num
   const anglePerServer = (2 * Math.PI) / total;
   const gap = total === 1 ? 0 : GAP / radius;
   const arcs = (first: number, last: number) => {
-    if (first === last) return { path: '', arcs: 0 };
+    if (first === last) return { path: '', arcCount: 0 };
     const serversPerArc = total > MAX_ARCS ? last - first : 1;
     const starts = Array.from({ length: (last - first) / serversPerArc }, (_, i) => first + i * serversPerArc);
     const path = starts
       .map((at) => arc(radius, at * anglePerServer + gap / 2, (at + serversPerArc) * anglePerServer - gap / 2))
       .join('');
-    return { path, arcs: starts.length };
+    return { path, arcCount: starts.length };
   };
   const [x, y] = [Math.sin(majority * anglePerServer), -Math.cos(majority * anglePerServer)];
   const [inner, outer] = [radius - BAR_OVERHANG, radius + BAR_OVERHANG];
   return {
     repliedArcs: arcs(0, repliedCount),
     remainingArcs: arcs(repliedCount, total),
-    bar: `M${roundToTenths(x * inner)},${roundToTenths(y * inner)}L${roundToTenths(x * outer)},${roundToTenths(y * outer)}`,
+    majorityBar: `M${roundToTenths(x * inner)},${roundToTenths(y * inner)}L${roundToTenths(x * outer)},${roundToTenths(y * outer)}`,
   };
 }
 

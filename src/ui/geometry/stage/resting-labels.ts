@@ -2,63 +2,62 @@
  * Places the labels of messages that aren't moving. Each label goes in a free position next to its glyph, or is
  * omitted.
  */
-import { boxesOverlap, distanceToBox, segmentMeetsBox, type Box, type Point } from '../plane.ts';
+import { boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 import { routeSegments, pointOnRoute, type MessageRoute } from './routes.ts';
 import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } from './message-labels.ts';
 
 /** A message that needs a label. Messages are passed in order of priority. */
-export interface RestingMessage {
+export interface StationaryMessage {
   readonly id: number;
   /** Only one message in each group gets a label. */
   readonly group: string;
   readonly route: MessageRoute;
   /** The glyph's distance along its route, in pixels. */
-  readonly along: number;
-  readonly width: number;
+  readonly routeDistance: number;
+  readonly labelWidth: number;
 }
 interface Obstacles {
-  /** The positions of all servers. */
-  readonly tokens: readonly Point[];
+  readonly serverPositions: readonly Point[];
   /** The distance to keep from a server's center. */
-  readonly reach: number;
-  readonly boxes: readonly Box[];
+  readonly serverClearanceRadius: number;
+  readonly occupiedBoxes: readonly Box[];
 }
 
 const MAX_LABELS = 6;
 /** Half the size of a glyph, including its border. */
 const GLYPH_HALF_SIZE = 15;
 
-export function placeRestingLabels(
-  messages: readonly RestingMessage[],
+export function placeStationaryLabels(
+  messages: readonly StationaryMessage[],
   obstacles: Obstacles,
 ): ReadonlyMap<number, MessageLabelPlacement> {
-  const { tokens, reach } = obstacles;
-  const glyphCenters = messages.map(({ route, along }) => pointOnRoute(route, along));
+  const { serverPositions, serverClearanceRadius } = obstacles;
+  const glyphCenters = messages.map(({ route, routeDistance }) => pointOnRoute(route, routeDistance));
   const glyphs = glyphCenters.map(({ x, y }) => ({
     left: x - GLYPH_HALF_SIZE,
     right: x + GLYPH_HALF_SIZE,
     top: y - GLYPH_HALF_SIZE,
     bottom: y + GLYPH_HALF_SIZE,
   }));
-  const occupiedBoxes: Box[] = [...obstacles.boxes, ...glyphs];
+  const occupiedBoxes: Box[] = [...obstacles.occupiedBoxes, ...glyphs];
   const lines = messages.flatMap(({ route }) => routeSegments(route));
   const isFree = (box: Box) =>
     !occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
-    tokens.every((token) => distanceToBox(token, box) >= reach) &&
-    !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, 1));
+    serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
+    !lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
 
   const placements = new Map<number, MessageLabelPlacement>();
   const labeledGroups = new Set<string>();
-  for (const [i, { id, group, along, width }] of messages.entries()) {
+  for (const [i, { id, group, routeDistance, labelWidth }] of messages.entries()) {
     if (placements.size >= MAX_LABELS || labeledGroups.has(group)) continue;
     const spot = Object.values(messageLabelCandidates).find((spot) =>
-      isFree(messageLabelBox(glyphCenters[i]!, spot, width)),
+      isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth)),
     );
     if (!spot) continue;
     labeledGroups.add(group);
-    occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, width));
+    occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, labelWidth));
     // Equal distances pin the label to one point on the route.
-    placements.set(id, { ...spot, minDistance: along, maxDistance: along });
+    placements.set(id, { ...spot, minDistance: routeDistance, maxDistance: routeDistance });
   }
   return placements;
 }

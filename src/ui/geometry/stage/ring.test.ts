@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { distance, type Box } from '../plane.ts';
-import { layOutRing, TOKEN_CLEARANCE_RADII, MAX_RING_ASPECT } from './ring.ts';
+import { layOutRing, SERVER_CLEARANCE_RADII, MAX_RING_ASPECT } from './ring.ts';
 
 const frames: Readonly<Record<string, Box>> = {
   desktop: { left: 0, top: 0, right: 1020, bottom: 462 },
@@ -17,32 +17,32 @@ describe.each(Object.entries(frames))('at %s size', (_, frame) => {
       const points = ring.positions.slice(1);
       expect(points).toHaveLength(servers);
       for (const p of points) {
-        expect(p.x - ring.radius).toBeGreaterThanOrEqual(frame.left);
-        expect(p.x + ring.radius).toBeLessThanOrEqual(frame.right);
-        expect(p.y - ring.radius).toBeGreaterThanOrEqual(frame.top);
-        expect(p.y + ring.radius).toBeLessThanOrEqual(frame.bottom);
+        expect(p.x - ring.serverRadius).toBeGreaterThanOrEqual(frame.left);
+        expect(p.x + ring.serverRadius).toBeLessThanOrEqual(frame.right);
+        expect(p.y - ring.serverRadius).toBeGreaterThanOrEqual(frame.top);
+        expect(p.y + ring.serverRadius).toBeLessThanOrEqual(frame.bottom);
       }
       for (const [i, a] of points.entries())
-        for (const b of points.slice(i + 1)) expect(distance(a, b)).toBeGreaterThan(2 * ring.radius);
+        for (const b of points.slice(i + 1)) expect(distance(a, b)).toBeGreaterThan(2 * ring.serverRadius);
     },
   );
 
   test.each([2, 3, 4, 5, 6, 7, 8, 9])('arranges %i servers in a ring that is not too flat', (servers) => {
-    const { rx, ry, mode, positions, centre } = layOutRing(servers, frame);
+    const { rx, ry, mode, positions, center } = layOutRing(servers, frame);
     expect(mode).toBe('ring');
     expect(rx / ry).toBeLessThanOrEqual(MAX_RING_ASPECT + 1e-9);
     for (const p of positions.slice(1))
-      expect(((p.x - centre.x) / rx) ** 2 + ((p.y - centre.y) / ry) ** 2).toBeCloseTo(1);
-    expect(positions[1]!.x).toBeCloseTo(centre.x);
+      expect(((p.x - center.x) / rx) ** 2 + ((p.y - center.y) / ry) ** 2).toBeCloseTo(1);
+    expect(positions[1]!.x).toBeCloseTo(center.x);
   });
 });
 
 test('fills the height of the frame, with a gap below the headline', () => {
   for (const servers of [3, 4, 5, 8, 9]) {
-    const { positions, radius } = layOutRing(servers, frames.desktop!);
+    const { positions, serverRadius } = layOutRing(servers, frames.desktop!);
     const ys = positions.slice(1).map(({ y }) => y);
-    expect(Math.min(...ys) - radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(16, 0);
-    expect(Math.max(...ys) + radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(458, 0);
+    expect(Math.min(...ys) - serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(16, 0);
+    expect(Math.max(...ys) + serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(458, 0);
   }
 });
 

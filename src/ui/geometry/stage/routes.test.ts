@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseLabeledMessages } from '../message-priority.ts';
-import { pointOnRoute, flightProgress, createRoute, timerFractionLeft } from './routes.ts';
+import { pointOnRoute, routeProgress, createRoute, timerFractionLeft } from './routes.ts';
 import { firstThatFits } from '../text-width.ts';
 
 test('runs a route from the edge of one server to the edge of the other', () => {
@@ -17,10 +17,10 @@ test('offsets the route of a duplicate sideways', () => {
 });
 
 test('moves a message linearly in simulated time, and clamps it to its route', () => {
-  expect([0, 10, 15, 20, 30].map((now) => flightProgress(10, 20, now))).toEqual([0, 0, 0.5, 1, 1]);
+  expect([0, 10, 15, 20, 30].map((now) => routeProgress(10, 20, now))).toEqual([0, 0, 0.5, 1, 1]);
 });
 
-test('shows a held message at the midpoint', () => expect(flightProgress(10, Infinity, 5000)).toBe(0.5));
+test('shows a held message at the midpoint', () => expect(routeProgress(10, Infinity, 5000)).toBe(0.5));
 
 test('shows a timer as full when it is reset, and empty at its deadline', () => {
   expect([100, 150, 200, 250].map((now) => timerFractionLeft(100, 200, now))).toEqual([1, 0.5, 0, 0]);

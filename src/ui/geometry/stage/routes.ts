@@ -1,4 +1,4 @@
-/** The path of a message, from the edge of the sender's token to the edge of the receiver's. */
+/** The path of a message, from the edge of the sender's icon to the edge of the receiver's. */
 import { segmentsPath } from '../paths.ts';
 import { pointBetween, distance, type Point } from '../plane.ts';
 
@@ -11,20 +11,20 @@ export interface MessageRoute {
    * If set, the route is a parabola that is `height` pixels to the right of the straight line at the midpoint of
    * `span`.
    */
-  readonly bow?: { readonly height: number; readonly span: number };
+  readonly curve?: { readonly height: number; readonly span: number };
 }
 
 /**
- * Creates a straight route that stays `reach` pixels from each center. `sideOffset` shifts it to its right, which separates
+ * Creates a straight route that stays `endClearance` pixels from each center. `sideOffset` shifts it to its right, which separates
  * a duplicate from the original.
  */
-export function createRoute(from: Point, to: Point, reach: number, sideOffset = 0): MessageRoute {
+export function createRoute(from: Point, to: Point, endClearance: number, sideOffset = 0): MessageRoute {
   const centerDistance = distance(from, to);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
-  const start = pointBetween(from, to, Math.min(0.5, reach / Math.max(centerDistance, 1)));
+  const start = pointBetween(from, to, Math.min(0.5, endClearance / Math.max(centerDistance, 1)));
   return {
     from: { x: start.x - Math.sin(angle) * sideOffset, y: start.y + Math.cos(angle) * sideOffset },
-    length: Math.max(0, centerDistance - 2 * reach),
+    length: Math.max(0, centerDistance - 2 * endClearance),
     angle,
   };
 }
@@ -37,8 +37,8 @@ export const shortenRoute = (route: MessageRoute, startTrim: number, endTrim: nu
 });
 
 /** Returns how far a route is to the right of the straight line, at the given distance from its start. */
-export const routeOffsetAt = ({ bow }: MessageRoute, routeDistance: number): number =>
-  bow ? 4 * bow.height * (routeDistance / bow.span) * (1 - routeDistance / bow.span) : 0;
+export const routeOffsetAt = ({ curve }: MessageRoute, routeDistance: number): number =>
+  curve ? 4 * curve.height * (routeDistance / curve.span) * (1 - routeDistance / curve.span) : 0;
 
 export function pointOnRoute(route: MessageRoute, routeDistance: number): Point {
   const [cos, sin, sideOffset] = [Math.cos(route.angle), Math.sin(route.angle), routeOffsetAt(route, routeDistance)];
@@ -51,7 +51,7 @@ export function pointOnRoute(route: MessageRoute, routeDistance: number): Point 
 /** Returns a route as SVG path data. Any part of a parabola is a quadratic Bézier curve. */
 export function routePath(route: MessageRoute): string {
   const [a, middle, b] = [route.from, pointOnRoute(route, route.length / 2), pointOnRoute(route, route.length)];
-  if (!route.bow) return segmentsPath([{ a, b }]);
+  if (!route.curve) return segmentsPath([{ a, b }]);
   const controlPoint = pointBetween(pointBetween(a, b, 0.5), middle, 2);
   const [start, control, end] = [a, controlPoint, b].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
   return `M${start}Q${control} ${end}`;
@@ -65,7 +65,7 @@ const CURVE_SEGMENTS = 24;
 
 /** Splits a route into straight segments. A straight route has just one. */
 export function routeSegments(route: MessageRoute): readonly { readonly a: Point; readonly b: Point }[] {
-  const count = route.bow ? CURVE_SEGMENTS : 1;
+  const count = route.curve ? CURVE_SEGMENTS : 1;
   const at = (i: number) => pointOnRoute(route, (route.length * i) / count);
   return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }
@@ -77,7 +77,7 @@ export const ROUTE_MIDPOINT = 0.5;
  * Returns the fraction of its route that a message has covered at `now`. There is no easing, so the position shows the
  * true progress in simulated time.
  */
-export function flightProgress(sentAt: number, deliverAt: number, now: number): number {
+export function routeProgress(sentAt: number, deliverAt: number, now: number): number {
   if (!Number.isFinite(deliverAt)) return ROUTE_MIDPOINT;
   if (deliverAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));

@@ -4,13 +4,13 @@ import {
   boxesOverlap,
   boxContains,
   distanceToBox,
-  segmentMeetsBox,
+  segmentIntersectsBox,
   type Box,
   type Point,
 } from '../plane.ts';
 import { placeCaptions } from './captions.ts';
 import { placeServerLabels, type LabelSlot } from './server-labels.ts';
-import { BAND_WIDTH, separatingBand } from './partition.ts';
+import { PARTITION_BAND_WIDTH, separatingBand } from './partition.ts';
 import { layOutRing } from './ring.ts';
 
 const titleBox: Box = { left: 20, top: 14, right: 220, bottom: 58 };
@@ -46,49 +46,57 @@ function distanceRatio(
   return Math.min(...others.map((p) => distanceToBox(p, label))) / distanceToBox(positions[id]!, label);
 }
 
-describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, { frame, scale }) => {
+describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, { frame, scale: fontScale }) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('places the labels of %i servers without overlaps', (servers) => {
     const ids = Array.from({ length: servers }, (_, i) => i + 1);
     const isLarge = name !== 'phone';
     const tools: Box = { left: 20, top: frame.bottom - 52, right: 560, bottom: frame.bottom - 14 };
     const fixedBoxes = isLarge ? [titleBox, tools] : [];
     const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (isLarge ? 58 : 26) });
-    const { positions, radius } = ring;
+    const { positions, serverRadius } = ring;
     for (const firstSideIds of partitions(servers)) {
       const firstSide = ids.filter((id) => firstSideIds.includes(id)).map((id) => positions[id]!);
       const secondSide = ids.filter((id) => !firstSideIds.includes(id)).map((id) => positions[id]!);
-      const band = separatingBand(firstSide, secondSide, radius * 1.4 + BAND_WIDTH / 2, frame);
+      const partitionBand = separatingBand(firstSide, secondSide, serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2, frame);
       const captions =
         isLarge && firstSideIds.length > 0
           ? placeCaptions({
               sides: [firstSide, secondSide],
-              tokens: positions.slice(1),
-              reach: radius * 1.7,
+              serverPositions: positions.slice(1),
+              serverClearanceRadius: serverRadius * 1.7,
               frame,
               obstacles: fixedBoxes,
-              band,
+              partitionBand,
               width: 210,
               height: 44,
             }).filter((box) => box !== null)
           : [];
       const obstacles = [...fixedBoxes, ...captions];
-      // `offLinks` keeps each label off its server's links.
-      const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !isLarge });
+      const slots = placeServerLabels({
+        ...ring,
+        ids,
+        frame,
+        obstacles,
+        partitionBand,
+        fontScale,
+        avoidsLinks: !isLarge,
+      });
       for (const id of ids) {
         const slot = slots[id]!;
         // Every server gets at least a role label. A phone may omit a label that messages would otherwise cover.
         if (isLarge || (servers <= 5 && firstSideIds.length === 0))
-          expect([firstSideIds, id, slot.lines]).not.toEqual([firstSideIds, id, 0]);
-        if (slot.lines === 0) continue;
+          expect([firstSideIds, id, slot.lineCount]).not.toEqual([firstSideIds, id, 0]);
+        if (slot.lineCount === 0) continue;
         expect(boxContains(frame, slot)).toBe(true);
-        for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(radius * 1.6);
+        for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(serverRadius * 1.6);
         expect(distanceRatio(positions, id, slot)).toBeGreaterThan(0.8);
         if (!isLarge)
           for (const p of positions.slice(1).filter((p) => p !== positions[id]))
-            expect(segmentMeetsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
+            expect(segmentIntersectsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
         for (const box of obstacles) expect(boxesOverlap(slot, box)).toBe(false);
-        if (band) expect(segmentMeetsBox(band.a, band.b, slot, BAND_WIDTH / 2)).toBe(false);
-        for (const laterId of ids.filter((i) => i > id && slots[i]!.lines > 0))
+        if (partitionBand)
+          expect(segmentIntersectsBox(partitionBand.a, partitionBand.b, slot, PARTITION_BAND_WIDTH / 2)).toBe(false);
+        for (const laterId of ids.filter((i) => i > id && slots[i]!.lineCount > 0))
           expect(boxesOverlap(slot, slots[laterId]!)).toBe(false);
       }
     }
@@ -103,10 +111,10 @@ test('gives five servers room for all three label lines on a desktop', () => {
     ids: [1, 2, 3, 4, 5],
     frame,
     obstacles: [titleBox],
-    band: null,
-    scale: 1,
+    partitionBand: null,
+    fontScale: 1,
   });
-  expect(slots.slice(1).map(({ lines }) => lines)).toEqual([3, 3, 3, 3, 3]);
+  expect(slots.slice(1).map(({ lineCount }) => lineCount)).toEqual([3, 3, 3, 3, 3]);
 });
 
 test('keeps each label close to its own server in a cluster of 25', () => {
@@ -114,8 +122,8 @@ test('keeps each label close to its own server in a cluster of 25', () => {
   const ring = layOutRing(25, { ...frame, bottom: 582 });
   for (let id = 1; id <= 23; id++) {
     const ids = [id, id + 1, id + 2];
-    const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [titleBox], band: null, scale: 1 });
-    for (const labeledId of ids.filter((i) => slots[i]!.lines > 0))
+    const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [titleBox], partitionBand: null, fontScale: 1 });
+    for (const labeledId of ids.filter((i) => slots[i]!.lineCount > 0))
       expect(distanceRatio(ring.positions, labeledId, slots[labeledId]!)).toBeGreaterThan(0.8);
   }
 });

@@ -5,7 +5,7 @@ import { layOutRing } from './ring.ts';
 import { linksCrossed, partitionFromGesture } from './tool-gestures.ts';
 
 const frame: Box = { left: 0, top: 0, right: 1020, bottom: 462 };
-const { positions, radius } = layOutRing(5, frame);
+const { positions, serverRadius: radius } = layOutRing(5, frame);
 const [, s1, s2, , , s5] = positions as [Point, Point, Point, Point, Point, Point];
 const at = (x: number, y: number): Point => ({ x, y });
 const offsetBy = (p: Point, x: number, y: number): Point => at(p.x + x, p.y + y);
@@ -20,7 +20,7 @@ const drag = (a: Point, b: Point, bend = 0): Point[] =>
 const loopAround = (p: Point, reach: number): Point[] =>
   range(0, 6, 0.3).map((angle) => offsetBy(p, reach * Math.cos(angle), reach * Math.sin(angle)));
 const selectedServers = (stroke: readonly Point[]) =>
-  partitionFromGesture(stroke, { positions, radius, frame }).servers;
+  partitionFromGesture(stroke, { positions, serverRadius: radius, frame }).servers;
 
 describe('a stroke with the Partition tool', () => {
   test('selects the servers inside a loop, even if the loop is not closed', () => {
@@ -35,7 +35,7 @@ describe('a stroke with the Partition tool', () => {
     const box = drag(offsetBy(s1, -60, -60), offsetBy(s2, 60, 60), 10);
     expect(selectedServers(box)).toEqual([1, 2]);
     expect(selectedServers(box.toReversed())).toEqual([1, 2]);
-    expect(partitionFromGesture(box, { positions, radius, frame }).outline).toHaveLength(5);
+    expect(partitionFromGesture(box, { positions, serverRadius: radius, frame }).outline).toHaveLength(5);
     // A horizontal stroke is a box with no height.
     expect(selectedServers(drag(offsetBy(s5, -60, 0), offsetBy(s2, 60, 0)))).toEqual([2, 5]);
   });
@@ -44,7 +44,7 @@ describe('a stroke with the Partition tool', () => {
     const middle = pointBetween(s1, s5, 0.5);
     const line = drag(offsetBy(middle, -20, -50), at(s2.x - 60, s2.y + 110), 12);
     expect(selectedServers(line)).toEqual([1, 2]);
-    const { outline } = partitionFromGesture(line, { positions, radius, frame });
+    const { outline } = partitionFromGesture(line, { positions, serverRadius: radius, frame });
     expect(outline).toHaveLength(2);
     for (const { x, y } of outline) expect(Math.min(x, y, frame.right - x, frame.bottom - y)).toBeCloseTo(0);
   });

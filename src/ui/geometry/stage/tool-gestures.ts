@@ -12,11 +12,11 @@ import {
   type Point,
 } from '../plane.ts';
 
-interface Servers {
+interface ServerGeometry {
   /** The servers' positions, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
-  /** The radius of a server's token. */
-  readonly radius: number;
+  /** The radius of a server's icon. */
+  readonly serverRadius: number;
   readonly frame: Box;
 }
 
@@ -33,7 +33,10 @@ const MAX_BEND = 0.15;
 /**
  * Recognizes three gestures: a loop around some servers, a diagonal drag that spans a box, and a line between servers.
  */
-export function partitionFromGesture(stroke: readonly Point[], { positions, radius, frame }: Servers): DrawnPartition {
+export function partitionFromGesture(
+  stroke: readonly Point[],
+  { positions, serverRadius, frame }: ServerGeometry,
+): DrawnPartition {
   const ids = range(1, positions.length);
   const toPartition = (outline: readonly Point[], isInside: (p: Point) => boolean): DrawnPartition => {
     const servers = ids.filter((id) => isInside(positions[id]!));
@@ -41,12 +44,12 @@ export function partitionFromGesture(stroke: readonly Point[], { positions, radi
   };
   const [a, b] = [stroke[0], stroke.at(-1)];
   // A stroke this short is probably accidental.
-  if (!a || !b || stroke.every((p) => distance(a, p) < 2 * radius)) return { outline: stroke, servers: [] };
+  if (!a || !b || stroke.every((p) => distance(a, p) < 2 * serverRadius)) return { outline: stroke, servers: [] };
   if (!isStraight(stroke, a, b)) {
     const loop = stroke.map(toTuple);
     return toPartition(stroke, (p) => polygonContains(loop, toTuple(p)));
   }
-  const isUnderStroke = (p: Point) => distanceToSegment(p, a, b) < radius;
+  const isUnderStroke = (p: Point) => distanceToSegment(p, a, b) < serverRadius;
   if (ids.some((id) => isUnderStroke(positions[id]!))) {
     const box = boxBetween(a, b);
     return toPartition(cornersOf(box), (p) => isUnderStroke(p) || distanceToBox(p, box) === 0);
@@ -84,9 +87,9 @@ function extendToFrame(a: Point, b: Point, frame: Box): Point[] {
  * Returns a test for being on the smaller side of the line. No server passes if the segment itself doesn't run between
  * any two servers.
  */
-function isOnSmallerSide(a: Point, b: Point, tokens: readonly Point[]): (p: Point) => boolean {
-  const firstSide = tokens.filter((p) => sideOfLine(a, b, p) > 0);
-  const secondSide = tokens.filter((p) => !firstSide.includes(p));
+function isOnSmallerSide(a: Point, b: Point, serverPositions: readonly Point[]): (p: Point) => boolean {
+  const firstSide = serverPositions.filter((p) => sideOfLine(a, b, p) > 0);
+  const secondSide = serverPositions.filter((p) => !firstSide.includes(p));
   const splitsCluster = firstSide.some((p) => secondSide.some((q) => segmentsCross(a, b, p, q)));
   const smallerSide = firstSide.length <= secondSide.length ? firstSide : secondSide;
   return (p) => splitsCluster && smallerSide.includes(p);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { leftEdge, panOrigin, rightEdge, timeAt, xOfTime, zoomOrigin } from './scale.ts';
 
-const axis = { scale: 0.01, nowX: 600, width: 1000 };
+const axis = { scale: 0.01, originX: 600, width: 1000 };
 const origin = 500_000;
 const limits = { min: 0, max: 900_000 };
 
@@ -19,7 +19,7 @@ test('panning stops at the limits', () => {
 });
 
 test('zooming keeps the time under the pointer in place', () => {
-  const zoomedAxis = { ...axis, scale: 0.04, nowX: 800 };
+  const zoomedAxis = { ...axis, scale: 0.04, originX: 800 };
   expect(timeAt(150, zoomOrigin(origin, 150, axis, zoomedAxis, limits), zoomedAxis)).toBeCloseTo(
     timeAt(150, origin, axis),
   );

@@ -1,5 +1,5 @@
 /**
- * The time axis of the timeline and the space-time diagram. Its position is an origin: the time at `nowX`, where the playhead
+ * The time axis of the timeline and the space-time diagram. Its position is an origin: the time at `originX`, where the playhead
  * is while the view follows it. Each view chooses its own scale and its own limits for the origin.
  */
 import type { Micros } from '../../../sim/state/types.ts';
@@ -8,7 +8,7 @@ export interface AxisScale {
   /** Pixels per microsecond. */
   readonly scale: number;
   /** The x of the origin, in pixels from the left edge of the plot. */
-  readonly nowX: number;
+  readonly originX: number;
   readonly width: number;
 }
 
@@ -18,8 +18,10 @@ export interface OriginLimits {
   readonly max: Micros;
 }
 
-export const timeAt = (x: number, origin: Micros, { nowX, scale }: AxisScale): Micros => origin + (x - nowX) / scale;
-export const xOfTime = (at: Micros, origin: Micros, { nowX, scale }: AxisScale): number => nowX + (at - origin) * scale;
+export const timeAt = (x: number, origin: Micros, { originX, scale }: AxisScale): Micros =>
+  origin + (x - originX) / scale;
+export const xOfTime = (at: Micros, origin: Micros, { originX, scale }: AxisScale): number =>
+  originX + (at - origin) * scale;
 
 export const leftEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(0, origin, axis);
 export const rightEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(axis.width, origin, axis);
@@ -29,4 +31,4 @@ export const panOrigin = (origin: Micros, offset: Micros, { min, max }: OriginLi
 
 /** The origin after a change of scale. The time at `x` stays in place, as far as the limits allow. */
 export const zoomOrigin = (origin: Micros, x: number, from: AxisScale, to: AxisScale, limits: OriginLimits): Micros =>
-  panOrigin(timeAt(x, origin, from), (to.nowX - x) / to.scale, limits);
+  panOrigin(timeAt(x, origin, from), (to.originX - x) / to.scale, limits);

@@ -3,13 +3,13 @@ import type { Micros } from '../../../sim/state/types.ts';
 
 export interface Tiling {
   /** The length of a tile. Tile i starts at i * length. */
-  readonly length: Micros;
-  readonly first: number;
-  readonly last: number;
+  readonly tileDuration: Micros;
+  readonly firstTile: number;
+  readonly lastTile: number;
 }
 
 /** The tiles that cover a time range. There are none before the start of the run. */
-export function tilesCovering(from: Micros, to: Micros, length: Micros): Tiling {
-  const first = Math.max(0, Math.floor(from / length));
-  return { length, first, last: Math.max(first, Math.floor(to / length)) };
+export function tilesCovering(from: Micros, to: Micros, tileDuration: Micros): Tiling {
+  const firstTile = Math.max(0, Math.floor(from / tileDuration));
+  return { tileDuration, firstTile, lastTile: Math.max(firstTile, Math.floor(to / tileDuration)) };
 }

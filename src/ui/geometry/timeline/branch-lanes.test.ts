@@ -9,20 +9,19 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   fork: { events: fork, now: fork },
   firstCommand: null,
   end: { events: end, now: end },
-  leader: null,
+  firstLeader: null,
 });
-// `base` is the time at x = 0.
-const visibleRange = { base: 100, scale: 1, minX: -2000, maxX: 2000 };
+const visibleRange = { originTime: 100, scale: 1, minX: -2000, maxX: 2000 };
 const branches = [branch(1, 0, 0, 1000), branch(2, 1, 400, 900), branch(3, 2, 600, 605)];
 const lanes = layOutBranchLanes(branches, 28, visibleRange);
 
 test('draws the first branch as a straight line from the start of the run', () =>
-  expect(lanes[0]).toMatchObject({ y: 14, line: 'M-100,14L900,14', fork: null, commandX: null, endX: 900 }));
+  expect(lanes[0]).toMatchObject({ y: 14, linePath: 'M-100,14L900,14', forkPoint: null, commandX: null, endX: 900 }));
 
 test('starts a branch at a fork point on its parent’s line', () => {
-  expect(lanes[1]!.fork).toEqual({ x: 300, y: 14 });
-  expect(lanes[2]!.fork).toEqual({ x: 500, y: 42 });
-  expect(lanes[1]!.line).toMatch(/^M300,14C.*,42L800,42$/);
+  expect(lanes[1]!.forkPoint).toEqual({ x: 300, y: 14 });
+  expect(lanes[2]!.forkPoint).toEqual({ x: 500, y: 42 });
+  expect(lanes[1]!.linePath).toMatch(/^M300,14C.*,42L800,42$/);
 });
 
 test('marks the command that created a branch after the curve, even if the branch is very short', () => {
@@ -31,12 +30,12 @@ test('marks the command that created a branch after the curve, even if the branc
 });
 
 test('draws a branch without a fork if its parent was removed', () =>
-  expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, visibleRange)[0]!.fork).toBeNull());
+  expect(layOutBranchLanes([branch(4, 9, 50, 100)], 28, visibleRange)[0]!.forkPoint).toBeNull());
 
 test('clips the lines to the visible range', () => {
   const [first, second, third] = layOutBranchLanes(branches, 28, { ...visibleRange, minX: 350, maxX: 450 });
-  expect(first!.line).toBe('M350,14L450,14');
+  expect(first!.linePath).toBe('M350,14L450,14');
   // The fork is out of view on the left, so the line is straight.
-  expect(second).toMatchObject({ line: 'M350,42L450,42', fork: null, endX: null });
-  expect(third).toMatchObject({ line: '', fork: null, commandX: null });
+  expect(second).toMatchObject({ linePath: 'M350,42L450,42', forkPoint: null, endX: null });
+  expect(third).toMatchObject({ linePath: '', forkPoint: null, commandX: null });
 });

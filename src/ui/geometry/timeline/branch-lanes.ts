@@ -8,11 +8,11 @@ export interface BranchLane {
   /** The y of the branch's line. */
   readonly y: number;
   /** Path data for the visible part of the line, or '' if none is visible. */
-  readonly line: string;
+  readonly linePath: string;
   /**
    * The point on the parent's line at which the branch forks. Null if there is no parent or the point is out of view.
    */
-  readonly fork: { readonly x: number; readonly y: number } | null;
+  readonly forkPoint: { readonly x: number; readonly y: number } | null;
   /**
    * The x of the mark for the command that created the branch. This and the next two fields are null if the mark is
    * absent or out of view.
@@ -27,32 +27,32 @@ const CURVE_WIDTH = 22;
 const COMMAND_OFFSET = 30;
 
 /**
- * Lays out the branches in lanes of `height` pixels. The time `base` is at x = 0, and lines are clipped to the x range
+ * Lays out the branches in lanes of `laneHeight` pixels. `originTime` is at x = 0, and lines are clipped to the x range
  * from `minX` to `maxX`.
  */
 export function layOutBranchLanes(
   branches: readonly BranchInfo[],
-  height: number,
-  { base, scale, minX, maxX }: { base: Micros; scale: number; minX: number; maxX: number },
+  laneHeight: number,
+  { originTime, scale, minX, maxX }: { originTime: Micros; scale: number; minX: number; maxX: number },
 ): readonly BranchLane[] {
-  const laneY = (i: number) => (i + 0.5) * height;
+  const laneY = (i: number) => (i + 0.5) * laneHeight;
   const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
   // `fork.now` and `end.now` are the times at which a branch starts and ends.
-  return branches.map(({ id, parent, fork: { now: forkAt }, end, leader }, i) => {
+  return branches.map(({ id, parent, fork: { now: forkAt }, end, firstLeader }, i) => {
     const y = laneY(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);
-    const startX = (forkAt - base) * scale;
+    const startX = (forkAt - originTime) * scale;
     const parentY = parentIndex < 0 ? null : laneY(parentIndex);
-    const stopX = Math.max((end.now - base) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
+    const stopX = Math.max((end.now - originTime) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
     const isBent = parentY !== null && startX >= minX;
     const [from, to] = [Math.max(startX, minX), Math.min(stopX, maxX)];
     return {
       id,
       y,
-      line: to <= from ? '' : isBent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
-      fork: isBent && startX <= maxX ? { x: startX, y: parentY } : null,
+      linePath: to <= from ? '' : isBent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
+      forkPoint: isBent && startX <= maxX ? { x: startX, y: parentY } : null,
       commandX: parentY === null ? null : ifVisible(startX + COMMAND_OFFSET),
-      leaderX: leader && ifVisible((leader.at - base) * scale),
+      leaderX: firstLeader && ifVisible((firstLeader.at - originTime) * scale),
       endX: ifVisible(stopX),
     };
   });

@@ -2,13 +2,12 @@ import { expect, test } from 'vitest';
 import { placeClientBars, chooseVisibleClients, type LabeledClientBar } from './client-bars.ts';
 import { rowLayout } from '../row-layout.ts';
 
-// `base` is the time at x = 0, and `row` is the height of a row.
-const AREA = { base: 0, scale: 1, width: 600, now: 600, playing: true, row: 36 };
+const AREA = { originTime: 0, scale: 1, width: 600, now: 600, playing: true, rowHeight: 36 };
 
 const barFor = (from: number, to: number, conflictNumber = 0): LabeledClientBar => ({
   bar: { id: from, outcome: 'done', from, to },
-  texts: ['reads x=1'],
-  number: conflictNumber,
+  labelVariants: ['reads x=1'],
+  conflictNumber,
 });
 
 test('splits a row into lanes only where bars overlap in time', () => {

@@ -8,26 +8,25 @@ import { firstThatFits, textWidth } from '../text-width.ts';
 
 export interface ClientBarArea {
   /** The time at x = 0, which is the left edge of the visible area. */
-  readonly base: Micros;
+  readonly originTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
   readonly width: number;
   readonly now: Micros;
   /** During playback, pending bars extend past the playhead and the view clips them, so no labels are placed there. */
   readonly playing: boolean;
-  /** The height of the client's row, in pixels. */
-  readonly row: number;
+  readonly rowHeight: number;
 }
 
 /** What it takes to place and draw a bar, for a simulated operation or a recorded one. */
-export type ClientBarSpan = Pick<OperationBar, 'id' | 'from' | 'to' | 'point' | 'outcome' | 'stale'>;
+export type ClientBarSpan = Pick<OperationBar, 'id' | 'from' | 'to' | 'linearizationPoint' | 'outcome' | 'isStale'>;
 
 export interface LabeledClientBar<B extends ClientBarSpan = ClientBarSpan> {
   readonly bar: B;
   /** Variants of the label, longest first. */
-  readonly texts: readonly string[];
+  readonly labelVariants: readonly string[];
   /** The bar's position in the conflict, starting at 1, or 0 if it isn't part of one. */
-  readonly number: number;
+  readonly conflictNumber: number;
 }
 
 export interface PlacedClientBar<B extends ClientBarSpan = ClientBarSpan> extends LabeledClientBar<B> {
@@ -37,9 +36,8 @@ export interface PlacedClientBar<B extends ClientBarSpan = ClientBarSpan> extend
   readonly y: number;
   readonly height: number;
   /** The x of the operation's linearization point, or null if it has none. */
-  readonly point: number | null;
-  /** The x of the center of the badge that shows `number`. */
-  readonly badge: number;
+  readonly linearizationX: number | null;
+  readonly badgeX: number;
   readonly label: Label | null;
 }
 
@@ -48,7 +46,7 @@ interface Label {
   readonly x: number;
   readonly anchor: 'start' | 'end';
   /** Whether the label crosses the linearization point, in which case only the ends of the point's line are drawn. */
-  readonly across?: true;
+  readonly crossesLinearizationPoint?: true;
 }
 
 export const BAR_FONT_SIZE = 13;
@@ -72,22 +70,31 @@ export function placeClientBars<B extends ClientBarSpan>(
   coveredWidth = 0,
 ): PlacedClientBar<B>[] {
   const x = (at: Micros): number =>
-    Math.max(-CLIP_MARGIN, Math.min(area.width + CLIP_MARGIN, (at - area.base) * area.scale));
+    Math.max(-CLIP_MARGIN, Math.min(area.width + CLIP_MARGIN, (at - area.originTime) * area.scale));
   const placed = groupOverlapping(bars).flatMap((lanes) => {
-    const pitch = (area.row - 2) / lanes.length;
-    const height = lanes.length === 1 ? Math.min(MAX_HEIGHT, pitch - 4) : Math.min(MAX_HEIGHT, 0.88 * pitch);
+    const laneHeight = (area.rowHeight - 2) / lanes.length;
+    const height = lanes.length === 1 ? Math.min(MAX_HEIGHT, laneHeight - 4) : Math.min(MAX_HEIGHT, 0.88 * laneHeight);
     return lanes.flatMap((lane, i) =>
       lane.map((item): PlacedClientBar<B> => {
-        const { from, point } = item.bar;
+        const { from, linearizationPoint } = item.bar;
         const to = area.playing ? item.bar.to : Math.min(item.bar.to, area.now);
         const [left, right] = [Math.min(x(from), x(to) - MIN_WIDTH), x(to)];
-        const badge = Math.min(Math.max(right - BAR_BADGE_SIZE, (left + right) / 2), right - BAR_BADGE_SIZE / 2);
-        const y = 1 + (i + 0.5) * pitch;
-        return { ...item, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
+        const badgeX = Math.min(Math.max(right - BAR_BADGE_SIZE, (left + right) / 2), right - BAR_BADGE_SIZE / 2);
+        const y = 1 + (i + 0.5) * laneHeight;
+        return {
+          ...item,
+          left,
+          right,
+          y,
+          height,
+          badgeX,
+          linearizationX: linearizationPoint === undefined ? null : x(linearizationPoint),
+          label: null,
+        };
       }),
     );
   });
-  const nowLine = { left: x(area.now), right: x(area.now), y: area.row / 2, height: area.row };
+  const nowLine = { left: x(area.now), right: x(area.now), y: area.rowHeight / 2, height: area.rowHeight };
   const rightLimit = area.playing ? Math.min(area.width, nowLine.left) : area.width;
   const coveredSpans = coveredWidth > 0 ? [{ ...nowLine, left: -2 * CLIP_MARGIN, right: coveredWidth }] : [];
   return withLabels(placed, [nowLine, ...coveredSpans], rightLimit).sort((a, b) => a.bar.id - b.bar.id);
@@ -115,21 +122,21 @@ function withLabels<B extends ClientBarSpan>(
   others: readonly Span[],
   rightLimit: number,
 ): PlacedClientBar<B>[] {
-  const taken: Span[] = [...others, ...bars.map(extentOf)];
+  const occupiedSpans: Span[] = [...others, ...bars.map(extentOf)];
   return bars
-    .toSorted((a, b) => b.number - a.number)
+    .toSorted((a, b) => b.conflictNumber - a.conflictNumber)
     .map((bar) => {
-      const label = labelOf(bar, taken, rightLimit);
+      const label = labelOf(bar, occupiedSpans, rightLimit);
       if (label === null) return bar;
       const width = textWidth(label.text, BAR_FONT_SIZE, true);
       const left = label.anchor === 'end' ? label.x - width : label.x;
-      taken.push({ left, right: left + width, y: bar.y, height: bar.height });
+      occupiedSpans.push({ left, right: left + width, y: bar.y, height: bar.height });
       return { ...bar, label };
     });
 }
 
-const extentOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar): Span => ({
-  left: number > 0 ? Math.min(left, badge - BAR_BADGE_SIZE / 2) : left,
+const extentOf = ({ bar, conflictNumber, badgeX, left, right, y, height }: PlacedClientBar): Span => ({
+  left: conflictNumber > 0 ? Math.min(left, badgeX - BAR_BADGE_SIZE / 2) : left,
   right: bar.outcome === 'unknown' ? right + BAR_ARROW_WIDTH : right,
   y,
   height,
@@ -139,10 +146,10 @@ const extentOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBa
  * Places a label inside its bar and clear of the linearization point, or otherwise before or after the bar. A bar that
  * is part of the conflict prefers any position where its full text fits.
  */
-function labelOf(bar: PlacedClientBar, taken: readonly Span[], rightLimit: number): Label | null {
+function labelOf(bar: PlacedClientBar, occupiedSpans: readonly Span[], rightLimit: number): Label | null {
   if (bar.height < BAR_FONT_SIZE - 3 || bar.right < 0 || bar.left > rightLimit) return null;
   const ownExtent = extentOf(bar);
-  const spansInLane = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
+  const spansInLane = occupiedSpans.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
   const freeLeft = Math.max(
     0,
     ...spansInLane.filter(({ left }) => left < ownExtent.left).map(({ right }) => right + OTHER_BAR_GAP),
@@ -152,7 +159,8 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], rightLimit: numbe
     ...spansInLane.filter(({ right }) => right > ownExtent.right).map(({ left }) => left - OTHER_BAR_GAP),
   );
   const [innerLeft, innerRight] = [Math.max(0, bar.left) + GAP, Math.min(rightLimit, bar.right) - 2];
-  const [markX, markRadius] = bar.number > 0 ? [bar.badge, BAR_BADGE_SIZE / 2 + 3] : [bar.point ?? Infinity, 4];
+  const [markX, markRadius] =
+    bar.conflictNumber > 0 ? [bar.badgeX, BAR_BADGE_SIZE / 2 + 3] : [bar.linearizationX ?? Infinity, 4];
   const insidePositions = [
     [innerLeft, Math.min(innerRight, markX - markRadius), 'start'],
     [Math.max(innerLeft, markX + markRadius), innerRight, 'start'],
@@ -165,30 +173,33 @@ function labelOf(bar: PlacedClientBar, taken: readonly Span[], rightLimit: numbe
   const positions =
     bar.height > BAR_FONT_SIZE ? [...insidePositions, ...outsidePositions] : [...outsidePositions, ...insidePositions];
   const labels = positions.flatMap(([from, to, anchor]): Label | [] => {
-    const text = firstThatFits(bar.texts, to - from, BAR_FONT_SIZE, true);
+    const text = firstThatFits(bar.labelVariants, to - from, BAR_FONT_SIZE, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
-  const crossingText = bar.number > 0 ? '' : firstThatFits(bar.texts, innerRight - innerLeft, BAR_FONT_SIZE, true);
-  if (crossingText !== '') labels.push({ text: crossingText, x: innerLeft, anchor: 'start', across: true });
-  return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
+  const crossingText =
+    bar.conflictNumber > 0 ? '' : firstThatFits(bar.labelVariants, innerRight - innerLeft, BAR_FONT_SIZE, true);
+  if (crossingText !== '')
+    labels.push({ text: crossingText, x: innerLeft, anchor: 'start', crossesLinearizationPoint: true });
+  return (bar.conflictNumber > 0 && labels.find(({ text }) => text === bar.labelVariants[0])) || (labels[0] ?? null);
 }
 
 /**
- * Chooses which of `count` clients get one of the `rows`: first the selected client (0 for none), then the conflicting
+ * Chooses which clients get a row: first the selected client (0 for none), then the conflicting
  * clients, and then the selected client's neighbors.
  */
 export function chooseVisibleClients(
-  count: number,
-  rows: number,
+  clientCount: number,
+  rowCount: number,
   selectedClient: number,
   conflicting: readonly number[],
 ): number[] {
-  if (rows === 0) return [];
-  const firstIdOnPage = Math.min(count - rows, Math.floor(Math.max(0, selectedClient - 1) / rows) * rows) + 1;
+  if (rowCount === 0) return [];
+  const firstIdOnPage =
+    Math.min(clientCount - rowCount, Math.floor(Math.max(0, selectedClient - 1) / rowCount) * rowCount) + 1;
   const preferredIds = new Set(
-    [selectedClient, ...conflicting, ...range(firstIdOnPage, firstIdOnPage + rows)].filter(
-      (id) => id >= 1 && id <= count,
+    [selectedClient, ...conflicting, ...range(firstIdOnPage, firstIdOnPage + rowCount)].filter(
+      (id) => id >= 1 && id <= clientCount,
     ),
   );
-  return [...preferredIds].slice(0, rows).sort((a, b) => a - b);
+  return [...preferredIds].slice(0, rowCount).sort((a, b) => a - b);
 }

@@ -3,35 +3,40 @@ import { describe, expect, test } from 'vitest';
 import {
   findCrowdedMarks,
   type HeaderMark,
-  headerSides,
+  chooseLabelSides,
   chooseVisibleMarks,
   headerTextWidth,
   headerLabelSpan,
 } from './header.ts';
 
-const mark = (key: number, x: number, priority = 1, width = 60): HeaderMark => ({ key, x, width, priority });
+const mark = (key: number, x: number, priority = 1, labelWidth = 60): HeaderMark => ({ key, x, labelWidth, priority });
 
 describe('labels in the timeline’s header', () => {
-  test('go to the left of their mark if there is room', () => expect(headerSides([mark(1, 100)]).get(1)).toBe('left'));
+  test('go to the left of their mark if there is room', () =>
+    expect(chooseLabelSides([mark(1, 100)]).get(1)).toBe('left'));
 
   test('yield to labels with a higher priority', () => {
-    const sides = headerSides([mark(1, 120, 1), mark(2, 100, 5)]);
+    const sides = chooseLabelSides([mark(1, 120, 1), mark(2, 100, 5)]);
     expect(sides.get(2)).toBe('left');
     expect(sides.get(1)).toBe('right');
-    expect(headerSides([mark(1, 118, 1), mark(2, 100, 5), mark(3, 136, 3)]).get(1)).toBe('none');
+    expect(chooseLabelSides([mark(1, 118, 1), mark(2, 100, 5), mark(3, 136, 3)]).get(1)).toBe('none');
   });
 
-  test('are omitted for a mark without text', () => expect(headerSides([mark(1, 100, 1, 0)]).get(1)).toBe('none'));
+  test('are omitted for a mark without text', () => expect(chooseLabelSides([mark(1, 100, 1, 0)]).get(1)).toBe('none'));
 
   test('never overlap each other or a mark', () => {
     const marks = fc.array(
-      fc.record({ x: fc.integer({ min: 0, max: 900 }), width: fc.integer({ min: 20, max: 120 }), priority: fc.nat(5) }),
+      fc.record({
+        x: fc.integer({ min: 0, max: 900 }),
+        labelWidth: fc.integer({ min: 20, max: 120 }),
+        priority: fc.nat(5),
+      }),
       { maxLength: 20 },
     );
     fc.assert(
       fc.property(marks, (list) => {
         const keyedMarks = list.map((item, key) => ({ key, ...item }));
-        const sides = headerSides(keyedMarks);
+        const sides = chooseLabelSides(keyedMarks);
         const labelSpans = keyedMarks.flatMap((item) => {
           const side = sides.get(item.key)!;
           return side === 'none' ? [] : [headerLabelSpan(item, side)];
@@ -47,8 +52,8 @@ describe('labels in the timeline’s header', () => {
 
 test('keeps labels clear of the playhead’s flag', () => {
   const leftMark = mark(1, 60, 4);
-  expect(headerSides([leftMark, mark(2, 100, 5)]).get(2)).toBe('right');
-  expect(headerSides([leftMark, mark(2, 100, 5)], { from: 130, to: 180 }).get(2)).toBe('none');
+  expect(chooseLabelSides([leftMark, mark(2, 100, 5)]).get(2)).toBe('right');
+  expect(chooseLabelSides([leftMark, mark(2, 100, 5)], { from: 130, to: 180 }).get(2)).toBe('none');
 });
 
 test('draws only the highest-priority mark where marks overlap', () =>
@@ -70,7 +75,7 @@ test('treats more than ten closely spaced marks as crowded, but not a distant ma
 
 test('lets labels cover crowded marks', () => {
   const [crash, ...crowd] = [mark(1, 100, 6), mark(2, 80, 0, 0), mark(3, 120, 0, 0)];
-  expect(headerSides([crash!, ...crowd]).get(1)).toBe('left');
+  expect(chooseLabelSides([crash!, ...crowd]).get(1)).toBe('left');
   expect(headerLabelSpan(crash!, 'left').to).toBeLessThan(100);
   expect(headerLabelSpan(crash!, 'right').from).toBeGreaterThan(100);
 });

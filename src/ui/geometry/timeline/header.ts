@@ -7,7 +7,7 @@ export interface HeaderMark {
   readonly key: number;
   readonly x: number;
   /** The width of the label in pixels, or 0 if the mark has no label. */
-  readonly width: number;
+  readonly labelWidth: number;
   /** A higher value wins. A mark with 0 may be covered by labels. */
   readonly priority: number;
 }
@@ -27,7 +27,7 @@ export interface HeaderObstacle {
  * Chooses a side for each mark's label. The left is preferred, because a new mark at the playhead already has room
  * there, so its label doesn't have to move later.
  */
-export function headerSides(
+export function chooseLabelSides(
   marks: readonly HeaderMark[],
   obstacle: HeaderObstacle | null = null,
 ): ReadonlyMap<number, HeaderLabelSide> {
@@ -39,7 +39,7 @@ export function headerSides(
 
   const sides = new Map<number, HeaderLabelSide>();
   for (const mark of byPriority(marks)) {
-    const order: readonly ('left' | 'right')[] = mark.width > 0 ? ['left', 'right'] : [];
+    const order: readonly ('left' | 'right')[] = mark.labelWidth > 0 ? ['left', 'right'] : [];
     const side =
       order.find((side) => {
         const { from, to } = headerLabelSpan(mark, side);
@@ -52,11 +52,11 @@ export function headerSides(
 }
 
 /** Returns the horizontal range of a mark's label, or an empty range at the mark if it has no label. */
-export function headerLabelSpan({ x, width }: HeaderMark, side: HeaderLabelSide): HeaderObstacle {
+export function headerLabelSpan({ x, labelWidth }: HeaderMark, side: HeaderLabelSide): HeaderObstacle {
   if (side === 'none') return { from: x, to: x };
   return side === 'left'
-    ? { from: x - MARK_HALF_WIDTH - GAP - width, to: x - MARK_HALF_WIDTH - GAP }
-    : { from: x + MARK_HALF_WIDTH + GAP, to: x + MARK_HALF_WIDTH + GAP + width };
+    ? { from: x - MARK_HALF_WIDTH - GAP - labelWidth, to: x - MARK_HALF_WIDTH - GAP }
+    : { from: x + MARK_HALF_WIDTH + GAP, to: x + MARK_HALF_WIDTH + GAP + labelWidth };
 }
 
 /** Returns the marks to draw. Where marks overlap, only the one with the highest priority is kept. */

@@ -20,13 +20,13 @@ interface Bracket {
   readonly term: Term;
   readonly count: number;
 }
-export interface FoldedRounds {
-  readonly ticks: readonly { readonly term: Term; readonly lines: string }[];
+export interface CollapsedHeartbeats {
+  readonly ticks: readonly { readonly term: Term; readonly path: string }[];
   readonly brackets: readonly Bracket[];
 }
 
 /** Rounds that are closer than this many pixels are collapsed. */
-const CLOSE_ROUNDS = 4;
+const MIN_ROUND_SPACING = 4;
 /** A gap that exceeds the previous gap by this factor ends a series. */
 const MAX_GAP_RATIO = 1.5;
 /** The minimum number of rounds in a bracket. Fewer are easy to count as ticks. */
@@ -35,8 +35,8 @@ const MIN_BRACKET_ROUNDS = 3;
 const LABEL_SIZE = 13;
 const LABEL_MARGIN = 6;
 
-/** Whether more than half of the heartbeat rounds are within `CLOSE_ROUNDS` pixels of the previous round. */
-export function roundsAreClose(strokes: readonly TimelineMessage[], scale: number): boolean {
+/** Whether more than half of the heartbeat rounds are within `MIN_ROUND_SPACING` pixels of the previous round. */
+export function areHeartbeatsCrowded(strokes: readonly TimelineMessage[], scale: number): boolean {
   const lastSentAt = new Map<ServerId, Micros>();
   const gaps: number[] = [];
   for (const { kind, from, sentAt } of strokes) {
@@ -45,16 +45,16 @@ export function roundsAreClose(strokes: readonly TimelineMessage[], scale: numbe
     if (previousSentAt !== undefined && previousSentAt !== sentAt) gaps.push((sentAt - previousSentAt) * scale);
     lastSentAt.set(from, sentAt);
   }
-  return gaps.filter((gap) => gap < CLOSE_ROUNDS).length * 2 > gaps.length;
+  return gaps.filter((gap) => gap < MIN_ROUND_SPACING).length * 2 > gaps.length;
 }
 
 /** Collapses heartbeats into ticks and brackets. `x` maps times to pixels. */
-export function foldRounds(
+export function collapseHeartbeats(
   heartbeats: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
   tickHalfHeight: number,
-): FoldedRounds {
+): CollapsedHeartbeats {
   const ticks = new Map<Term, Map<string, { readonly x: number; readonly y: number }>>();
   const brackets: Bracket[] = [];
   for (const [sender, rounds] of roundsBySender(heartbeats, x)) {
@@ -67,7 +67,7 @@ export function foldRounds(
       // Rounds that fall on the same few pixels share one tick.
       else
         for (const round of series)
-          mapForTerm(ticks, term).set(`${Math.floor(round.x / CLOSE_ROUNDS)} ${y}`, { x: round.x, y });
+          mapForTerm(ticks, term).set(`${Math.floor(round.x / MIN_ROUND_SPACING)} ${y}`, { x: round.x, y });
     }
   }
   const line = ({ x, y }: { readonly x: number; readonly y: number }) => ({
@@ -75,7 +75,7 @@ export function foldRounds(
     b: { x, y: y + tickHalfHeight },
   });
   return {
-    ticks: [...ticks].map(([term, positions]) => ({ term, lines: segmentsPath([...positions.values()].map(line)) })),
+    ticks: [...ticks].map(([term, positions]) => ({ term, path: segmentsPath([...positions.values()].map(line)) })),
     brackets,
   };
 }
@@ -104,7 +104,7 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
     const at = x(sentAt);
     const last = rounds.at(-1);
     // An x marks a lost message, which has neither arrived nor is still in flight.
-    const receiverKey = `${to}${end === 'arrived' || end === 'flying' ? '' : 'x'} `;
+    const receiverKey = `${to}${end === 'arrived' || end === 'inFlight' ? '' : 'x'} `;
     if (last !== undefined && last.x === at && last.term === term) last.receiverKey += receiverKey;
     else rounds.push({ x: at, term, receiverKey });
   }
@@ -119,7 +119,8 @@ function splitIntoSeries(rounds: readonly Round[]): readonly (readonly Round[])[
     const series = allSeries.at(-1);
     const last = series?.at(-1);
     const gap = last ? round.x - last.x : Infinity;
-    const continuesSeries = last?.term === round.term && last.receiverKey === round.receiverKey && gap < CLOSE_ROUNDS;
+    const continuesSeries =
+      last?.term === round.term && last.receiverKey === round.receiverKey && gap < MIN_ROUND_SPACING;
     if (series && continuesSeries && (series.length === 1 || gap <= MAX_GAP_RATIO * gapBefore)) series.push(round);
     else allSeries.push([round]);
     gapBefore = gap;

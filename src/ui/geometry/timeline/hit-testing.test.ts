@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TimelineMessage } from '../../../history/index.ts';
-import { timelineStrokeAt } from './hit-testing.ts';
+import { timelineMessageAt } from './hit-testing.ts';
 
 const stroke = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMessage => ({
   id,
@@ -10,23 +10,21 @@ const stroke = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMes
   endAt: 100,
   kind: 'append',
   term: 1,
-  count: 0,
+  entryCount: 0,
   end: 'arrived',
-  // The ids of the events that sent and ended the message.
-  sentBy: 10,
-  endedBy: 20,
+  sendEventId: 10,
+  endEventId: 20,
   ...changes,
 });
 const rowY = (server: number) => (server <= 3 ? server * 40 : undefined);
 const hitAt = (strokes: readonly TimelineMessage[], x: number, y: number, scale = 1) =>
-  timelineStrokeAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
+  timelineMessageAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
 
 test('finds the nearest message within reach, and the position along it', () => {
   const strokes = [stroke(1), stroke(2, { sentAt: 30, endAt: 130 })];
-  expect(hitAt(strokes, 10, 44)).toMatchObject({ stroke: { id: 1 } });
-  expect(hitAt(strokes, 121, 76)).toMatchObject({ stroke: { id: 2 } });
-  // `share` is the position along the line, from 0 to 1.
-  expect(hitAt(strokes, 121, 76)!.share).toBeGreaterThan(0.8);
+  expect(hitAt(strokes, 10, 44)).toMatchObject({ message: { id: 1 } });
+  expect(hitAt(strokes, 121, 76)).toMatchObject({ message: { id: 2 } });
+  expect(hitAt(strokes, 121, 76)!.fraction).toBeGreaterThan(0.8);
   expect(hitAt(strokes, 200, 60)).toBeNull();
 });
 

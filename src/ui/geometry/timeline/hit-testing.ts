@@ -3,40 +3,40 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { distanceToSegment, nearestFraction, type Point } from '../plane.ts';
-import { roundsAreClose, type RowY } from './heartbeat-rounds.ts';
+import { areHeartbeatsCrowded, type RowY } from './heartbeat-rounds.ts';
 import { isHeartbeatTraffic } from './strokes.ts';
 
 /** The maximum distance from the pointer to a message's line, in pixels. */
 const MAX_POINTER_DISTANCE = 6;
 
-interface StrokeHit {
-  readonly stroke: TimelineMessage;
+interface MessageHit {
+  readonly message: TimelineMessage;
   /** The position along the line, from 0 at the send to 1 at the end. */
-  readonly share: number;
+  readonly fraction: number;
 }
 
 /**
  * Returns the message whose line is nearest to the point, or null if none is within reach. `x` maps times to pixels.
  */
-export function timelineStrokeAt(
-  strokes: readonly TimelineMessage[],
+export function timelineMessageAt(
+  messages: readonly TimelineMessage[],
   point: Point,
   x: (at: Micros) => number,
   rowY: RowY,
   scale: number,
-): StrokeHit | null {
-  const areHeartbeatsCollapsed = roundsAreClose(strokes, scale);
-  let best: StrokeHit | null = null;
+): MessageHit | null {
+  const areHeartbeatsCollapsed = areHeartbeatsCrowded(messages, scale);
+  let best: MessageHit | null = null;
   let bestDistance = MAX_POINTER_DISTANCE;
-  for (const stroke of strokes) {
+  for (const message of messages) {
     // Collapsed heartbeats have no line to hit.
-    if (areHeartbeatsCollapsed && isHeartbeatTraffic(stroke.kind)) continue;
-    const ends = endsOf(stroke, x, rowY);
+    if (areHeartbeatsCollapsed && isHeartbeatTraffic(message.kind)) continue;
+    const ends = endsOf(message, x, rowY);
     if (!ends) continue;
     const pointerDistance = distanceToSegment(point, ...ends);
     if (pointerDistance >= bestDistance) continue;
     bestDistance = pointerDistance;
-    best = { stroke, share: nearestFraction(point, ...ends) };
+    best = { message, fraction: nearestFraction(point, ...ends) };
   }
   return best;
 }

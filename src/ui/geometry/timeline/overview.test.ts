@@ -1,9 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { overviewBands, overviewMarks, overviewSpan } from './overview.ts';
-import type { RolePiece } from './role-bars.ts';
+import type { RoleSegment } from './role-bars.ts';
 
-const piece = (at: number, role: RolePiece['role'], term: number): RolePiece => ({ at, role, term, status: 'up' });
+const segment = (at: number, role: RoleSegment['role'], term: number): RoleSegment => ({
+  at,
+  role,
+  term,
+  status: 'up',
+});
 
 describe('the overview’s time span', () => {
   test('covers the run and leaves less than a fifth of the overview empty', () =>
@@ -20,7 +25,7 @@ describe('the overview’s time span', () => {
 describe('the overview’s bands', () => {
   test('each cover one term, and the last ends with the run', () =>
     expect(
-      overviewBands([piece(0, 'follower', 0), piece(100, 'leader', 1), piece(300, 'follower', 2)], 400, 1),
+      overviewBands([segment(0, 'follower', 0), segment(100, 'leader', 1), segment(300, 'follower', 2)], 400, 1),
     ).toEqual([
       { x: 0, width: 100, term: 0, hasLeader: false },
       { x: 100, width: 200, term: 1, hasLeader: true },
@@ -31,11 +36,11 @@ describe('the overview’s bands', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 200 }), (gaps) => {
         let at = 0;
-        const pieces = [
-          piece(0, 'follower', 0),
-          ...gaps.map((gap, i) => piece((at += gap), i % 2 ? 'leader' : 'follower', i)),
+        const segments = [
+          segment(0, 'follower', 0),
+          ...gaps.map((gap, i) => segment((at += gap), i % 2 ? 'leader' : 'follower', i)),
         ];
-        const bands = overviewBands(pieces, at + 50, 0.1);
+        const bands = overviewBands(segments, at + 50, 0.1);
         bands.forEach((band, i) => {
           const next = bands[i + 1];
           if (next) expect(band.x + band.width).toBeCloseTo(next.x, 6);

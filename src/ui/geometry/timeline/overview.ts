@@ -1,7 +1,7 @@
 /** Lays out the overview, a single line that shows the terms and key events of the whole run. */
 import type { Term } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import type { RolePiece } from './role-bars.ts';
+import type { RoleSegment } from './role-bars.ts';
 
 /** The overview's span grows in this many steps per doubling, so that it isn't redrawn for every event. */
 const STEPS_PER_DOUBLING = 4;
@@ -24,11 +24,11 @@ interface OverviewBand {
  * Returns a band for each period with one term and with or without a leader. A band that is narrower than a pixel is
  * merged into the previous band.
  */
-export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: number): readonly OverviewBand[] {
+export function overviewBands(segments: readonly RoleSegment[], end: Micros, scale: number): readonly OverviewBand[] {
   const bands: OverviewBand[] = [];
-  pieces.forEach(({ at, role, term }, i) => {
+  segments.forEach(({ at, role, term }, i) => {
     const x = at * scale;
-    const endX = Math.min(end, pieces[i + 1]?.at ?? end) * scale;
+    const endX = Math.min(end, segments[i + 1]?.at ?? end) * scale;
     const hasLeader = role === 'leader';
     const previousBand = bands.at(-1);
     const isSame = previousBand !== undefined && previousBand.term === term && previousBand.hasLeader === hasLeader;

@@ -6,7 +6,7 @@ import { pairs } from 'd3';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { ScaledTimeRange } from './role-bars.ts';
-import type { StopY } from './strokes.ts';
+import type { BlockedMessageEndY } from './strokes.ts';
 
 export interface LinkCutInterval {
   readonly at: Micros;
@@ -15,7 +15,7 @@ export interface LinkCutInterval {
   /** The servers on each side of the partition. */
   readonly sides: readonly (readonly ServerId[])[];
 }
-export interface TimelineBand {
+export interface TimelinePartitionBand {
   readonly at: Micros;
   readonly until: Micros;
   /** The y of the band's middle, which is the boundary between two rows. */
@@ -32,7 +32,7 @@ export function partitionBandsOf(
   cuts: readonly LinkCutInterval[],
   rows: readonly ServerId[],
   rowHeight: number,
-): readonly TimelineBand[] {
+): readonly TimelinePartitionBand[] {
   return cuts.flatMap(({ at, until, sides }) => {
     const sideOf = rows.map((server) => sides.findIndex((side) => side.includes(server)));
     if (sideOf.includes(-1)) return [];
@@ -47,7 +47,7 @@ export function partitionBandsOf(
  * Returns the part of a band within a time range, in pixels from the start of the range, or null if they don't overlap.
  */
 export function bandSpan(
-  band: TimelineBand,
+  band: TimelinePartitionBand,
   { from, to, scale }: ScaledTimeRange,
 ): { readonly x: number; readonly width: number } | null {
   const start = Math.max(band.at, from);
@@ -59,7 +59,10 @@ export function bandSpan(
  * Returns a function that ends a blocked message at the edge of the first band in its path, or just past its sender's
  * row if there is no band.
  */
-export function stopAtBands(bands: readonly TimelineBand[], rowHeight: number): StopY {
+export function createBlockedMessageEndY(
+  bands: readonly TimelinePartitionBand[],
+  rowHeight: number,
+): BlockedMessageEndY {
   const bandMargin = bandHeight(rowHeight) / 2 + 3;
   return (fromY, toY, at) => {
     const isDownward = toY > fromY;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { previewPieces, previewLayout } from './preview.ts';
+import { previewSegments, previewLayout } from './preview.ts';
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('fits %i rows inside the box without overlap', (servers) => {
   const { firstRowY, rowSpacing, height, width, left, contentWidth } = previewLayout(servers);
@@ -16,11 +16,11 @@ test('keeps the same aspect ratio for any cluster size', () => {
 });
 
 test('keeps only the last of several overlapping term bullets at the start of a row', () => {
-  const piece = (at: number, term: number) => ({ at, term, role: 'follower', status: 'up' }) as const;
+  const segment = (at: number, term: number) => ({ at, term, role: 'follower', status: 'up' }) as const;
   const timeRange = { from: 0, to: 1000, scale: 1 };
-  const terms = (...pieces: Parameters<typeof piece>[]) =>
-    previewPieces(
-      pieces.map((args) => piece(...args)),
+  const terms = (...segments: Parameters<typeof segment>[]) =>
+    previewSegments(
+      segments.map((args) => segment(...args)),
       timeRange,
     ).map(({ at, term }) => `${term}@${at}`);
   expect(terms([0, 0], [8, 1], [500, 2])).toEqual(['1@0', '2@500']);

@@ -1,6 +1,6 @@
 /** The layout of a scenario's thumbnail, which has one row per server and shows either the timeline or the logs. */
 import type { Micros } from '../../../sim/state/types.ts';
-import type { RolePiece, ScaledTimeRange } from './role-bars.ts';
+import type { RoleSegment, ScaledTimeRange } from './role-bars.ts';
 
 export interface PreviewLayout {
   /** The size of the SVG's `viewBox`. The thumbnail is scaled to fit its card. */
@@ -54,15 +54,22 @@ export function previewLayout(servers: number): PreviewLayout {
 const BULLET_RADIUS = 10;
 
 /** Merges the segments at the start of a row whose bullets would overlap, and keeps the last of them. */
-export function previewPieces(pieces: readonly RolePiece[], { from, scale }: ScaledTimeRange): readonly RolePiece[] {
-  const lastOverlappingIndex = pieces.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET_RADIUS);
+export function previewSegments(
+  segments: readonly RoleSegment[],
+  { from, scale }: ScaledTimeRange,
+): readonly RoleSegment[] {
+  const lastOverlappingIndex = segments.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET_RADIUS);
   return lastOverlappingIndex < 1
-    ? pieces
-    : [{ ...pieces[lastOverlappingIndex]!, at: pieces[0]!.at }, ...pieces.slice(lastOverlappingIndex + 1)];
+    ? segments
+    : [{ ...segments[lastOverlappingIndex]!, at: segments[0]!.at }, ...segments.slice(lastOverlappingIndex + 1)];
 }
 
-/** Returns the time range from the timeline's start to the scenario's end, scaled to fill `room` pixels. */
-export function previewTimeRange(timeline: { readonly from: Micros }, end: Micros, room: number): ScaledTimeRange {
+/** Returns the time range from the timeline's start to the scenario's end, scaled to fill the width. */
+export function previewTimeRange(
+  timeline: { readonly from: Micros },
+  end: Micros,
+  availableWidth: number,
+): ScaledTimeRange {
   const to = Math.max(end, timeline.from + 1);
-  return { from: timeline.from, to, scale: room / (to - timeline.from) };
+  return { from: timeline.from, to, scale: availableWidth / (to - timeline.from) };
 }

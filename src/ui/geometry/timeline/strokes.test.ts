@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { partitionBandsOf, bandSpan, stopAtBands } from './partition-bands.ts';
+import { partitionBandsOf, bandSpan, createBlockedMessageEndY } from './partition-bands.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
 import { layOutTileStrokes } from './strokes.ts';
 
@@ -14,11 +14,10 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   endAt: 130,
   kind: 'append',
   term: 3,
-  count: 0,
+  entryCount: 0,
   end: 'arrived',
-  // The ids of the events that sent and ended the message.
-  sentBy: 0,
-  endedBy: 1,
+  sendEventId: 0,
+  endEventId: 1,
   ...changes,
 });
 const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, timeRange, rowY);
@@ -26,7 +25,7 @@ const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, timeR
 describe('message lines', () => {
   test('run from the sender’s row to the receiver’s row, and end in a dot', () =>
     expect(draw(stroke({})).paths).toEqual([
-      { key: 'heavy 3', look: 'heavy', term: 3, lines: 'M100,20L130,60', dots: 'M130,60L130,60' },
+      { key: 'heavy 3', lineStyle: 'heavy', term: 3, linesPath: 'M100,20L130,60', arrivalDotsPath: 'M130,60L130,60' },
     ]));
 
   test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
@@ -41,15 +40,15 @@ describe('message lines', () => {
   });
 
   test('end in a hollow dot if the request was ignored', () => {
-    const { paths, ignored } = draw(stroke({ kind: 'voteRequest', ignored: true }));
-    expect(paths[0]!.dots).toBe('');
-    expect(ignored).toEqual([{ x: 130, y: 60 }]);
+    const { paths, ignoredRequestPoints } = draw(stroke({ kind: 'voteRequest', ignored: true }));
+    expect(paths[0]!.arrivalDotsPath).toBe('');
+    expect(ignoredRequestPoints).toEqual([{ x: 130, y: 60 }]);
   });
 
   test('get one mark per PreVote round, if there is room', () => {
     const preVote = (sentAt: number, to: number) => stroke({ kind: 'preVoteRequest', term: 4, sentAt, to });
-    const { preVotes } = draw(preVote(100, 2), preVote(100, 3), preVote(110, 2), preVote(400, 2), preVote(1000, 2));
-    expect(preVotes.map(({ x, term }) => [x, term])).toEqual([
+    const { preVoteMarks } = draw(preVote(100, 2), preVote(100, 3), preVote(110, 2), preVote(400, 2), preVote(1000, 2));
+    expect(preVoteMarks.map(({ x, term }) => [x, term])).toEqual([
       [100, 3],
       [400, 3],
     ]);
@@ -73,28 +72,28 @@ describe('message lines', () => {
     expect(draw(stroke({ from: 0 }), stroke({ to: 9 })).paths).toEqual([]));
 
   test('are short and have no dot if the message is held', () => {
-    const { paths } = draw(stroke({ endAt: Infinity, end: 'flying' }));
-    expect(paths[0]?.lines).toBe('M100,20L112,60');
-    expect(paths[0]?.dots).toBe('');
+    const { paths } = draw(stroke({ endAt: Infinity, end: 'inFlight' }));
+    expect(paths[0]?.linesPath).toBe('M100,20L112,60');
+    expect(paths[0]?.arrivalDotsPath).toBe('');
   });
 
   test('end in a cross partway if the message was lost', () => {
-    const { paths, crosses } = draw(stroke({ to: 3, end: 'loss' }));
-    expect(paths[0]).toMatchObject({ look: 'lost', lines: 'M100,20L130,68', dots: '' });
-    expect(crosses).toBe('M126,64L134,72M134,64L126,72');
+    const { paths, lostMessageCrosses } = draw(stroke({ to: 3, end: 'loss' }));
+    expect(paths[0]).toMatchObject({ lineStyle: 'lost', linesPath: 'M100,20L130,68', arrivalDotsPath: '' });
+    expect(lostMessageCrosses).toBe('M126,64L134,72M134,64L126,72');
   });
 
   test('reach the receiver’s row if the receiver is down', () =>
-    expect(draw(stroke({ end: 'down' })).paths[0]?.lines).toBe('M100,20L130,60'));
+    expect(draw(stroke({ end: 'down' })).paths[0]?.linesPath).toBe('M100,20L130,60'));
 
   test('share one cross if a broadcast was blocked in the same direction', () => {
-    const { crosses } = draw(
+    const { lostMessageCrosses } = draw(
       stroke({ from: 3, to: 4, end: 'cut' }),
       stroke({ from: 3, to: 5, end: 'cut', endAt: 140 }),
       stroke({ from: 3, to: 1, end: 'cut' }),
     );
     // Each cross consists of two lines.
-    expect(crosses.match(/M/g)).toHaveLength(2 * 2);
+    expect(lostMessageCrosses.match(/M/g)).toHaveLength(2 * 2);
   });
 
   test('are omitted for a successful reply that would overlap its request', () => {
@@ -106,9 +105,9 @@ describe('message lines', () => {
     const heartbeats = Array.from({ length: 20 }, (_, i) =>
       [2, 3].map((to) => stroke({ to, kind: 'heartbeat', sentAt: i * 2, endAt: i * 2 + 1 })),
     ).flat();
-    const { paths, rounds } = draw(...heartbeats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
-    expect(paths.map(({ look }) => look)).toEqual(['heavy']);
-    expect(rounds.ticks.length + rounds.brackets.length).toBeGreaterThan(0);
+    const { paths, heartbeatRounds } = draw(...heartbeats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
+    expect(paths.map(({ lineStyle }) => lineStyle)).toEqual(['heavy']);
+    expect(heartbeatRounds.ticks.length + heartbeatRounds.brackets.length).toBeGreaterThan(0);
   });
 });
 
@@ -154,12 +153,12 @@ describe('a partition band', () => {
   });
 
   test('stops a blocked message at its nearer edge', () => {
-    const stop = stopAtBands([{ at: 50, until: 150, y: 80 }], 40);
+    const stop = createBlockedMessageEndY([{ at: 50, until: 150, y: 80 }], 40);
     expect(stop(20, 180, 100)).toBe(73);
     expect(stop(180, 20, 100)).toBe(87);
     expect(stop(20, 60, 100)).toBeCloseTo(45.6);
     expect(stop(180, 60, 160)).toBeCloseTo(154.4);
     const { paths } = layOutTileStrokes([stroke({ to: 5, end: 'cut' })], timeRange, rowY, stop);
-    expect(paths[0]?.lines).toBe('M100,20L130,73');
+    expect(paths[0]?.linesPath).toBe('M100,20L130,73');
   });
 });

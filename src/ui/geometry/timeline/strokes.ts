@@ -6,7 +6,7 @@ import type { TimelineMessage } from '../../../history/index.ts';
 import type { LossReason, MessageKind, Micros } from '../../../sim/index.ts';
 import { addSegment, crossesPath, newPath } from '../paths.ts';
 import type { Point } from '../plane.ts';
-import { type FoldedRounds, foldRounds, roundsAreClose, type RowY } from './heartbeat-rounds.ts';
+import { type CollapsedHeartbeats, collapseHeartbeats, areHeartbeatsCrowded, type RowY } from './heartbeat-rounds.ts';
 import type { ScaledTimeRange } from './role-bars.ts';
 
 /**
@@ -17,26 +17,26 @@ export type StrokeStyle = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lo
 
 export interface StrokePath {
   readonly key: string;
-  readonly look: StrokeStyle;
+  readonly lineStyle: StrokeStyle;
   readonly term: Term;
-  readonly lines: string;
+  readonly linesPath: string;
   /** A dot at each arrival, drawn as a zero-length line with round caps. */
-  readonly dots: string;
+  readonly arrivalDotsPath: string;
 }
 interface StrokeShapes {
   readonly paths: readonly StrokePath[];
   /** The arrival points of requests that the receiver ignored because of leader stickiness (CQ-3). */
-  readonly ignored: readonly Point[];
+  readonly ignoredRequestPoints: readonly Point[];
   /** The start of each PreVote round, on the sender's row. */
-  readonly preVotes: readonly RowSign[];
+  readonly preVoteMarks: readonly RowMark[];
   /** Path data with a cross where messages were lost. A blocked broadcast gets one cross per direction. */
-  readonly crosses: string;
+  readonly lostMessageCrosses: string;
   /** The heartbeat rounds that are too close to tell apart. */
-  readonly rounds: FoldedRounds;
+  readonly heartbeatRounds: CollapsedHeartbeats;
 }
 
 /** Returns the y at which a message over a cut link ends. */
-export type StopY = (fromY: number, toY: number, at: Micros) => number;
+export type BlockedMessageEndY = (fromY: number, toY: number, at: Micros) => number;
 
 /** A successful reply that spans fewer pixels than this is omitted, because it would overlap its request. */
 const MIN_REPLY_WIDTH = 2;
@@ -50,11 +50,11 @@ export function layOutTileStrokes(
   strokes: readonly TimelineMessage[],
   { from, scale, to }: ScaledTimeRange,
   rowY: RowY,
-  stopY: StopY = (fromY, toY) => (fromY + toY) / 2,
+  blockedMessageEndY: BlockedMessageEndY = (fromY, toY) => (fromY + toY) / 2,
 ): StrokeShapes {
-  const areHeartbeatsCollapsed = roundsAreClose(strokes, scale);
+  const areHeartbeatsCollapsed = areHeartbeatsCrowded(strokes, scale);
   const paths = new StrokeGroups();
-  const ignored: Point[] = [];
+  const ignoredRequestPoints: Point[] = [];
   const heartbeats: TimelineMessage[] = [];
   const crosses = new Map<string, Point>();
 
@@ -69,16 +69,17 @@ export function layOutTileStrokes(
       continue;
     }
     if (y1 === undefined) continue;
-    // `end` is 'arrived', 'flying' (still in flight), or the reason that the message was lost.
-    const isLost = stroke.end !== 'arrived' && stroke.end !== 'flying';
-    const stop = isLost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const isLost = stroke.end !== 'arrived' && stroke.end !== 'inFlight';
+    const stop = isLost
+      ? lostMessageEndY(stroke.end as LossReason, y0, y1, blockedMessageEndY(y0, y1, stroke.sentAt))
+      : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
     // 'stored' is a successful AppendEntries reply.
     if (stroke.kind === 'stored' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
-    const look = isLost ? 'lost' : strokeStyleOf(stroke.kind);
-    paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
-    if (stroke.ignored) ignored.push({ x: x1, y: y1 });
+    const lineStyle = isLost ? 'lost' : strokeStyleOf(stroke.kind);
+    paths.add(stroke, lineStyle, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
+    if (stroke.ignored) ignoredRequestPoints.push({ x: x1, y: y1 });
     if (isLost) {
       // The blocked messages of one broadcast share a cross in each direction, at the latest end time.
       const broadcastKey = `${stroke.from} ${stroke.sentAt} ${Math.sign(y1 - y0)} ${stroke.end === 'cut' ? '' : stroke.id}`;
@@ -88,49 +89,49 @@ export function layOutTileStrokes(
   }
   return {
     paths: paths.paths(),
-    ignored,
-    preVotes: preVoteSigns(
+    ignoredRequestPoints,
+    preVoteMarks: placePreVoteMarks(
       strokes.filter(({ sentAt }) => sentAt >= from && sentAt < to),
       (at) => (at - from) * scale,
       rowY,
     ),
-    crosses: crossesPath(crosses.values(), CROSS_ARM_LENGTH),
-    rounds: foldRounds(heartbeats, (at) => (at - from) * scale, rowY, TICK_HALF_HEIGHT),
+    lostMessageCrosses: crossesPath(crosses.values(), CROSS_ARM_LENGTH),
+    heartbeatRounds: collapseHeartbeats(heartbeats, (at) => (at - from) * scale, rowY, TICK_HALF_HEIGHT),
   };
 }
 
 /** Groups message lines by style and term. */
 export class StrokeGroups {
-  private readonly groups = new Map<string, { look: StrokeStyle; term: Term; lines: Path; dots: Path }>();
+  private readonly groups = new Map<string, { lineStyle: StrokeStyle; term: Term; lines: Path; dots: Path }>();
 
   /** Adds a message's line. A message that has arrived also gets a dot, unless it was ignored. */
-  add({ kind, term, ignored }: TimelineMessage, look: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
+  add({ kind, term, ignored }: TimelineMessage, lineStyle: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
     const colorTerm = colorTermOfMessage(kind, term);
-    const key = `${look} ${colorTerm}`;
+    const key = `${lineStyle} ${colorTerm}`;
     let group = this.groups.get(key);
-    if (!group) this.groups.set(key, (group = { look, term: colorTerm, lines: newPath(), dots: newPath() }));
+    if (!group) this.groups.set(key, (group = { lineStyle, term: colorTerm, lines: newPath(), dots: newPath() }));
     addSegment(group.lines, a.x, a.y, b.x, b.y);
     if (arrived && !ignored) addSegment(group.dots, b.x, b.y, b.x, b.y);
   }
 
   paths(): readonly StrokePath[] {
-    return [...this.groups].map(([key, { look, term, lines, dots }]) => ({
-      ...{ key, look, term },
-      lines: `${lines}`,
-      dots: `${dots}`,
+    return [...this.groups].map(([key, { lineStyle, term, lines, dots }]) => ({
+      ...{ key, lineStyle, term },
+      linesPath: `${lines}`,
+      arrivalDotsPath: `${dots}`,
     }));
   }
 }
 
 /** A mark on a server's row that has the color of a term. */
-export interface RowSign extends Point {
+export interface RowMark extends Point {
   readonly term: Term;
 }
 
-/** Drops each mark that is within `minSpacing` pixels of the previous mark in its row. `signs` must be sorted by time. */
-export function dropOverlappingSigns(signs: readonly RowSign[], minSpacing: number): readonly RowSign[] {
+/** Drops each mark that is within `minSpacing` pixels of the previous mark in its row. `marks` must be sorted by time. */
+export function dropOverlappingMarks(marks: readonly RowMark[], minSpacing: number): readonly RowMark[] {
   const lastXByRow = new Map<number, number>();
-  return signs.filter(({ x, y }) => {
+  return marks.filter(({ x, y }) => {
     if (x - (lastXByRow.get(y) ?? -Infinity) < minSpacing) return false;
     lastXByRow.set(y, x);
     return true;
@@ -141,17 +142,17 @@ export function dropOverlappingSigns(signs: readonly RowSign[], minSpacing: numb
 const PRE_VOTE_MARK_SPACING = 26;
 
 /** Returns one mark per PreVote round, on the sender's row. `x` maps times to pixels. */
-export function preVoteSigns(
+export function placePreVoteMarks(
   strokes: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
-): readonly RowSign[] {
+): readonly RowMark[] {
   const requests = strokes.filter(({ kind }) => kind === 'preVoteRequest');
-  const signs = sort(requests, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
+  const marks = sort(requests, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
     const y = rowY(from);
     return y === undefined ? [] : [{ x: x(sentAt), y, term: colorTermOfMessage(kind, term) }];
   });
-  return dropOverlappingSigns(signs, PRE_VOTE_MARK_SPACING);
+  return dropOverlappingMarks(marks, PRE_VOTE_MARK_SPACING);
 }
 
 /** A message to a crashed server reaches its row, one over a cut link ends at `stop`, and any other ends partway. */

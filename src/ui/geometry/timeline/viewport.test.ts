@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { leftEdge, panOrigin, rightEdge, xOfTime } from '../time-axis/scale.ts';
-import { DEFAULT_WINDOW_STEP, MANUAL_WINDOW_STEP } from '../time-axis/zoom-steps.ts';
+import { DEFAULT_ZOOM_LEVEL, MANUAL_CLOCK_ZOOM_LEVEL } from '../time-axis/zoom-steps.ts';
 import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
-const axis = timelineScale(DEFAULT_WINDOW_STEP, 904);
+const axis = timelineScale(DEFAULT_ZOOM_LEVEL, 904);
 const second = 1_000_000;
 
 describe('the timeline’s viewport', () => {
   test('moves forward with the playhead', () => {
     expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, axis)).toBe(6 * second);
-    expect(xOfTime(6 * second, 6 * second, axis)).toBe(axis.nowX);
+    expect(xOfTime(6 * second, 6 * second, axis)).toBe(axis.originX);
   });
 
   test('stays in place while the playhead moves within it', () => {
@@ -62,25 +62,25 @@ describe('panning', () => {
 
 describe('tiles', () => {
   test('start at whole pixels and are a quarter of the width', () => {
-    expect(axis.tilePx).toBe(226);
-    expect(axis.tile * axis.scale).toBeCloseTo(axis.tilePx, 9);
+    expect(axis.tileWidth).toBe(226);
+    expect(axis.tileDuration * axis.scale).toBeCloseTo(axis.tileWidth, 9);
   });
 
-  test('put the playhead at 86% of the width', () => expect(axis.nowX).toBe(777));
+  test('put the playhead at 86% of the width', () => expect(axis.originX).toBe(777));
 
   test('cover the visible range, plus one tile on the left', () => {
     const now = 10_000_000;
-    const { first, last } = timelineTiling(now, axis);
-    const leftEdgeTime = now - axis.nowX / axis.scale;
-    const rightEdgeTime = now + (axis.width - axis.nowX) / axis.scale;
-    expect((first + 1) * axis.tile).toBeLessThanOrEqual(leftEdgeTime);
-    expect((first + 2) * axis.tile).toBeGreaterThan(leftEdgeTime);
-    expect(last * axis.tile).toBeLessThanOrEqual(rightEdgeTime);
-    expect((last + 1) * axis.tile).toBeGreaterThan(rightEdgeTime);
+    const { firstTile, lastTile } = timelineTiling(now, axis);
+    const leftEdgeTime = now - axis.originX / axis.scale;
+    const rightEdgeTime = now + (axis.width - axis.originX) / axis.scale;
+    expect((firstTile + 1) * axis.tileDuration).toBeLessThanOrEqual(leftEdgeTime);
+    expect((firstTile + 2) * axis.tileDuration).toBeGreaterThan(leftEdgeTime);
+    expect(lastTile * axis.tileDuration).toBeLessThanOrEqual(rightEdgeTime);
+    expect((lastTile + 1) * axis.tileDuration).toBeGreaterThan(rightEdgeTime);
   });
 
   test('leave at least 50 px between actions with the manual clock', () =>
-    expect(timelineScale(MANUAL_WINDOW_STEP, 904).scale * 1000).toBeGreaterThan(50));
+    expect(timelineScale(MANUAL_CLOCK_ZOOM_LEVEL, 904).scale * 1000).toBeGreaterThan(50));
 
-  test('never start before the run', () => expect(timelineTiling(0, axis).first).toBe(0));
+  test('never start before the run', () => expect(timelineTiling(0, axis).firstTile).toBe(0));
 });

@@ -5,10 +5,10 @@
 import type { Micros } from '../../../sim/state/types.ts';
 import { type AxisScale, leftEdge, type OriginLimits, panOrigin, rightEdge } from '../time-axis/scale.ts';
 import { tilesCovering, type Tiling } from '../time-axis/tiling.ts';
-import { clampStep, WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
+import { clampZoomLevel, ZOOM_LEVEL_SPANS } from '../time-axis/zoom-steps.ts';
 
 /** The position of the origin, as a fraction of the width. */
-const NOW_FRACTION = 0.86;
+const ORIGIN_FRACTION = 0.86;
 const TILES_ACROSS = 4;
 /** A playhead that has left the plot on the left comes back at this fraction of the width. */
 const REENTRY_FRACTION = 0.3;
@@ -17,11 +17,11 @@ const INSET = 16;
 
 /** Tiles start at whole pixels, so that there is no seam between them. */
 export interface TimelineScale extends AxisScale {
-  /** The zoom level, as an index in `WINDOW_STEPS`. */
-  readonly step: number;
+  /** The zoom level, as an index in `ZOOM_LEVEL_SPANS`. */
+  readonly zoomLevel: number;
   /** The length of a tile, in microseconds and in pixels. */
-  readonly tile: Micros;
-  readonly tilePx: number;
+  readonly tileDuration: Micros;
+  readonly tileWidth: number;
 }
 
 export interface RunExtent {
@@ -30,20 +30,20 @@ export interface RunExtent {
   readonly end: Micros;
 }
 
-/** `ahead`: the minimum number of pixels to the right of the origin, for the playhead's flag. */
-export function timelineScale(step: number, width: number, ahead = 0): TimelineScale {
-  const tile = WINDOW_STEPS[clampStep(step)]! / TILES_ACROSS;
-  const tilePx = Math.max(1, Math.round(width / TILES_ACROSS));
-  const nowX = Math.round(Math.min(width * NOW_FRACTION, width - ahead));
-  return { step, tile, tilePx, scale: tilePx / tile, nowX, width };
+/** `minWidthAfterOrigin` leaves room for the playhead's flag. */
+export function timelineScale(zoomLevel: number, width: number, minWidthAfterOrigin = 0): TimelineScale {
+  const tileDuration = ZOOM_LEVEL_SPANS[clampZoomLevel(zoomLevel)]! / TILES_ACROSS;
+  const tileWidth = Math.max(1, Math.round(width / TILES_ACROSS));
+  const originX = Math.round(Math.min(width * ORIGIN_FRACTION, width - minWidthAfterOrigin));
+  return { zoomLevel, tileDuration, tileWidth, scale: tileWidth / tileDuration, originX, width };
 }
 
 /** The visible tiles, and one more on the left, because a tile's strokes and labels extend past its right end. */
 export const timelineTiling = (origin: Micros, axis: TimelineScale): Tiling =>
-  tilesCovering(leftEdge(origin, axis) - axis.tile, rightEdge(origin, axis), axis.tile);
+  tilesCovering(leftEdge(origin, axis) - axis.tileDuration, rightEdge(origin, axis), axis.tileDuration);
 
-export const timelineLimits = (end: Micros, { nowX, scale }: AxisScale): OriginLimits => ({
-  min: Math.min((nowX - INSET) / scale, end),
+export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): OriginLimits => ({
+  min: Math.min((originX - INSET) / scale, end),
   max: end,
 });
 
@@ -52,5 +52,5 @@ export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, 
   const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;
   if (now >= leftEdge(origin, axis)) return origin;
-  return panOrigin(now, (axis.nowX - REENTRY_FRACTION * axis.width) / axis.scale, timelineLimits(end, axis));
+  return panOrigin(now, (axis.originX - REENTRY_FRACTION * axis.width) / axis.scale, timelineLimits(end, axis));
 }

@@ -8,30 +8,30 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'disabled'> 
    * The style: 'plain' is outlined, 'primary' is the main action, 'danger' causes a fault, 'quiet' has no outline, and
    * 'headline' is for the dark headline bar.
    */
-  readonly look?: 'plain' | 'primary' | 'danger' | 'quiet' | 'headline';
+  readonly variant?: 'plain' | 'primary' | 'danger' | 'quiet' | 'headline';
   /** Disables the button but keeps it focusable. Give the reason in the button's name or next to it. */
   readonly unavailable?: boolean;
   /** The text of a tooltip. It is only visual, so the button still needs an accessible name. */
-  readonly tip?: string;
+  readonly tooltip?: string;
 }
 
 export function Button({
-  look = 'plain',
+  variant = 'plain',
   type = 'button',
   unavailable = false,
-  tip: tooltipText = '',
+  tooltip: tooltipText = '',
   className,
   onClick,
   ...rest
 }: ButtonProps) {
-  const { handlers, tip: tooltip } = useTooltip(tooltipText);
+  const { handlers, tooltipElement: tooltip } = useTooltip(tooltipText);
   return (
     <>
       <button
         {...rest}
         {...(tooltipText !== '' && handlers)}
         type={type}
-        className={cx(styles.button, look !== 'plain' && styles[look], className)}
+        className={cx(styles.button, variant !== 'plain' && styles[variant], className)}
         {...(unavailable ? { 'aria-disabled': true } : { onClick })}
       />
       {tooltip}
@@ -39,7 +39,7 @@ export function Button({
   );
 }
 
-/** A button that shows only an icon. `label` is its accessible name, and also its tooltip unless `tip` is given. */
-export function IconButton({ label, tip = label, className, ...rest }: ButtonProps & { readonly label: string }) {
-  return <Button {...rest} aria-label={label} tip={tip} className={cx(styles.icon, className)} />;
+/** A button that shows only an icon. `label` is its accessible name, and also its tooltip by default. */
+export function IconButton({ label, tooltip = label, className, ...rest }: ButtonProps & { readonly label: string }) {
+  return <Button {...rest} aria-label={label} tooltip={tooltip} className={cx(styles.icon, className)} />;
 }

@@ -42,7 +42,7 @@ export function Dialog(props: {
     >
       <div className={styles.head}>
         <h2 id={titleId}>{props.title}</h2>
-        <IconButton label={props.closeLabel} look="quiet" onClick={props.onClose}>
+        <IconButton label={props.closeLabel} variant="quiet" onClick={props.onClose}>
           <Cross />
         </IconButton>
       </div>

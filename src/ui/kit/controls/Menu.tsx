@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react';
 import { Menu as Base } from '@base-ui/react/menu';
-import { usePointAnchor, portalContainerOf, type ClientPoint } from './use-point-anchor.ts';
+import { usePointAnchor, portalPropsFor, type ViewportPoint } from './use-point-anchor.ts';
 import styles from './floating.module.css';
 
 export interface MenuItem {
@@ -9,9 +9,9 @@ export interface MenuItem {
   /** Drawn instead of the label when the label needs markup. */
   readonly content?: ReactNode;
   /** The item's keyboard shortcut, shown on the right. */
-  readonly key?: string | undefined;
+  readonly shortcut?: string | undefined;
   /** The reason why the item is disabled. The item is enabled if this is empty or absent. */
-  readonly unavailable?: string | undefined;
+  readonly disabledReason?: string | undefined;
 }
 
 /**
@@ -22,11 +22,11 @@ export function Menu(props: {
   /** The menu's accessible name, which is also shown as its heading. */
   readonly label: string;
   readonly items: readonly MenuItem[];
-  readonly at: ClientPoint;
+  readonly position: ViewportPoint;
   readonly onChoose: (id: string) => void;
   readonly onClose: () => void;
 }) {
-  const { label, items, at: position, onChoose, onClose } = props;
+  const { label, items, position, onChoose, onClose } = props;
   const firstItem = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   // Base UI focuses the container, so move the focus on to the first item.
@@ -36,7 +36,7 @@ export function Menu(props: {
   };
   return (
     <Base.Root defaultOpen onOpenChangeComplete={(open) => !open && onClose()}>
-      <Base.Portal {...portalContainerOf()}>
+      <Base.Portal {...portalPropsFor()}>
         <Base.Positioner {...usePointAnchor(position)}>
           <Base.Popup
             className={styles.popup}
@@ -58,17 +58,17 @@ export function Menu(props: {
                 ref={i === 0 ? firstItem : undefined}
                 className={styles.item}
                 label={item.label}
-                disabled={Boolean(item.unavailable)}
+                disabled={Boolean(item.disabledReason)}
                 closeOnClick={false}
                 onClick={() => onChoose(item.id)}
               >
                 <span>
                   {item.content ?? item.label}
-                  {item.unavailable && <span className={styles.reason}>{item.unavailable}</span>}
+                  {item.disabledReason && <span className={styles.reason}>{item.disabledReason}</span>}
                 </span>
-                {item.key && (
+                {item.shortcut && (
                   <span className={styles.key} aria-hidden="true">
-                    {item.key}
+                    {item.shortcut}
                   </span>
                 )}
               </Base.Item>

@@ -35,7 +35,7 @@ export function NumberForm(props: {
         }}
       />
       <span className={styles.unit}>{props.unit}</span>
-      <Button look="primary" type="submit">
+      <Button variant="primary" type="submit">
         {props.submitLabel}
       </Button>
       {problem && (

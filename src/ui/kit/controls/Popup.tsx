@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Popover } from '@base-ui/react/popover';
-import { usePointAnchor, portalContainerOf, type ClientPoint } from './use-point-anchor.ts';
+import { usePointAnchor, portalPropsFor, type ViewportPoint } from './use-point-anchor.ts';
 import styles from './floating.module.css';
 
 /**
@@ -10,14 +10,14 @@ import styles from './floating.module.css';
 export function Popup(props: {
   /** The popup's accessible name, which is also shown as its heading. */
   readonly label: string;
-  readonly at: ClientPoint;
+  readonly position: ViewportPoint;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
   return (
     <Popover.Root defaultOpen onOpenChangeComplete={(open) => !open && props.onClose()}>
-      <Popover.Portal {...portalContainerOf()}>
-        <Popover.Positioner {...usePointAnchor(props.at)}>
+      <Popover.Portal {...portalPropsFor()}>
+        <Popover.Positioner {...usePointAnchor(props.position)}>
           <Popover.Popup className={styles.popup} aria-label={props.label}>
             <p className={styles.heading} aria-hidden="true">
               {props.label}

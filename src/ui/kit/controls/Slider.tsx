@@ -9,7 +9,7 @@ export function Slider(props: {
   readonly max: number;
   readonly step: number;
   /** The formatted value, such as "12 ms". */
-  readonly text: string;
+  readonly valueText: string;
   readonly onChange: (value: number) => void;
   /** Replaces the formatted value, for example with a field for typing the same value. */
   readonly valueEditor?: ReactNode;
@@ -18,7 +18,7 @@ export function Slider(props: {
   return (
     <div className={styles.slider}>
       <label htmlFor={id}>{props.label}</label>
-      {props.valueEditor ?? <output htmlFor={id}>{props.text}</output>}
+      {props.valueEditor ?? <output htmlFor={id}>{props.valueText}</output>}
       <input
         id={id}
         type="range"
@@ -26,7 +26,7 @@ export function Slider(props: {
         max={props.max}
         step={props.step}
         value={props.value}
-        aria-valuetext={props.text}
+        aria-valuetext={props.valueText}
         onChange={(event) => props.onChange(Number(event.currentTarget.value))}
       />
     </div>

@@ -8,11 +8,11 @@ export interface TabItem<Id extends string> {
   readonly label: ReactNode;
 }
 
-/** A tab list. The caller renders the panel, as `<div {...tabPanelProps(prefix, id)}>`. */
+/** A tab list. The caller renders the panel, as `<div {...tabPanelProps(idPrefix, id)}>`. */
 export function Tabs<Id extends string>(props: {
   readonly label: string;
   /** Makes the ids of tabs and panels unique on the page. */
-  readonly prefix: string;
+  readonly idPrefix: string;
   readonly tabs: readonly TabItem<Id>[];
   readonly value: Id;
   readonly onChange: (id: Id) => void;
@@ -33,10 +33,10 @@ export function Tabs<Id extends string>(props: {
           key={tab.id}
           type="button"
           role="tab"
-          id={`${props.prefix}-tab-${tab.id}`}
+          id={`${props.idPrefix}-tab-${tab.id}`}
           className={styles.tab}
           aria-selected={tab.id === props.value}
-          aria-controls={tab.id === props.value ? `${props.prefix}-panel-${tab.id}` : undefined}
+          aria-controls={tab.id === props.value ? `${props.idPrefix}-panel-${tab.id}` : undefined}
           tabIndex={tab.id === props.value ? 0 : -1}
           onClick={() => props.onChange(tab.id)}
         >

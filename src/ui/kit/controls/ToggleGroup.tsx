@@ -6,7 +6,7 @@ export interface ToggleOption<Value extends string> {
   readonly value: Value;
   readonly label: ReactNode;
   /** An accessible name, for when the label isn't descriptive enough. */
-  readonly name?: string;
+  readonly ariaLabel?: string;
 }
 
 /**
@@ -22,12 +22,12 @@ export function ToggleGroup<Value extends string>(props: {
   const groupName = useId();
   return (
     <div role="radiogroup" aria-label={props.label} className={cx(styles.group, props.className)}>
-      {props.choices.map(({ value, label, name }) => (
+      {props.choices.map(({ value, label, ariaLabel }) => (
         <label key={value}>
           <input
             type="radio"
             name={groupName}
-            aria-label={name}
+            aria-label={ariaLabel}
             checked={value === props.value}
             onChange={() => props.onChange(value)}
           />

@@ -1,9 +1,9 @@
 import { Tooltip } from '@base-ui/react/tooltip';
-import { portalContainerOf } from './use-point-anchor.ts';
+import { portalPropsFor } from './use-point-anchor.ts';
 import styles from './floating.module.css';
 
 /** A tooltip that is open while it is mounted. `useTooltip` decides when to mount it. */
-export function Tip(props: {
+export function OpenTooltip(props: {
   readonly anchor: Element;
   readonly text: string;
   readonly onPointerEnter: () => void;
@@ -21,7 +21,7 @@ export function Tip(props: {
         onClose();
       }}
     >
-      <Tooltip.Portal {...portalContainerOf(anchor)}>
+      <Tooltip.Portal {...portalPropsFor(anchor)}>
         <Tooltip.Positioner
           anchor={anchor}
           className={styles.positioner}

@@ -49,7 +49,7 @@ export const NextKeyEvent = () => (
     <path d="M15.5 2.5L21 8l-5.5 5.5L10 8z" />
   </Icon>
 );
-export const Down = () => (
+export const ChevronDown = () => (
   <Icon width={12}>
     <path d="M1.5 5.5L6 10.5l4.5-5" />
   </Icon>
@@ -69,23 +69,23 @@ export const Cross = () => (
     <path d="M3 3l10 10M13 3L3 13" />
   </Icon>
 );
-/** Three dots, for an overflow menu. The page's main menu uses the three lines of `More`. */
+/** Three dots, for an overflow menu. The page's main menu uses `Hamburger`. */
 export const Dots = () => (
   <Icon width={20}>
     <path d="M3 8h.01M10 8h.01M17 8h.01" strokeWidth="4" strokeLinecap="round" />
   </Icon>
 );
-export const More = () => (
+export const Hamburger = () => (
   <Icon width={20}>
     <path d="M1 2.5h18M1 8h18M1 13.5h18" />
   </Icon>
 );
-export const Left = () => (
+export const ChevronLeft = () => (
   <Icon>
     <path d="M10 3L5 8l5 5" strokeWidth="2.2" />
   </Icon>
 );
-export const Right = () => (
+export const ChevronRight = () => (
   <Icon>
     <path d="M6 3l5 5-5 5" strokeWidth="2.2" />
   </Icon>

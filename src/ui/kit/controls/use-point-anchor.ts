@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import styles from './floating.module.css';
 
 /** A point in viewport coordinates. */
-export interface ClientPoint {
+export interface ViewportPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -11,7 +11,7 @@ export interface ClientPoint {
 /**
  * Returns Base UI positioner props that put a popup's top left corner at the point, or as close as the window allows.
  */
-export function usePointAnchor({ x, y }: ClientPoint) {
+export function usePointAnchor({ x, y }: ViewportPoint) {
   return useMemo(
     () =>
       ({
@@ -32,7 +32,7 @@ export function usePointAnchor({ x, y }: ClientPoint) {
  * Returns the portal props for a popup. It renders in its owner's dialog if there is one, and otherwise in `main`,
  * because all content should be inside a landmark.
  */
-export const portalContainerOf = (owner?: Element) => ({
+export const portalPropsFor = (owner?: Element) => ({
   container: owner?.closest('dialog') ?? document.querySelector('main'),
   className: styles.portal,
 });

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { lazyComponent } from '../lazy-component.tsx';
 
-const LazyTooltip = lazyComponent(async () => (await import('./Tooltip.tsx')).Tip);
+const LazyTooltip = lazyComponent(async () => (await import('./Tooltip.tsx')).OpenTooltip);
 
 /**
  * The delay before a tooltip opens, and the time that the pointer has to move from the control onto the tooltip. Both
@@ -13,9 +13,9 @@ const LEAVE_DELAY = 150;
 /**
  * Shows a tooltip on hover, or after Tab moves to the control. A click, Escape or leaving the control hides it. The
  * tooltip is only visual, so the control needs its own accessible name. Spread `handlers` on the control and render
- * `tip` next to it. An empty `text` disables the tooltip.
+ * `tooltipElement` next to it. An empty `text` disables the tooltip.
  */
-export function useTooltip(text: string): { readonly handlers: TooltipHandlers; readonly tip: ReactNode } {
+export function useTooltip(text: string): { readonly handlers: TooltipHandlers; readonly tooltipElement: ReactNode } {
   const [anchor, setAnchor] = useState<Element | null>(null);
   const timer = useRef(0);
   useEffect(() => () => clearTimeout(timer.current), []);
@@ -32,7 +32,7 @@ export function useTooltip(text: string): { readonly handlers: TooltipHandlers; 
     onKeyUp: (event) => event.key === 'Tab' && setAnchorAfter(event.currentTarget, 0),
     onBlur: hide,
   };
-  const tip = anchor && text !== '' && (
+  const tooltipElement = anchor && text !== '' && (
     <LazyTooltip
       anchor={anchor}
       text={text}
@@ -41,7 +41,7 @@ export function useTooltip(text: string): { readonly handlers: TooltipHandlers; 
       onClose={hide}
     />
   );
-  return { handlers, tip };
+  return { handlers, tooltipElement };
 }
 
 interface TooltipHandlers {

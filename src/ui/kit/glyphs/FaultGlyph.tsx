@@ -4,7 +4,7 @@ import styles from './glyphs.module.css';
 
 /**
  * The symbols for faults and commands: × for a crash, cut, partition or loss, ▲ for restart, ‖ for pause, ▶ for resume
- * and ✓ for heal. 'stop' is a circled ×, and 'act' is a diamond for any other command.
+ * and ✓ for heal. 'command' is a diamond for any other command.
  */
 export type FaultGlyphKind =
   | 'crash'
@@ -15,8 +15,8 @@ export type FaultGlyphKind =
   | 'partition'
   | 'heal'
   | 'lost'
-  | 'stop'
-  | 'act';
+  | 'circledCross'
+  | 'command';
 
 interface ShapeProps {
   readonly kind: FaultGlyphKind;
@@ -31,7 +31,7 @@ export const FaultShape = memo(function FaultShape({ kind, unit }: ShapeProps) {
     case 'cut':
     case 'partition':
     case 'lost':
-      return <Cross arm={0.8 * unit} width={0.36 * unit} />;
+      return <Cross armLength={0.8 * unit} width={0.36 * unit} />;
     case 'restart':
       return <path className={styles.inkFill} d={`M0,${-0.9 * unit}L${0.95 * unit},${0.8 * unit}H${-0.95 * unit}Z`} />;
     case 'pause':
@@ -57,19 +57,19 @@ export const FaultShape = memo(function FaultShape({ kind, unit }: ShapeProps) {
           strokeWidth={0.36 * unit}
         />
       );
-    case 'stop':
+    case 'circledCross':
       return (
         <>
           <circle className={`${styles.surface} ${styles.danger}`} r={unit} strokeWidth="2.2" />
-          <Cross arm={0.384 * unit} width={2.6} />
+          <Cross armLength={0.384 * unit} width={2.6} />
         </>
       );
-    case 'act':
+    case 'command':
       return <path className={styles.dangerFill} d={`M0,${-unit}L${unit},0 0,${unit} ${-unit},0Z`} />;
   }
 });
 
-function Cross({ arm: armLength, width }: { arm: number; width: number }) {
+function Cross({ armLength, width }: { armLength: number; width: number }) {
   return (
     <path
       className={styles.danger}

@@ -32,7 +32,7 @@ interface ShapeProps {
   /**
    * The number of entries in an AppendEntries RPC, shown as +n. Pass 0 if the number is unknown, which shows only +.
    */
-  readonly count?: number;
+  readonly entryCount?: number;
   /** Half the glyph's height, for example 11 in the cluster view and 14 in a legend. */
   readonly unit: number;
   /**
@@ -44,25 +44,25 @@ interface ShapeProps {
 
 /** Returns the distance from the glyph's center to the tip of its arrowhead, in multiples of `unit`. */
 export function messageTipOffset(kind: MessageGlyphKind): number {
-  return isVote(kind) ? 1.95 : 1.75;
+  return isElectionMessage(kind) ? 1.95 : 1.75;
 }
 
 /**
  * Draws a message's glyph, centered on (0, 0). Diamonds are election messages, boxes are replication requests, and
  * circles are their replies.
  */
-export const MessageShape = memo(function MessageShape({ kind, term, count = 0, unit, direction }: ShapeProps) {
+export const MessageShape = memo(function MessageShape({ kind, term, entryCount = 0, unit, direction }: ShapeProps) {
   const tipOffset = messageTipOffset(kind) * unit;
   return (
-    <g data-term={isClient(kind) ? undefined : termColorSlot(colorTermOfMessage(kind, term))} data-kind={kind}>
+    <g data-term={isClientMessage(kind) ? undefined : termColorSlot(colorTermOfMessage(kind, term))} data-kind={kind}>
       {direction !== undefined && (
         <path
-          className={isClient(kind) ? styles.inkArrowhead : styles.arrowhead}
+          className={isClientMessage(kind) ? styles.inkArrowhead : styles.arrowhead}
           d={`M${tipOffset},0l${-0.63 * unit},${0.42 * unit}v${-0.84 * unit}Z`}
           transform={`rotate(${(direction * 180) / Math.PI})`}
         />
       )}
-      <Body kind={kind} count={count} unit={unit} />
+      <Body kind={kind} count={entryCount} unit={unit} />
     </g>
   );
 });
@@ -73,14 +73,14 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
-          <Sign text="?" size={1.3 * unit} />
+          <TextOnTermFill text="?" size={1.3 * unit} />
         </>
       );
     case 'voteGranted':
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
-          <Tick unit={unit} />
+          <Checkmark unit={unit} />
         </>
       );
     case 'voteRefused':
@@ -115,14 +115,14 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             rx="2"
             strokeWidth="1.6"
           />
-          <Sign text={count === 0 ? '+' : `+${count}`} size={(count > 9 ? 0.95 : 1.15) * unit} />
+          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={(count > 9 ? 0.95 : 1.15) * unit} />
         </>
       );
     case 'stored':
       return (
         <>
           <circle className={`${styles.termFill} ${styles.inkOutline}`} r={0.95 * unit} strokeWidth="1.6" />
-          <Tick unit={unit} />
+          <Checkmark unit={unit} />
         </>
       );
     // Both kinds of rejection share a glyph. The label gives the reason.
@@ -146,8 +146,8 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             strokeWidth="2"
             {...diamondDashes(3)}
           />
-          {kind === 'preVoteRequest' && <InkSign text="?" size={1.3 * unit} />}
-          {kind === 'preVoteGranted' && <InkTick unit={unit} />}
+          {kind === 'preVoteRequest' && <InkText text="?" size={1.3 * unit} />}
+          {kind === 'preVoteGranted' && <InkCheckmark unit={unit} />}
           {kind === 'preVoteRefused' && <Cross unit={unit} />}
         </>
       );
@@ -188,7 +188,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
       return (
         <>
           <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.8" />
-          <InkTick unit={unit} />
+          <InkCheckmark unit={unit} />
         </>
       );
     // ReadIndex messages are hexagons, because they are about neither elections nor replication.
@@ -197,7 +197,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.6" />
-          {kind === 'readIndexRequest' ? <Sign text="?" size={1.3 * unit} /> : <Tick unit={unit} />}
+          {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={1.3 * unit} /> : <Checkmark unit={unit} />}
         </>
       );
     case 'readIndexRefused':
@@ -218,25 +218,27 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
   }
 }
 
-function Sign({ text, size }: { text: string; size: number }) {
+function TextOnTermFill({ text, size }: { text: string; size: number }) {
   return (
     <text className={styles.textOnTermFill} textAnchor="middle" y={size * 0.36} fontSize={size}>
       {text}
     </text>
   );
 }
-function InkSign({ text, size }: { text: string; size: number }) {
+function InkText({ text, size }: { text: string; size: number }) {
   return (
     <text className={styles.inkText} textAnchor="middle" y={size * 0.36} fontSize={size}>
       {text}
     </text>
   );
 }
-function Tick({ unit }: { unit: number }) {
-  return <path className={`${styles.noFill} ${styles.strokeOnTermFill}`} d={tick(unit)} strokeWidth={0.24 * unit} />;
+function Checkmark({ unit }: { unit: number }) {
+  return (
+    <path className={`${styles.noFill} ${styles.strokeOnTermFill}`} d={checkmarkPath(unit)} strokeWidth={0.24 * unit} />
+  );
 }
-function InkTick({ unit }: { unit: number }) {
-  return <path className={`${styles.noFill} ${styles.ink}`} d={tick(unit)} strokeWidth={0.22 * unit} />;
+function InkCheckmark({ unit }: { unit: number }) {
+  return <path className={`${styles.noFill} ${styles.ink}`} d={checkmarkPath(unit)} strokeWidth={0.22 * unit} />;
 }
 function Cross({ unit }: { unit: number }) {
   const armLength = 0.38 * unit;
@@ -249,7 +251,7 @@ function Cross({ unit }: { unit: number }) {
   );
 }
 
-const tick = (unit: number): string =>
+const checkmarkPath = (unit: number): string =>
   `M${-0.48 * unit},${0.02 * unit}l${0.34 * unit},${0.38 * unit}l${0.64 * unit},${-0.78 * unit}`;
 const crown = (unit: number): string =>
   `M${-0.95 * unit},${0.85 * unit}L${-1.15 * unit},${-0.75 * unit}L${-0.5 * unit},${-0.15 * unit}L0,${-1.1 * unit}L${0.5 * unit},${-0.15 * unit}L${1.15 * unit},${-0.75 * unit}L${0.95 * unit},${0.85 * unit}Z`;
@@ -265,10 +267,10 @@ function triangle(unit: number): string {
 function box(halfWidth: number, halfHeight: number) {
   return { x: -halfWidth, y: -halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
 }
-function isVote(kind: MessageGlyphKind): boolean {
+function isElectionMessage(kind: MessageGlyphKind): boolean {
   return /^(v|preV)ote/.test(kind);
 }
-function isClient(kind: MessageGlyphKind): boolean {
+function isClientMessage(kind: MessageGlyphKind): boolean {
   return kind === 'clientRequest' || kind === 'clientAnswer';
 }
 

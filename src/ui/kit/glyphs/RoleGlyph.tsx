@@ -20,11 +20,11 @@ interface ShapeProps {
   readonly term: number;
   readonly radius: number;
   /** The server's membership. A learner gets a dotted ring, and a non-member ('none') is drawn pale. */
-  readonly standing?: 'learner' | 'none' | 'outgoing' | undefined;
+  readonly membership?: 'learner' | 'none' | 'outgoing' | undefined;
 }
 
 /** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
-export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing: membership }: ShapeProps) {
+export const RoleShape = memo(function RoleShape({ role, status, term, radius, membership }: ShapeProps) {
   const colorSlot = termColorSlot(term);
   if (status === 'down') {
     const armLength = radius * 0.95;

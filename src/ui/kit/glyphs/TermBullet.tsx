@@ -8,7 +8,7 @@ interface ShapeProps {
   readonly radius: number;
   readonly x?: number;
   readonly y?: number;
-  readonly rims?: number;
+  readonly rimCount?: number;
 }
 
 /** The minimum font size. For a long number, the bullet widens into a pill instead of shrinking the text. */
@@ -28,17 +28,17 @@ export const termBulletHalfWidth = (term: number, radius: number, rims = termRim
 
 /** Draws a term's number in a colored bullet, centered on (x, y) inside an SVG. */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
-  const { term, radius, x = 0, y = 0, rims = termRimCount(term) } = props;
+  const { term, radius, x = 0, y = 0, rimCount = termRimCount(term) } = props;
   const halfWidth = fillHalfWidth(term, radius);
   const size = fontSizeFor(radius);
   return (
     <g data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
-      {Array.from({ length: rims + 1 }, (_, i) => {
-        const outset = (rims - i) * RIM_SPACING;
+      {Array.from({ length: rimCount + 1 }, (_, i) => {
+        const outset = (rimCount - i) * RIM_SPACING;
         return (
           <rect
             key={i}
-            className={`${i < rims ? styles.paper : styles.plainFill} ${styles.inkOutline}`}
+            className={`${i < rimCount ? styles.paper : styles.plainFill} ${styles.inkOutline}`}
             x={-halfWidth - outset}
             y={-radius - outset}
             width={2 * (halfWidth + outset)}
@@ -79,7 +79,7 @@ export const TermBullet = memo(function TermBullet({
       viewBox={`${-width / 2} ${-size / 2} ${width} ${size}`}
       {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
     >
-      <TermBulletShape term={term} radius={radius} rims={rims} />
+      <TermBulletShape term={term} radius={radius} rimCount={rims} />
     </svg>
   );
 });

@@ -28,7 +28,7 @@ test('draws a distinct glyph for each kind of message', () => {
     ...['clientRequest', 'clientAnswer'],
   ] as const;
   const drawings = kinds.map((kind) =>
-    renderToStaticMarkup(<MessageGlyph kind={kind as 'append'} term={4} count={2} />).replace(
+    renderToStaticMarkup(<MessageGlyph kind={kind as 'append'} term={4} entryCount={2} />).replace(
       /data-(kind|term)="\w+"/g,
       '',
     ),
@@ -48,14 +48,14 @@ test('draws pre-candidates and PreVote messages with dashed lines', () => {
 
 test('distinguishes learners and non-members from voters, but draws every leader the same way', () => {
   const draw = (role: 'follower' | 'leader', standing?: 'learner' | 'none') =>
-    renderToStaticMarkup(<RoleGlyph role={role} standing={standing} status="up" term={3} />);
+    renderToStaticMarkup(<RoleGlyph role={role} membership={standing} status="up" term={3} />);
   expect(draw('follower', 'learner')).toContain('stroke-dasharray');
   expect(new Set([draw('follower'), draw('follower', 'learner'), draw('follower', 'none')]).size).toBe(3);
   expect(draw('leader', 'none')).toBe(draw('leader'));
 });
 
 test('shows the number of entries in an AppendEntries glyph', () => {
-  expect(renderToStaticMarkup(<MessageGlyph kind="append" term={4} count={3} />)).toContain('+3');
+  expect(renderToStaticMarkup(<MessageGlyph kind="append" term={4} entryCount={3} />)).toContain('+3');
 });
 
 test('shows a term’s number, and adds rims for higher terms if the bullet is large enough', () => {

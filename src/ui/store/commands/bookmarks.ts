@@ -28,9 +28,14 @@ export function createBookmarks({ store, seek, branchActions }: Dependencies): B
 
   return {
     addBookmark(note = '') {
-      const { branch, events, clock, bookmarks } = getState();
+      const { branch, eventCount, clock, bookmarks } = getState();
       const id = Math.max(0, ...bookmarks.map((bookmark) => bookmark.id)) + 1;
-      const newBookmark: Bookmark = { id, branch, moment: { events, now: clock }, note: trimBookmarkNote(note) };
+      const newBookmark: Bookmark = {
+        id,
+        branch,
+        moment: { events: eventCount, now: clock },
+        note: trimBookmarkNote(note),
+      };
       setState({ bookmarks: [...bookmarks, newBookmark].slice(-MAX_BOOKMARKS) });
     },
     renameBookmark(id, note) {

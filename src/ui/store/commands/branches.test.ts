@@ -38,7 +38,7 @@ describe('branches', () => {
     expect(state()).toMatchObject({ branch: 1, clock: SECOND, playing: false });
     expect(state().servers[2]!.status).toBe('up');
     expect(state().run!.commands).toHaveLength(0);
-    expect(state().end.now).toBeGreaterThan(2 * SECOND);
+    expect(state().recordedEnd.now).toBeGreaterThan(2 * SECOND);
   });
 
   test('undo returns to the old branch, and redo to the new one', async () => {
@@ -65,12 +65,12 @@ describe('branches', () => {
     expect(state()).toMatchObject({ branch: 2 });
     actions.removeBranch(9);
     await flushPromises();
-    expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
+    expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' });
   });
 
   test('a comparison survives switching to the other branch, and ends when a branch is removed', async () => {
     const { state, actions } = await startWithTwoBranches();
-    actions.compareWith(1);
+    actions.compareWithBranch(1);
     const comparison = await actions.fetchBranchComparison(1);
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND });
     actions.showBranch(1);
@@ -94,7 +94,7 @@ describe('branches', () => {
   test('switching branches deselects an event unless both branches share it', async () => {
     const { state, actions } = await startWithTwoBranches();
     actions.goToEnd();
-    actions.select({ kind: 'event', event: state().events - 1 });
+    actions.select({ kind: 'event', event: state().eventCount - 1 });
     actions.undo();
     await flushPromises();
     expect(state().selection).toEqual({ kind: 'none' });
@@ -133,7 +133,7 @@ describe('bookmarks', () => {
 
   test('are restored after a reload, together with the run and its branches', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     firstVisit.actions.renameBranch(2, 'Without S2');
     firstVisit.actions.showBranch(1);
     await flushPromises();
@@ -144,18 +144,20 @@ describe('bookmarks', () => {
     firstVisit.actions.seekEvent(180);
     await flushPromises();
     firstVisit.actions.addBookmark('here');
-    firstVisit.environment.leave();
-    const { end, events, clock, eventsAtNow, branches, bookmarks, undoLabel } = firstVisit.state();
+    firstVisit.environment.closePage();
+    const { recordedEnd, eventCount, clock, eventsAtNow, branches, bookmarks, undoLabel } = firstVisit.state();
 
-    const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     const { state, actions } = testStore;
     actions.continuePreviousRun();
     await waitForBranches(testStore, 2);
     const currentBranch = branches.find(({ id }) => id === 2)!;
-    expect(state()).toMatchObject({ clock, events, eventsAtNow, end, branch: 2, bookmarks, undoLabel });
-    expect(state().branches).toEqual(branches.map((info) => (info === currentBranch ? { ...info, end } : info)));
+    expect(state()).toMatchObject({ clock, eventCount, eventsAtNow, recordedEnd, branch: 2, bookmarks, undoLabel });
+    expect(state().branches).toEqual(
+      branches.map((info) => (info === currentBranch ? { ...info, end: recordedEnd } : info)),
+    );
     expect(state().notices).toEqual([]);
-    actions.newSeed();
+    actions.restartWithNewSeed();
     await flushPromises();
     expect(state()).toMatchObject({ bookmarks: [], branches: [{ id: 1 }] });
     actions.undo();
@@ -169,38 +171,49 @@ describe('bookmarks', () => {
     // `after` counts the events at that time that precede the command. `known`, below, is the end of the recorded run.
     const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: SECOND, known: 2 * SECOND, bookmarks }));
-    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const { state, actions } = await startTestStore(
+      (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
+    );
     actions.continuePreviousRun();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: SECOND, end: { now: 2 * SECOND }, undoLabel: 'Undo crash S2' });
+    expect(state()).toMatchObject({
+      branch: 1,
+      clock: SECOND,
+      recordedEnd: { now: 2 * SECOND },
+      undoLabel: 'Undo crash S2',
+    });
     expect(state().bookmarks).toMatchObject([{ id: 1, branch: 1, note: 'old' }]);
   });
 
   test('survive unreadable stored branches, along with the current run, and a notice reports the loss', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     firstVisit.actions.addBookmark('here');
-    firstVisit.environment.leave();
+    firstVisit.environment.closePage();
     const storedRun = JSON.parse(storage.getItem('raftarium.run')!) as { branches: { list: object[] } };
     const list = storedRun.branches.list.slice(1);
     storage.setItem('raftarium.run', JSON.stringify({ ...storedRun, branches: { ...storedRun.branches, list } }));
-    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const { state, actions } = await startTestStore(
+      (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
+    );
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
-    expect(state().notices).toMatchObject([{ tone: 'problem' }]);
+    expect(state().notices).toMatchObject([{ severity: 'problem' }]);
     expect(state().notices[0]!.text).toMatch(/Only the current run was restored, without its other branches\.$/);
   });
 
   test('are skipped if their stored data is invalid', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.store = storage));
-    firstVisit.environment.leave();
+    const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
+    firstVisit.environment.closePage();
     const storedRun = JSON.parse(storage.getItem('raftarium.run')!) as object;
     const bookmarks = [null, 7, { note: 'x' }, { moment: { events: -1, now: 0 }, note: '' }, { moment: {}, note: 1 }];
     storage.setItem('raftarium.run', JSON.stringify({ ...storedRun, bookmarks }));
-    const { state, actions } = await startTestStore((environmentToSetUp) => (environmentToSetUp.store = storage));
+    const { state, actions } = await startTestStore(
+      (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
+    );
     actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
@@ -215,12 +228,12 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   actions.seekEvent(180);
   await flushPromises();
   actions.addBookmark('kept');
-  const { end, clock, events, branches } = state();
+  const { recordedEnd, clock, eventCount, branches } = state();
   // The epoch changes whenever a run or branch is loaded.
-  const { epoch } = state();
+  const { historyVersion } = state();
   environment.worker.crash();
-  await vi.waitFor(() => expect(state().epoch).not.toBe(epoch));
-  expect(state()).toMatchObject({ phase: 'ready', clock, events, end, branch: 2 });
+  await vi.waitFor(() => expect(state().historyVersion).not.toBe(historyVersion));
+  expect(state()).toMatchObject({ phase: 'ready', clock, eventCount, recordedEnd, branch: 2 });
   expect(state().servers[2]!.status).toBe('down');
   expect(state().bookmarks).toMatchObject([{ branch: 2, note: 'kept' }]);
   expect(state().branches.map(({ id, fork }) => [id, fork])).toEqual(branches.map(({ id, fork }) => [id, fork]));

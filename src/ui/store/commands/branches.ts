@@ -5,7 +5,7 @@ import type { BranchChange, MoveRequest } from '../../../workers/simulation/prot
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
-import type { SearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -20,9 +20,9 @@ export interface BranchActions {
   /**
    * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
    */
-  replayWith(whatIfChange: WhatIfSwitch, compare?: boolean): void;
+  startWhatIfReplay(whatIfChange: WhatIfSwitch, compare?: boolean): void;
   /** 0 ends the comparison. */
-  compareWith(branch: BranchId): void;
+  compareWithBranch(branch: BranchId): void;
   /** With the manual clock, chooses the next event at random. */
   takeRandomEvent(): void;
 }
@@ -30,10 +30,10 @@ export interface BranchActions {
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move'>;
-  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly player: Pick<Player, 'pauseAndRequest'>;
+  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly runs: Pick<Runs, 'undoNewRun'>;
-  readonly policy: Pick<LessonPolicy, 'whyNoCommand' | 'whyNoUndo'>;
+  readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
 export function createBranches({ store, notices, player, search, runs, policy }: Dependencies): BranchActions {
@@ -46,24 +46,24 @@ export function createBranches({ store, notices, player, search, runs, policy }:
   });
 
   async function move(request: MoveRequest): Promise<boolean> {
-    search.cancelSearch();
-    const reply = await player.move(request);
+    search.cancelTimeSearch();
+    const reply = await player.pauseAndRequest(request);
     if (!reply?.error) return true;
     if (reply.error.message !== '') notices.show('problem', reply.error.message, 'transport');
     return false;
   }
-  const change = (change: BranchChange) => move({ type: 'changeBranch', change });
+  const changeBranch = (change: BranchChange) => move({ type: 'changeBranch', change });
 
   /** Removing a branch also removes its descendants, so a notice lists all removed branches. */
   async function remove(branch: BranchId): Promise<void> {
     const branchesBefore = getState().branches;
-    if (!(await change({ op: 'remove', branch }))) return;
+    if (!(await changeBranch({ op: 'remove', branch }))) return;
     const remainingIds = new Set(getState().branches.map(({ id }) => id));
     const removedIds = branchesBefore.map(({ id }) => id).filter((id) => !remainingIds.has(id));
     if (removedIds.length > 0) notices.show('info', branchesRemovedText(removedIds), 'branches');
   }
 
-  function compareWith(branch: BranchId): void {
+  function compareWithBranch(branch: BranchId): void {
     const comparedBranch = branch === getState().branch ? 0 : branch;
     // The Inspect panel shows the differences.
     setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'inspect', panelOpen: true });
@@ -77,24 +77,23 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   return {
     undo() {
-      if (!showIfRejected(policy.whyNoUndo()) && !runs.undoNewRun()) void move({ type: 'undo' });
+      if (!showIfRejected(policy.whyUndoBlocked()) && !runs.undoNewRun()) void move({ type: 'undo' });
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {
       const { branch: previousBranch, comparedBranch } = getState();
       // Switching to the other branch of a comparison swaps the two, so the comparison continues.
       if (branch === comparedBranch) setState({ comparedBranch: previousBranch });
-      void change({ op: 'show', branch });
+      void changeBranch({ op: 'show', branch });
     },
-    renameBranch: (branch, name) => void change({ op: 'rename', branch, name }),
+    renameBranch: (branch, name) => void changeBranch({ op: 'rename', branch, name }),
     removeBranch: (branch) => void remove(branch),
-    compareWith,
-    async replayWith(whatIfChange, compare = false) {
+    compareWithBranch,
+    async startWhatIfReplay(whatIfChange, compare = false) {
       const { branch } = getState();
-      if (showIfRejected(policy.whyNoCommand())) return;
-      // `on` is the rule, option or read mode that the replay changes.
-      if ((await move({ type: 'replayWith', on: whatIfChange })) && compare) compareWith(branch);
+      if (showIfRejected(policy.whyCommandsBlocked())) return;
+      if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
     },
-    takeRandomEvent: () => void (showIfRejected(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
+    takeRandomEvent: () => void (showIfRejected(policy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };
 }

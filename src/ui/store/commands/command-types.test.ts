@@ -37,7 +37,7 @@ test('a value that is not one of the choices is a type error', async () => {
   );
   // @ts-expect-error The option is called `preVote`.
   expect(await actions.command('setOption', { option: 'prevote' })).toMatch(/must be .*, not “prevote”/);
-  // @ts-expect-error `setRule` takes the id of a mutant, not of a rule.
+  // @ts-expect-error `setRule` takes an id such as `votesTwice`, not a Figure 2 id.
   expect(await actions.command('setRule', { rule: 'RV-3', state: 'off' })).toMatch(/must be .*, not “RV-3”/);
   // @ts-expect-error Latency is not a setting of one client.
   expect(await actions.command('setClientDial', { dial: 'latency', value: 1 })).toMatch(/must be .*, not “latency”/);

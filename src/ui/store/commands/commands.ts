@@ -6,7 +6,7 @@ import type { EventList } from '../commentary/event-list.ts';
 import type { HintActions } from '../commentary/hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { SearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
@@ -32,10 +32,10 @@ interface Dependencies {
   readonly notices: Notices;
   readonly view: ViewSlice;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: HintActions;
-  readonly policy: Pick<LessonPolicy, 'whyNoCommand'>;
+  readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked'>;
 }
 
 export function createCommands({
@@ -51,15 +51,15 @@ export function createCommands({
   const { getState, setState } = store;
 
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
-    const rejection = policy.whyNoCommand();
+    const rejection = policy.whyCommandsBlocked();
     if (rejection !== '') return rejection;
-    const { selection, events, size } = getState();
-    const isLatestEventSelected = selection.kind === 'event' && selection.event === events - 1;
-    const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(size) });
-    if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
+    const { selection, eventCount, serverCount } = getState();
+    const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;
+    const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(serverCount) });
+    if (!reply?.ok) return reply?.error.message ?? storeText.workerStopped;
     if (reply.value.rejection !== null) return commandRejectionText(reply.value.rejection);
-    if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clients ?? []);
-    search.cancelSearch();
+    if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clientOperations ?? []);
+    search.cancelTimeSearch();
     hint.dismissHint();
     eventList.refresh();
     // Deselect the previously latest event, so that Why? explains the command instead.
@@ -79,7 +79,7 @@ export function createCommands({
     command,
     // Releasing a slider at its old value must not add a command.
     changeSetting: async (setting, value) =>
-      // `dials` holds the current value of each setting, and `setDial` is the command that changes one.
-      getState().network.dials[setting] === value ? '' : command('setDial', { dial: setting, value }),
+      // `setDial` is the command that changes a setting.
+      getState().network.settings[setting] === value ? '' : command('setDial', { dial: setting, value }),
   };
 }

@@ -8,34 +8,33 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 /** Starts five servers, adds S6 after a second, and selects S6 once it is a voter. */
 async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const testStore = await startTestStore(prepare);
-  const { actions, environment, until, state } = testStore;
+  const { actions, environment, advanceUntil, state } = testStore;
   actions.setSpeed(1);
   actions.play();
-  await until((currentState) => currentState.clock >= SECOND && findLeader(currentState) !== null);
+  await advanceUntil((currentState) => currentState.clock >= SECOND && findLeader(currentState) !== null);
   expect(await actions.command('addServer', {})).toBe('');
-  // `members.now` is the current configuration.
-  await until(({ members }) => members.now.voters.includes(6));
+  await advanceUntil(({ membership }) => membership.current.voters.includes(6));
   await environment.advance(200);
   actions.pause();
   await flushPromises();
   actions.select({ kind: 'server', server: 6 });
   await flushPromises();
-  expect(state()).toMatchObject({ size: 6, undoLabel: 'Undo add a server' });
+  expect(state()).toMatchObject({ serverCount: 6, undoLabel: 'Undo add a server' });
   return testStore;
 }
 
 describe('an added server', () => {
   test('disappears, along with its selection and "View as", when seeking to before it was added', async () => {
     const { state, actions } = await startWithAddedServer();
-    actions.setViewAs(6);
+    actions.setViewAsServer(6);
     actions.goToStart();
     await flushPromises();
-    expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' }, viewAs: 0 });
+    expect(state()).toMatchObject({ serverCount: 5, selection: { kind: 'none' }, viewAsServer: 0 });
     // The array is indexed by server id, so index 0 is unused.
     expect(state().servers).toHaveLength(6);
     actions.goToEnd();
     await flushPromises();
-    expect(state()).toMatchObject({ size: 6, selection: { kind: 'none' } });
+    expect(state()).toMatchObject({ serverCount: 6, selection: { kind: 'none' } });
     expect(state().servers[6]!.lastIndex).toBeGreaterThan(0);
   });
 
@@ -54,10 +53,10 @@ describe('an added server', () => {
     const { state, actions } = await startWithAddedServer();
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' } });
+    expect(state()).toMatchObject({ serverCount: 5, selection: { kind: 'none' } });
     actions.redo();
     await flushPromises();
-    expect(state().size).toBe(6);
+    expect(state().serverCount).toBe(6);
   });
 
   test('appears as a difference when it exists on only one of two compared branches', async () => {
@@ -69,9 +68,9 @@ describe('an added server', () => {
     await environment.advance(3000);
     actions.pause();
     await flushPromises();
-    actions.compareWith(1);
+    actions.compareWithBranch(1);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 2, size: 5, comparedBranch: 1 });
+    expect(state()).toMatchObject({ branch: 2, serverCount: 5, comparedBranch: 1 });
     const { differences } = (await actions.fetchBranchComparison(1))!;
     expect(differences).toContainEqual({ what: 'members', servers: [], a: 'S1–5', b: 'S1–6' });
     expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not added', b: 'up' });
@@ -83,15 +82,17 @@ describe('an added server', () => {
 
   test('is restored after a reload, but a new run starts with the original size', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startWithAddedServer((environment) => (environment.store = storage));
-    firstVisit.environment.leave();
-    const { state, actions, until } = await startTestStore((environment) => (environment.store = storage));
+    const firstVisit = await startWithAddedServer((environment) => (environment.localStorage = storage));
+    firstVisit.environment.closePage();
+    const { state, actions, advanceUntil } = await startTestStore(
+      (environment) => (environment.localStorage = storage),
+    );
     actions.continuePreviousRun();
-    await until(({ size }) => size === 6);
-    expect(state()).toMatchObject({ size: 6, clock: firstVisit.state().clock });
-    expect(state().members).toEqual(firstVisit.state().members);
-    actions.newSeed();
-    await until(({ size }) => size === 5);
+    await advanceUntil(({ serverCount }) => serverCount === 6);
+    expect(state()).toMatchObject({ serverCount: 6, clock: firstVisit.state().clock });
+    expect(state().membership).toEqual(firstVisit.state().membership);
+    actions.restartWithNewSeed();
+    await advanceUntil(({ serverCount }) => serverCount === 5);
     expect(state().run).toMatchObject({ options: { servers: 5 }, commands: [] });
   });
 });

@@ -4,27 +4,27 @@ import { findLeader, type TestStore, startTestStore } from '../testing/test-stor
 const write = { op: 'set', key: 'x', value: '1' } as const;
 const noticeTexts = ({ state }: TestStore) => state().notices.map(({ text }) => text);
 
-async function startWithLeader(): Promise<{ scene: TestStore; leader: number }> {
+async function startWithLeader(): Promise<{ testStore: TestStore; leader: number }> {
   const testStore = await startTestStore();
   testStore.actions.setSpeed(1);
   testStore.actions.play();
-  await testStore.until((state) => findLeader(state) !== null);
-  return { scene: testStore, leader: findLeader(testStore.state())!.id };
+  await testStore.advanceUntil((state) => findLeader(state) !== null);
+  return { testStore, leader: findLeader(testStore.state())!.id };
 }
 
 test('a write sent to a follower is redirected to the leader, with one notice', async () => {
-  const { scene: testStore, leader } = await startWithLeader();
+  const { testStore, leader } = await startWithLeader();
   const follower = (leader % 5) + 1;
   expect(await testStore.actions.command('write', { ...write, target: follower })).toBe('');
-  await testStore.until(({ clients }) => clients.at(-1)?.outcome === 'done');
+  await testStore.advanceUntil(({ clientOperations }) => clientOperations.at(-1)?.outcome === 'done');
   expect(noticeTexts(testStore)).toEqual([
     `S${follower} did not accept the write, so the client is trying S${leader}.`,
   ]);
 });
 
 test('a write sent to the leader shows no notice', async () => {
-  const { scene: testStore, leader } = await startWithLeader();
+  const { testStore, leader } = await startWithLeader();
   await testStore.actions.command('write', { ...write, target: leader });
-  await testStore.until(({ clients }) => clients.at(-1)?.outcome === 'done');
+  await testStore.advanceUntil(({ clientOperations }) => clientOperations.at(-1)?.outcome === 'done');
   expect(noticeTexts(testStore)).toEqual([]);
 });

@@ -16,22 +16,22 @@ export function reportRedirect(
   if (!sentOperation) return;
   const { request: requestId, target: originalTarget } = sentOperation;
   let hasSeenOperation = false;
-  const unsubscribe = store.subscribe(({ clients, runsOpened }, previousState) => {
+  const unsubscribe = store.subscribe(({ clientOperations, openedRunCount }, previousState) => {
     const watchedOperation =
-      runsOpened === previousState.runsOpened
-        ? clients.find((operation) => operation.request === requestId)
+      openedRunCount === previousState.openedRunCount
+        ? clientOperations.find((operation) => operation.request === requestId)
         : undefined;
     // During playback the operation reaches the state a little later. If it disappears after that, it was undone.
-    if (!watchedOperation && !hasSeenOperation && runsOpened === previousState.runsOpened) return;
+    if (!watchedOperation && !hasSeenOperation && openedRunCount === previousState.openedRunCount) return;
     hasSeenOperation = true;
     if (watchedOperation?.outcome === 'pending' && watchedOperation.target === originalTarget) return;
     unsubscribe();
     // A retry after a timeout is not a redirect, because the first server may have accepted the request.
-    if (!watchedOperation || watchedOperation.target === originalTarget || watchedOperation.state === 'repeats') return;
-    // Only a read has a `way`, which is its read mode.
+    if (!watchedOperation || watchedOperation.target === originalTarget || watchedOperation.state === 'retrying')
+      return;
     notices.show(
       'info',
-      storeText.redirected(originalTarget, watchedOperation.target, watchedOperation.way ? 'read' : 'write'),
+      storeText.redirected(originalTarget, watchedOperation.target, watchedOperation.readMode ? 'read' : 'write'),
     );
   });
 }

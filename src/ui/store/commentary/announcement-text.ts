@@ -9,14 +9,14 @@ import type { RunState } from '../run/state.ts';
 
 export { announcementOf };
 
-export const stateText = (state: RunState): string => speakState(toClusterView(state));
+export const clusterStateAnnouncement = (state: RunState): string => speakState(toClusterView(state));
 
 /** Returns the announcement for a seek, or for a command that started a new branch. */
-export function arrivalText(
-  { epoch, events: previousEventCount }: Pick<RunState, 'epoch' | 'events'>,
-  { epoch: newEpoch, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
+export function jumpAnnouncement(
+  { historyVersion: previousEpoch, eventCount: previousEventCount }: Pick<RunState, 'historyVersion' | 'eventCount'>,
+  { historyVersion: newEpoch, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
   // The epoch changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
-  if (newEpoch !== epoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
+  if (newEpoch !== previousEpoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
   return seekAnnouncement(newEventCount < previousEventCount ? 'back' : 'forward', time, newEventRows[0] ?? null);
 }

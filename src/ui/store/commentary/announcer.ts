@@ -53,8 +53,8 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     skippedCount = 0;
     announcedEventCount = frame.events;
   }
-  function announceVerdict(verdict: Frame['verdict']): void {
-    const { announcements, verdict: previousVerdict } = getState();
+  function announceVerdict(verdict: Frame['clientVerdict']): void {
+    const { announcements, clientVerdict: previousVerdict } = getState();
     if (verdict?.kind !== 'notLinearizable' || previousVerdict.kind === 'notLinearizable') return;
     setState({ announcements: { ...announcements, alert: conflictAlert(verdict.conflict) } });
   }
@@ -62,30 +62,31 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   frames.onVerdict(announceVerdict);
   frames.onBeforeFrame((frame) => {
     const realTime = environment.realTime();
-    const { verbosity, playing, violations } = getState();
-    // A keyframe follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
-    if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
-    announceVerdict(frame.verdict);
+    const { announcementLevel, playing, violations } = getState();
+    // A full-state frame follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
+    if (frame.isFullState) setState({ announcements: { polite: '', alert: '' } });
+    announceVerdict(frame.clientVerdict);
     const violation = mainViolation(frame.violations ?? []);
     if (violation && violation.check !== mainViolation(violations)?.check) {
       setState({ announcements: { ...getState().announcements, alert: violationAlert(violation) } });
     }
-    if (frame.keyframe) {
-      if (verbosity !== 'off' && frame.recentEvents.length > 0)
-        void announcePolitely((texts, state) => texts.arrivalText(state, frame));
+    if (frame.isFullState) {
+      if (announcementLevel !== 'off' && frame.recentEvents.length > 0)
+        void announcePolitely((texts, state) => texts.jumpAnnouncement(state, frame));
       return clearPending(frame);
     }
     // `recentEvents` is ordered newest first.
     pendingEvents.unshift(...frame.recentEvents);
     skippedCount += frame.skippedEventCount + pendingEvents.splice(MAX_PENDING_EVENTS).length;
-    if (pendingEvents.length === 0 || verbosity === 'off') return clearPending(frame);
+    if (pendingEvents.length === 0 || announcementLevel === 'off') return clearPending(frame);
     if (playing && realTime - announcedAt < MIN_INTERVAL_MS) return;
-    const omittedCount = verbosity === 'all' ? frame.events - announcedEventCount - pendingEvents.length : skippedCount;
+    const omittedCount =
+      announcementLevel === 'all' ? frame.events - announcedEventCount - pendingEvents.length : skippedCount;
     const rows = pendingEvents;
     void announcePolitely((texts) => texts.announcementOf(rows, Math.max(0, omittedCount)));
     announcedAt = realTime;
     clearPending(frame);
   });
 
-  return { announceState: () => void announcePolitely((texts, state) => texts.stateText(state)) };
+  return { announceState: () => void announcePolitely((texts, state) => texts.clusterStateAnnouncement(state)) };
 }

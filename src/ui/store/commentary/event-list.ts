@@ -18,7 +18,7 @@ import type { CommentaryState, EventListState } from './state.ts';
 export interface EventListActions {
   setEventFilter(filter: EventListState['filter'], server: ServerId): void;
   showOlderEvents(): void;
-  showWaitingEvents(): void;
+  showPendingEvents(): void;
   freezeEventList(isFrozen: boolean): void;
 }
 
@@ -57,18 +57,18 @@ export function createEventList({ store, live, session, frames, player }: Depend
   let lastTotal = -1;
   let shownMatchCount = 0;
   /** The epoch of the rows that are shown. The store's epoch changes whenever another run or branch is shown. */
-  let epoch = -1;
+  let epochOfRows = -1;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
   async function query(beforeEventId: EventsQuery['before']) {
-    const { eventList, epoch: requestEpoch } = getState();
+    const { eventList, historyVersion: requestEpoch } = getState();
     const { filter, server } = eventList;
     const reply = await session.request({
       type: 'getEvents',
       query: { filter, server, before: beforeEventId, limit: PAGE_SIZE },
     });
-    const { eventList: currentList, epoch: currentEpoch } = getState();
+    const { eventList: currentList, historyVersion: currentEpoch } = getState();
     if (!reply?.ok || requestEpoch !== currentEpoch) return null;
     return currentList.filter === filter && currentList.server === server ? reply.value : null;
   }
@@ -82,31 +82,34 @@ export function createEventList({ store, live, session, frames, player }: Depend
     if (page !== null) showNewest(page, maxAdded);
   }
 
-  function showNewest({ rows: newestRows, matching: matchCount, total }: EventPage, maxAdded: number): void {
-    const { eventList, epoch: currentEpoch } = getState();
+  function showNewest(
+    { rows: newestRows, matchingCount: matchCount, total: totalCount }: EventPage,
+    maxAdded: number,
+  ): void {
+    const { eventList, historyVersion: currentEpoch } = getState();
     const { rows: shownRows } = eventList;
     const topRowId = shownRows[0]?.id ?? -1;
-    const wentBack = topRowId >= total;
-    const isReset = currentEpoch !== epoch || shownRows.length === 0;
-    epoch = currentEpoch;
-    lastTotal = total;
+    const wentBack = topRowId >= totalCount;
+    const isReset = currentEpoch !== epochOfRows || shownRows.length === 0;
+    epochOfRows = currentEpoch;
+    lastTotal = totalCount;
     const newRows = newestRows.filter((row) => row.id > topRowId);
     const isContiguous = newRows.length < newestRows.length || newRows.length === matchCount;
     // After a seek backward, a frozen list drops only the rows that are now in the future.
-    const pastRows = isFrozen && wentBack && !isReset ? shownRows.filter(({ id }) => id < total) : [];
+    const pastRows = isFrozen && wentBack && !isReset ? shownRows.filter(({ id }) => id < totalCount) : [];
     if (pastRows.length > 0) {
       shownMatchCount = matchCount;
-      return update({ rows: pastRows, matching: matchCount, total, waiting: 0 });
+      return update({ rows: pastRows, matchCount, totalCount, pendingRowCount: 0 });
     }
     if (isReset || wentBack || (maxAdded >= newRows.length && !isContiguous)) {
       shownMatchCount = matchCount;
-      return update({ rows: newestRows, matching: matchCount, total, waiting: 0 });
+      return update({ rows: newestRows, matchCount, totalCount, pendingRowCount: 0 });
     }
     // The list must have no gaps, so add the oldest of the new rows first.
     const addedRows = isContiguous ? newRows.slice(Math.max(0, newRows.length - maxAdded)) : [];
     shownMatchCount += addedRows.length;
     const rows = addedRows.length === 0 ? shownRows : [...addedRows, ...shownRows].slice(0, MAX_ROWS);
-    update({ rows, matching: matchCount, total, waiting: Math.max(0, matchCount - shownMatchCount) });
+    update({ rows, matchCount, totalCount, pendingRowCount: Math.max(0, matchCount - shownMatchCount) });
   }
 
   const isShown = ({ panelOpen, panelTab, phoneView }: State) =>
@@ -123,14 +126,14 @@ export function createEventList({ store, live, session, frames, player }: Depend
   player.onTick((realTime) => {
     const state = getState();
     if (realTime - lastRowAt < ROW_INTERVAL_MS || lastRequestId !== lastReplyId || !isShown(state)) return;
-    if (state.events <= lastTotal && state.eventList.waiting === 0) return;
+    if (state.eventCount <= lastTotal && state.eventList.pendingRowCount === 0) return;
     lastRowAt = realTime;
     void fetchNewest(isFrozen ? 0 : 1);
   });
 
   const actions: EventListActions = {
     setEventFilter(filter, server) {
-      update({ filter, server, rows: [], waiting: 0 });
+      update({ filter, server, rows: [], pendingRowCount: 0 });
       refresh();
     },
     async showOlderEvents() {
@@ -142,7 +145,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
       if (page !== null && currentRows.at(-1) === oldestRow)
         update({ rows: [...currentRows, ...page.rows].slice(0, 2 * MAX_ROWS) });
     },
-    showWaitingEvents: () => void fetchNewest(Infinity),
+    showPendingEvents: () => void fetchNewest(Infinity),
     freezeEventList(shouldFreeze) {
       isFrozen = shouldFreeze;
     },

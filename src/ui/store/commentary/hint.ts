@@ -28,12 +28,12 @@ export function createHint({ store, storage, player }: Dependencies): HintAction
     (dismissed ??= storage.load(KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
 
   player.onTick((realTime) => {
-    const { hint, scenario, servers } = getState();
+    const { firstVisitHint, scenario, servers } = getState();
     // A scenario has its own notes to guide the user.
-    if (isDismissed() || hint !== 'none' || scenario !== null) return;
+    if (isDismissed() || firstVisitHint !== 'none' || scenario !== null) return;
     startedAt ??= realTime;
     const hasLeader = servers.some((server) => server?.role === 'leader' && server.status === 'up');
-    if (hasLeader && realTime - startedAt >= DELAY_MS) setState({ hint: 'crashLeader' });
+    if (hasLeader && realTime - startedAt >= DELAY_MS) setState({ firstVisitHint: 'crashLeader' });
   });
 
   return {
@@ -41,7 +41,7 @@ export function createHint({ store, storage, player }: Dependencies): HintAction
       if (isDismissed()) return;
       dismissed = true;
       storage.save(KEY, true);
-      setState({ hint: 'none' });
+      setState({ firstVisitHint: 'none' });
     },
   };
 }

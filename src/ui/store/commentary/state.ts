@@ -6,7 +6,7 @@ export interface CommentaryState {
   readonly eventList: EventListState;
   /** The text of the two ARIA live regions. */
   readonly announcements: { readonly polite: string; readonly alert: string };
-  readonly hint: 'crashLeader' | 'none';
+  readonly firstVisitHint: 'crashLeader' | 'none';
 }
 
 export interface EventListState {
@@ -16,15 +16,15 @@ export interface EventListState {
   readonly server: ServerId;
   /** Newest first. */
   readonly rows: readonly EventRow[];
-  /** The number of events that pass the filter. `total` counts all events. */
-  readonly matching: number;
-  readonly total: number;
+  /** The number of events that pass the filter. `totalCount` counts all events. */
+  readonly matchCount: number;
+  readonly totalCount: number;
   /** The number of newer rows that are not shown yet, because the list is frozen or rate-limited. */
-  readonly waiting: number;
+  readonly pendingRowCount: number;
 }
 
 export const initialCommentaryState: CommentaryState = {
-  eventList: { filter: 'key', server: 0, rows: [], matching: 0, total: 0, waiting: 0 },
+  eventList: { filter: 'key', server: 0, rows: [], matchCount: 0, totalCount: 0, pendingRowCount: 0 },
   announcements: { polite: '', alert: '' },
-  hint: 'none',
+  firstVisitHint: 'none',
 };

@@ -7,8 +7,8 @@ import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { type TrialSeries, createTrialSeries, withTrials } from './results.ts';
 
 export interface ExperimentState {
-  /** In the `asking` phase, no results are shown until the user has made a prediction. */
-  readonly phase: 'asking' | 'running' | 'stopped' | 'done' | 'failed';
+  /** In the `predicting` phase, no results are shown until the user has made a prediction. */
+  readonly phase: 'predicting' | 'running' | 'stopped' | 'done' | 'failed';
   /** The user's predictions, as setting ids; '' if not chosen yet. */
   readonly prediction: { readonly fastest: string; readonly longestTail: string };
   /** The requested number of trials per setting. A setting's own limit may be lower. */
@@ -45,9 +45,9 @@ export function createExperimentStore(
   const resizeSeries = (targetCount: number, previousSeries: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
       const series = previousSeries[i] ?? createTrialSeries(setting, 0);
-      return { ...series, targetCount: Math.max(series.trials.length, Math.min(targetCount, setting.trials)) };
+      return { ...series, targetCount: Math.max(series.trials.length, Math.min(targetCount, setting.maxTrials)) };
     });
-  const NO_PREDICTION = { phase: 'asking', prediction: { fastest: '', longestTail: '' } } as const;
+  const NO_PREDICTION = { phase: 'predicting', prediction: { fastest: '', longestTail: '' } } as const;
   const useExperiment = create<ExperimentState>()(() => ({
     ...NO_PREDICTION,
     targetCount: trials,
@@ -90,7 +90,7 @@ export function createExperimentStore(
     useExperiment,
     experimentActions: {
       setPrediction(changes) {
-        if (getState().phase === 'asking')
+        if (getState().phase === 'predicting')
           setState(({ prediction }) => ({ prediction: { ...prediction, ...changes } }));
       },
       setTrialCount(targetCount) {

@@ -12,10 +12,10 @@ export interface TrialSeries {
   readonly timedOutCount: number;
 }
 
-/** A duration. If `atLeast` is true, it is only a lower bound, because a trial was stopped at the time limit. */
+/** A duration. It is only a lower bound if a trial was stopped at the time limit. */
 export interface TrialTime {
   readonly time: Micros;
-  readonly atLeast: boolean;
+  readonly isLowerBound: boolean;
 }
 
 export const createTrialSeries = (setting: ExperimentSetting, targetCount: number): TrialSeries => ({
@@ -44,20 +44,19 @@ export function getTimeAtQuantile(series: TrialSeries, quantile: number): TrialT
 
 export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSetting): TrialTime => ({
   time: elapsed ?? timeLimit,
-  atLeast: elapsed === null,
+  isLowerBound: elapsed === null,
 });
 
 /** A trial that was stopped at the time limit counts with that limit as its time, so the true mean is then higher. */
 export function getMeanTime({ trials, setting, timedOutCount }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
   const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
-  return { time: sum / trials.length, atLeast: timedOutCount > 0 };
+  return { time: sum / trials.length, isLowerBound: timedOutCount > 0 };
 }
 
 /** Returns null if no time was published for this quantile. */
 export function getPublishedTime(points: readonly PublishedPoint[], quantile: number): Micros | null {
-  // A published point says that a `share` of the trials finished within the time `at`.
-  return points.find((point) => point.share === quantile)?.at ?? null;
+  return points.find((point) => point.fraction === quantile)?.time ?? null;
 }
 
 /** Returns the id of the setting with the shortest median, or '' if any setting has no trials yet. */

@@ -11,7 +11,7 @@ export interface HistoryCheckState {
   /** Null while no file is open. */
   readonly file: File | null;
   /** The value of keys that were never written. */
-  readonly initial: string | null;
+  readonly initialValue: string | null;
   readonly result: HistoryCheckStatus;
 }
 
@@ -26,7 +26,7 @@ export interface HistoryCheckStore {
 }
 
 const MAX_MEGABYTES = 200;
-const NO_FILE_STATE: HistoryCheckState = { file: null, initial: null, result: { type: 'checking' } };
+const NO_FILE_STATE: HistoryCheckState = { file: null, initialValue: null, result: { type: 'checking' } };
 
 const errorText = {
   tooLarge: `The file is larger than ${MAX_MEGABYTES} MB. Check it with the “raftarium history” command instead.`,
@@ -52,18 +52,16 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
 
   async function check(file: File, initialValue: string | null = null): Promise<void> {
     stopWorker();
-    setState({ file, initial: initialValue, result: { type: 'checking' } });
+    setState({ file, initialValue, result: { type: 'checking' } });
     if (file.size > MAX_MEGABYTES * 1_000_000) return fail(errorText.tooLarge);
     const newClient = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(errorText.crashed)));
     const buffer = await file.arrayBuffer().catch(() => null);
     if (client !== newClient) return;
     if (buffer === null) return fail(errorText.unreadable);
-    void newClient
-      .request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initial: initialValue })
-      .then((reply) => {
-        if (reply?.ok) setState({ result: reply.value });
-        else if (reply) fail(errorText.crashed);
-      });
+    void newClient.request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initialValue }).then((reply) => {
+      if (reply?.ok) setState({ result: reply.value });
+      else if (reply) fail(errorText.crashed);
+    });
   }
 
   async function showExcerpt(query: ExcerptQuery): Promise<void> {

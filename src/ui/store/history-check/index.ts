@@ -12,7 +12,7 @@ export type { HistoryProblem } from '../../../formats/history-file/types.ts';
 export const { useHistoryCheck, historyActions } = createHistoryCheckStore(startHistoryWorker);
 
 useStore.subscribe(({ dialog }, previousState) => {
-  if (previousState.dialog === 'history' && dialog !== 'history') historyActions.close();
+  if (previousState.dialog === 'historyFile' && dialog !== 'historyFile') historyActions.close();
 });
 
 const HEAD_BYTES = 65_536;
@@ -23,7 +23,7 @@ export async function openIfHistory(file: File): Promise<boolean> {
   const isHistory = looksLikeHistory(file.name, new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes));
   if (isHistory) {
     void historyActions.check(file);
-    actions.openDialog('history');
-  } else if (useStore.getState().dialog === 'history') actions.openDialog('none');
+    actions.openDialog('historyFile');
+  } else if (useStore.getState().dialog === 'historyFile') actions.openDialog('none');
   return isHistory;
 }

@@ -1,7 +1,7 @@
 /** Drafts and submits the answer to a lesson question, from one user or from a show of hands. */
 import { isCompleteAnswer, normalizeLogAnswer } from '../../../content/lessons/grading.ts';
 import type { LessonEvent } from '../../../content/lessons/player.ts';
-import { pollChoicesFor, chosenText } from '../../../content/lessons/poll-choices.ts';
+import { pollChoicesFor, chosenOptionText } from '../../../content/lessons/poll-choices.ts';
 import type { LessonAnswer, AnswerPrompt } from '../../../content/lessons/types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ProgressTracker } from './progress.ts';
@@ -30,24 +30,23 @@ export function createAnswerActions(
   };
 
   return {
-    draftAnswer(draft) {
+    draftAnswer(answerDraft) {
       const openLesson = getLessonIfAsking();
-      if (openLesson !== null) setState({ lesson: { ...openLesson, draft } });
+      if (openLesson !== null) setState({ lesson: { ...openLesson, answerDraft } });
     },
     submitAnswer() {
       const openLesson = getLessonIfAsking();
       const step = openLesson?.lesson.steps[openLesson.position.step];
-      if (!openLesson || !step?.question || !isCompleteAnswer(step.question.prompt, openLesson.draft)) return;
-      const answer = openLesson.draft;
-      // The `lock` event submits the answer, and the lesson then grades it.
-      dispatch({ kind: 'lock', answer });
+      if (!openLesson || !step?.question || !isCompleteAnswer(step.question.prompt, openLesson.answerDraft)) return;
+      const answer = openLesson.answerDraft;
+      dispatch({ kind: 'submitAnswer', answer });
       const grade = getState().lesson?.grade;
-      if (openLesson.fromScenario || !grade) return;
+      if (openLesson.isFromScenario || !grade) return;
       progress.recordAnswer({
         question: `${openLesson.lesson.id}/${step.id}`,
         right: grade.right,
         given: answerText(step.question.prompt, answer),
-        misconception: grade.wrong?.misconception ?? '',
+        misconception: grade.wrongAnswerFeedback?.misconception ?? '',
       });
     },
     setHandCount(option, count) {
@@ -63,7 +62,8 @@ export function createAnswerActions(
     },
     revealAnswer() {
       const openLesson = getLessonIfAsking();
-      if (openLesson !== null) dispatch({ kind: 'lock', answer: { kind: 'hands', hands: openLesson.handCounts } });
+      if (openLesson !== null)
+        dispatch({ kind: 'submitAnswer', answer: { kind: 'classPoll', voteCounts: openLesson.handCounts } });
     },
   };
 }
@@ -72,7 +72,7 @@ export function createAnswerActions(
 function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
   switch (answer.kind) {
     case 'choice':
-      return chosenText(prompt, answer.option);
+      return chosenOptionText(prompt, answer.option);
     case 'server':
       return [...answer.servers]
         .sort((a, b) => a - b)
@@ -88,8 +88,8 @@ function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
       return normalizeLogAnswer(answer.log);
     case 'number':
       return prompt.kind === 'number' ? `${answer.number} ${prompt.unit}`.trim() : String(answer.number);
-    case 'hands':
-      return answer.hands.join(', ');
+    case 'classPoll':
+      return answer.voteCounts.join(', ');
   }
 }
 

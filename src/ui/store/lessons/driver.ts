@@ -26,31 +26,30 @@ type RunOpener = (lessonRun: LoadedLessonRun) => Promise<string>;
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly player: Pick<Player, 'move'>;
+  readonly player: Pick<Player, 'pauseAndRequest'>;
   readonly runs: Pick<Runs, 'load'>;
   readonly control: RunControl;
 }
 
-/** `onArrived` is called when the run reaches the target, and `onLeft` when other code opens a different run. */
 export function createLessonDriver(
   { store, player, runs, control }: Dependencies,
   onArrived: () => void,
-  onLeft: () => void,
+  onRunReplaced: () => void,
 ): LessonDriver {
   const { getState, subscribe } = store;
   let runName = '';
   let activeRun: LoadedLessonRun | null = null;
-  let holdMoment: Moment | null = null;
+  let limitMoment: Moment | null = null;
   let lastDriveId = 0;
   let pendingOpenCount = 0;
 
   subscribe((state, previousState) => {
     if (activeRun === null || pendingOpenCount > 0) return;
-    if (state.scenario !== activeRun.stored.scenario) return void (stop(), onLeft());
-    // A worker that was restarted after a crash has lost the hold (the moment that playback may not pass), so set it
-    // again.
-    const wasHoldLost = holdMoment !== null && state.hold === null && previousState.hold !== null;
-    if (wasHoldLost && isOnLessonBranch() && containsLessonRun(activeRun, state)) void control.hold(holdMoment);
+    if (state.scenario !== activeRun.storedRun.scenario) return void (stop(), onRunReplaced());
+    // A worker that was restarted after a crash has lost the playback limit, so set it again.
+    const wasLimitLost = limitMoment !== null && state.playbackLimit === null && previousState.playbackLimit !== null;
+    if (wasLimitLost && isOnLessonBranch() && containsLessonRun(activeRun, state))
+      void control.setPlaybackLimit(limitMoment);
   });
 
   function isOnLessonBranch(): boolean {
@@ -59,7 +58,7 @@ export function createLessonDriver(
   }
 
   /** Opens the lesson's run paused. */
-  const reload: RunOpener = ({ stored: storedRun }) => runs.load(storedRun, false);
+  const reload: RunOpener = ({ storedRun }) => runs.load(storedRun, false);
 
   async function openRun(lessonRun: LoadedLessonRun, open: RunOpener): Promise<string> {
     pendingOpenCount++;
@@ -72,7 +71,8 @@ export function createLessonDriver(
   async function returnTo(lessonRun: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
     const rootBranch = getRootBranch(branches, branch);
-    if (!isOnLessonBranch()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: rootBranch } });
+    if (!isOnLessonBranch())
+      await player.pauseAndRequest({ type: 'changeBranch', change: { op: 'show', branch: rootBranch } });
     return containsLessonRun(lessonRun, getState()) ? '' : openRun(lessonRun, reload);
   }
 
@@ -83,15 +83,14 @@ export function createLessonDriver(
   ): Promise<string> {
     const driveId = ++lastDriveId;
     const isCurrent = () => driveId === lastDriveId;
-    const moment = momentIn(lessonRun, target.to);
-    const isDifferentRun = target.run !== runName;
-    [runName, activeRun] = [target.run, lessonRun];
+    const moment = momentIn(lessonRun, target.toMarker);
+    const isDifferentRun = target.runName !== runName;
+    [runName, activeRun] = [target.runName, lessonRun];
     const problem = isDifferentRun ? await openRun(lessonRun, open) : moment !== null ? await returnTo(lessonRun) : '';
     if (problem !== '' || !isCurrent()) return problem;
-    // The run plays from the target's `from` to its `to`, and the user can't go past its `limit`.
-    holdMoment = momentIn(lessonRun, target.limit);
-    if (isOnLessonBranch()) await control.hold(holdMoment);
-    const startMoment = momentIn(lessonRun, target.from);
+    limitMoment = momentIn(lessonRun, target.lastVisibleMarker);
+    if (isOnLessonBranch()) await control.setPlaybackLimit(limitMoment);
+    const startMoment = momentIn(lessonRun, target.fromMarker);
     if (isCurrent() && startMoment !== null && !isAtMoment(getState(), startMoment)) await control.jumpTo(startMoment);
     if (!isCurrent() || (moment !== null && !(await moveTo(moment, target.mode, isCurrent)))) return '';
     if (isCurrent()) onArrived();
@@ -100,9 +99,9 @@ export function createLessonDriver(
 
   /** Plays or jumps to the moment. Resolves with false if the user switches branches on the way. */
   async function moveTo(moment: Moment, mode: PlaybackTarget['mode'], isCurrent: () => boolean): Promise<boolean> {
-    const { events, clock } = getState();
-    if (isAtMoment({ events, clock }, moment)) return true;
-    const isAhead = isBefore({ events, now: clock }, moment);
+    const { eventCount, clock } = getState();
+    if (isAtMoment({ eventCount, clock }, moment)) return true;
+    const isAhead = isBefore({ events: eventCount, now: clock }, moment);
     if (mode !== 'jump' && isAhead && (await control.playTo(moment, mode))) return true;
     // Jump if that was requested, if the run is already past the moment, or if a worker restart interrupted playback.
     return isCurrent() && isOnLessonBranch() && control.jumpTo(moment);
@@ -111,7 +110,7 @@ export function createLessonDriver(
   function stop(): void {
     lastDriveId++;
     runName = '';
-    activeRun = holdMoment = null;
+    activeRun = limitMoment = null;
   }
 
   async function locateMarker(marker: RunMarker): Promise<Moment | null> {

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
-import { rightAnswer, rightObservation } from '../../../content/lessons/testing/answers.ts';
+import { correctAnswerTo, correctObservationOption } from '../../../content/lessons/testing/answers.ts';
 import type { RpcReplyMessage } from '../../../workers/rpc/types.ts';
 import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 import { DWELL_MARKS } from '../playback/dwell.ts';
@@ -24,7 +24,7 @@ interface Segment {
 }
 
 const FRAME_MS = 50;
-const WAITING_PHASES = new Set(['reading', 'asking', 'observing', 'explaining', 'doing', 'ended']);
+const WAITING_PHASES = new Set(['reading', 'asking', 'observing', 'explaining', 'doingTask', 'ended']);
 
 async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<readonly Segment[]> {
   const testStore = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
@@ -50,10 +50,11 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
     shownEvents = [];
     const startTime = environment.now;
     if (phase === 'asking') {
-      await actions.draftAnswer(rightAnswer(lesson.steps[step]!.question!.prompt));
+      await actions.draftAnswer(correctAnswerTo(lesson.steps[step]!.question!.prompt));
       await actions.submitAnswer();
-    } else if (phase === 'observing') await actions.submitObservation(rightObservation(lesson.steps[step]!.question!));
-    else if (phase === 'doing') await actions.skipTask();
+    } else if (phase === 'observing')
+      await actions.submitObservation(correctObservationOption(lesson.steps[step]!.question!));
+    else if (phase === 'doingTask') await actions.skipTask();
     else await actions.continueLesson();
     await playUntilWaiting(testStore);
     const name = `${lesson.id}/${lesson.steps[step]!.id}`;

@@ -25,7 +25,7 @@ import type { SeekActions } from '../playback/seek.ts';
 import { isManualClockIdle } from '../run/position.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
-import { getCurrentStep } from '../run/story.ts';
+import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import { whyQuestionIncomplete } from '../scenarios/story-editor.ts';
 import type { SliceStore } from '../slice.ts';
@@ -39,11 +39,7 @@ import { createRunControl } from './run-control.ts';
 import type { LessonState, OpenLesson } from './state.ts';
 import { lessonText } from './text.ts';
 
-/**
- * How a lesson's run is opened: `first` as the page's first run, `entry` with a new browser history entry, or `there`
- * in the current entry.
- */
-export type LessonOpenMode = 'first' | 'entry' | 'there';
+export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
 
 export interface LessonActions extends AnswerActions {
   /**
@@ -57,12 +53,12 @@ export interface LessonActions extends AnswerActions {
   leaveLesson(): void;
   continueLesson(): void;
   /** Goes to the previous step. */
-  backInLesson(): void;
+  goToPreviousLessonStep(): void;
   goToLessonStep(step: number): void;
   submitObservation(option: number): void;
   skipTask(): void;
   /** Goes to and selects the event that proves the right answer, or that disproves the user's wrong answer. */
-  showProof(which: 'right' | 'wrong'): void;
+  showDecidingEvent(which: 'right' | 'wrong'): void;
 }
 
 export interface LessonPlayer {
@@ -73,8 +69,8 @@ export interface LessonPlayer {
   openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
 }
 
-type Origin = Pick<OpenLesson, 'fromScenario' | 'sourceScenario' | 'link'>;
-const SYLLABUS_ORIGIN: Origin = { fromScenario: false };
+type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sharedLinkHash'>;
+const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
 const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
@@ -87,11 +83,11 @@ type State = ViewState & RunState & LessonState;
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move' | 'play' | 'endGuidance'>;
+  readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
   readonly seek: Pick<SeekActions, 'seekEvent'>;
   readonly capture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
-  readonly branchActions: Pick<BranchActions, 'compareWith' | 'replayWith'>;
+  readonly branchActions: Pick<BranchActions, 'compareWithBranch' | 'startWhatIfReplay'>;
   readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
   readonly progress: ProgressTracker;
 }
@@ -113,17 +109,21 @@ export function createLessonPlayer({
   /** The hand counts by "lesson/step index", so that stepping back by mistake doesn't lose them. */
   const handCountsByStep = new Map<string, readonly number[]>();
   /** The user's choice of timeline or space-time diagram, which is restored when the lesson closes. */
-  let savedDock: State['dock'] | null = null;
+  let savedHistoryView: State['historyView'] | null = null;
   /**
    * The scenario's run with all of its branches, which is restored on leaving, because a lesson has only one branch.
    */
   let savedRun: StoredRun | null = null;
 
-  const driver = createLessonDriver({ store, player, runs, control }, () => dispatch({ kind: 'arrived' }), releaseRun);
+  const driver = createLessonDriver(
+    { store, player, runs, control },
+    () => dispatch({ kind: 'playbackArrived' }),
+    releaseRun,
+  );
 
   // During a task, resume playback after the user's command to show its effect.
   subscribe((state, previousState) => {
-    if (state.lesson?.position.phase !== 'doing' || state.run === previousState.run || state.playing) return;
+    if (state.lesson?.position.phase !== 'doingTask' || state.run === previousState.run || state.playing) return;
     const lastCommand = state.run?.commands.at(-1);
     if (lastCommand?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
@@ -133,68 +133,71 @@ export function createLessonPlayer({
     if (openLesson === null) return;
     const { step, phase } = openLesson.position;
     const position = reduceLesson(openLesson.lesson, openLesson.position, event);
-    if (position.step === step && position.phase === phase && event.kind !== 'goTo') return;
+    if (position.step === step && position.phase === phase && event.kind !== 'goToStep') return;
     setPosition(openLesson, position);
     // Stop waiting for the condition of a skipped task.
-    if (phase === 'doing' && !getState().conditionMet) void control.watch(null);
-    void syncRun(event.kind === 'arrived');
+    if (phase === 'doingTask' && !getState().isConditionMet) void control.waitForCondition(null);
+    void syncRun(event.kind === 'playbackArrived');
   }
 
   function setPosition(
-    { lesson, fromScenario, sourceScenario, link, handCounts }: OpenLesson,
+    { lesson, isFromScenario, sourceScenario, sharedLinkHash, handCounts }: OpenLesson,
     position: LessonPosition,
   ): void {
     const step = lesson.steps[position.step]!;
     const { phase } = position;
     const { prompt } = step.question ?? {};
-    const { lesson: previousLesson, size } = getState();
+    const { lesson: previousLesson, serverCount } = getState();
     if (previousLesson && previousLesson.handCounts.length > 0)
       handCountsByStep.set(stepKeyOf(previousLesson), previousLesson.handCounts);
     const initialHandCounts = () =>
-      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
+      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, serverCount);
     const previousStoryStep = sourceScenario?.story.find(
       (_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id,
     );
     setState({
       lesson: {
         lesson,
-        fromScenario,
-        ...(link !== undefined && { link }),
+        isFromScenario,
+        ...(sharedLinkHash !== undefined && { sharedLinkHash }),
         ...(sourceScenario && { sourceScenario }),
         ...(previousStoryStep && { previousStepTime: previousStoryStep.moment.now }),
         position,
-        draft: null,
+        answerDraft: null,
         grade: gradeAnswer(step, position.answer),
-        handCounts: phase === 'going' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
+        handCounts: phase === 'movingToStep' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
       },
     });
-    // A step begins in the `going` phase, in which the run moves to the step's position.
-    if (phase === 'going') applyStepView(lesson, position.step);
-    if (fromScenario) return;
+    if (phase === 'movingToStep') applyStepView(lesson, position.step);
+    if (isFromScenario) return;
     const hasEnded = phase === 'ended';
     progress.recordStep(lesson.id, (hasEnded ? lesson.steps[0]! : step).id, hasEnded);
   }
 
   /** Switches to the view that the step prefers, and ends any branch comparison. */
   function applyStepView({ steps }: Lesson, step: number): void {
-    const { dock, comparedBranch } = getState();
-    savedDock ??= dock;
-    const preferredView = steps.slice(0, step + 1).findLast((candidate) => candidate.shows !== undefined)?.shows;
-    setState({ dock: preferredView === 'spaceTime' ? 'spaceTime' : 'timeline' });
-    if (comparedBranch !== 0) branchActions.compareWith(0);
+    const { historyView, comparedBranch } = getState();
+    savedHistoryView ??= historyView;
+    const preferredView = steps.slice(0, step + 1).findLast((candidate) => candidate.view !== undefined)?.view;
+    setState({ historyView: preferredView === 'spaceTime' ? 'spaceTime' : 'timeline' });
+    if (comparedBranch !== 0) branchActions.compareWithBranch(0);
   }
 
   function afterArriving({ steps }: Lesson, position: LessonPosition): void {
     const { step, phase } = position;
-    const { task, compare } = steps[step]!;
-    if (phase === 'doing' && task !== undefined) void awaitTask(task, position);
-    // `unsafe` lists the rules that are turned off. A 'rule' comparison replays the run with the first one turned on.
-    const whatIfChange = compare === 'rule' ? getState().unsafe[0] : compare;
-    if (phase === 'reading' && whatIfChange !== undefined) branchActions.replayWith(whatIfChange, true);
+    const { task, compareWithEnabled } = steps[step]!;
+    if (phase === 'doingTask' && task !== undefined) void awaitTask(task, position);
+    // A 'rule' comparison replays the run with the first disabled rule enabled again.
+    const whatIfChange = compareWithEnabled === 'rule' ? getState().disabledRules[0] : compareWithEnabled;
+    if (phase === 'reading' && whatIfChange !== undefined) branchActions.startWhatIfReplay(whatIfChange, true);
   }
 
-  async function awaitTask({ until: { condition: name, args } }: LessonTask, position: LessonPosition): Promise<void> {
-    if ((await control.watch({ name, args })) && getState().lesson?.position === position) dispatch({ kind: 'done' });
+  async function awaitTask(
+    { completedWhen: { condition: name, args } }: LessonTask,
+    position: LessonPosition,
+  ): Promise<void> {
+    if ((await control.waitForCondition({ name, args })) && getState().lesson?.position === position)
+      dispatch({ kind: 'taskDone' });
   }
 
   /** Moves the run to match the lesson. If `arrived` is true, also starts the step's task or comparison. */
@@ -211,16 +214,16 @@ export function createLessonPlayer({
 
   /** Moves the run to the step's target. Resolves with '', or with the reason why the step's run can't be opened. */
   async function driveRun(
-    mode: (target: PlaybackTarget) => PlaybackTarget,
+    adjustTarget: (target: PlaybackTarget) => PlaybackTarget,
     open?: (lessonRun: LoadedLessonRun) => Promise<string>,
   ): Promise<string> {
     const { lesson } = getState();
     if (lesson === null || loadRunByName === null) return '';
     const target = playbackTargetFor(lesson.lesson, lesson.position);
-    const lessonRun = await loadRunByName(target.run);
+    const lessonRun = await loadRunByName(target.runName);
     // If the position changed while the run was loading, that change has already moved the run.
     if (getState().lesson?.position !== lesson.position) return '';
-    return lessonRun === null ? lessonText.simulationStopped : driver.driveTo(mode(target), lessonRun, open);
+    return lessonRun === null ? lessonText.simulationStopped : driver.driveTo(adjustTarget(target), lessonRun, open);
   }
 
   function close(): void {
@@ -228,34 +231,34 @@ export function createLessonPlayer({
     loadRunByName = null;
     savedRun = null;
     handCountsByStep.clear();
-    setState({ lesson: null, ...(savedDock && { dock: savedDock }) });
-    savedDock = null;
+    setState({ lesson: null, ...(savedHistoryView && { historyView: savedHistoryView }) });
+    savedHistoryView = null;
   }
 
   function releaseRun(): void {
     close();
-    void control.watch(null);
-    void control.hold(null);
+    void control.waitForCondition(null);
+    void control.setPlaybackLimit(null);
   }
 
   async function start(lesson: Lesson, step: number, origin: Origin, openMode: LessonOpenMode): Promise<string> {
     const loader = createLessonRunLoader(lesson, scenarios);
     const position = startLesson(lesson, step);
     const target = playbackTargetFor(lesson, position);
-    const lessonRun = await loader(target.run);
+    const lessonRun = await loader(target.runName);
     // Leave the state unchanged if the lesson's run can't be loaded.
     if (lessonRun === null) return lessonText.simulationStopped;
     driver.stop();
     savedRun = null;
     loadRunByName = loader;
-    const problem = await driver.driveTo(target, lessonRun, ({ stored }) => {
+    const problem = await driver.driveTo(target, lessonRun, ({ storedRun }) => {
       const openResult =
-        openMode === 'first'
-          ? runs.load(stored, false)
-          : runs.switchTo(stored, { playing: false, addHistoryEntry: openMode === 'entry' });
+        openMode === 'initialLoad'
+          ? runs.load(storedRun, false)
+          : runs.switchTo(storedRun, { playing: false, addHistoryEntry: openMode === 'pushHistoryEntry' });
       // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
       // URL.
-      setPosition({ lesson, ...origin, position, draft: null, grade: null, handCounts: [] }, position);
+      setPosition({ lesson, ...origin, position, answerDraft: null, grade: null, handCounts: [] }, position);
       setState({ page: 'run' });
       return openResult;
     });
@@ -270,11 +273,11 @@ export function createLessonPlayer({
     if (stepId === '')
       return start(
         lesson,
-        findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).at),
+        findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).stepIndex),
         SYLLABUS_ORIGIN,
         openMode,
       );
-    const { at: stepIndex, problem } = findStep(lesson, stepId);
+    const { stepIndex, problem } = findStep(lesson, stepId);
     if (problem !== '') notices.show('info', problem);
     return start(lesson, stepIndex, SYLLABUS_ORIGIN, openMode);
   }
@@ -289,14 +292,16 @@ export function createLessonPlayer({
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
     if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
-    const reachedMarkers = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
+    const reachedMarkers = Array.from({ length: getCurrentStoryStepIndex(getState()) + 1 }, (_, step) =>
+      stepMarker(step),
+    );
     // Not every scenario step becomes a lesson step, so start at the last one that did.
     const currentStep = lesson.steps.findLastIndex(({ id }) => reachedMarkers.includes(id));
     const problem = await start(
       lesson,
       Math.max(currentStep, 0),
-      { fromScenario: true, ...(scenario && { sourceScenario: scenario }) },
-      'there',
+      { isFromScenario: true, ...(scenario && { sourceScenario: scenario }) },
+      'keepHistoryEntry',
     );
     if (problem !== '') notices.show('problem', problem);
     else savedRun = runToRestore;
@@ -304,37 +309,44 @@ export function createLessonPlayer({
 
   /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
   function restoreRun(runToRestore: StoredRun): void {
-    const { run, clock, events } = getState();
+    const { run, clock, eventCount } = getState();
     const { known: recordedEnd } = runToRestore;
     const position =
-      events <= recordedEnd.events ? { at: clock, events } : { at: recordedEnd.now, events: recordedEnd.events };
+      eventCount <= recordedEnd.events
+        ? { at: clock, events: eventCount }
+        : { at: recordedEnd.now, events: recordedEnd.events };
     const stored = deepEqual(runToRestore.run.commands, run?.commands)
       ? { ...runToRestore, ...position }
       : runToRestore;
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  function openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string> {
+  function openLinkedQuestion(
+    question: LinkedQuestion,
+    sharedLinkHash: string,
+    openMode: LessonOpenMode,
+  ): Promise<string> {
     const lesson = lessonFromQuestion(question);
-    return start(lesson, lesson.steps.length - 1, { fromScenario: true, link }, openMode);
+    return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }
 
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
     // On the way to a step, Continue skips ahead. While an outcome is playing, Continue resumes after a pause.
-    if (phase === 'going') void driveRun((target) => ({ ...target, mode: 'jump' }));
-    else if (phase === 'watching' || phase === 'replaying') void driveRun((target) => ({ ...target, from: null }));
+    if (phase === 'movingToStep') void driveRun((target) => ({ ...target, mode: 'jump' }));
+    else if (phase === 'watching' || phase === 'replaying')
+      void driveRun((target) => ({ ...target, fromMarker: null }));
     else dispatch({ kind: 'continue' });
   }
 
-  function showProof(which: 'right' | 'wrong'): void {
+  function showDecidingEvent(which: 'right' | 'wrong'): void {
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
-    // `proof` marks the event that proves an answer. It defaults to `until`, where the question's playback ends.
-    const { proof, until } = step.question;
-    const marker = (which === 'wrong' ? lesson.grade?.wrong?.proof : proof) ?? until;
+    // `proof` marks the event that proves an answer. It defaults to where the question's playback ends.
+    const { proof, decidingMarker } = step.question;
+    const marker = (which === 'wrong' ? lesson.grade?.wrongAnswerFeedback?.proof : proof) ?? decidingMarker;
     void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });
@@ -342,17 +354,17 @@ export function createLessonPlayer({
 
   /** Returns the id of the current lesson plan if it is unfinished and contains this lesson, and otherwise ''. */
   async function getContinuingPlan(id: string): Promise<string> {
-    const { PLAYLISTS } = await import('../../../content/index.ts');
+    const { LESSON_PLANS } = await import('../../../content/index.ts');
     const { lesson, progress: currentProgress } = getState();
-    const plan = PLAYLISTS.find((candidate) => candidate.id === currentProgress.plan);
-    const isOver = lesson?.position.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
-    return plan?.lessons.includes(id) && !isOver ? plan.id : '';
+    const plan = LESSON_PLANS.find((candidate) => candidate.id === currentProgress.plan);
+    const isOver = lesson?.position.phase === 'ended' && lesson.lesson.id === plan?.lessonIds.at(-1);
+    return plan?.lessonIds.includes(id) && !isOver ? plan.id : '';
   }
 
   const actions: LessonActions = {
     async openLesson(id, step = '', requestedPlan) {
       const plan = requestedPlan ?? (await getContinuingPlan(id));
-      const problem = await openAt(id, step, 'entry');
+      const problem = await openAt(id, step, 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
       else progress.setPlan(plan);
     },
@@ -362,28 +374,26 @@ export function createLessonPlayer({
       if (lesson === null) return;
       const runToRestore = savedRun;
       releaseRun();
-      // Dismiss any notice that says the run is waiting for the lesson.
-      notices.dismissAll(({ place }) => place === 'transport');
+      notices.dismissAll(({ topic }) => topic === 'transport');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
       if (runToRestore) restoreRun(runToRestore);
     },
     continueLesson,
-    backInLesson() {
+    goToPreviousLessonStep() {
       const { lesson } = getState();
       if (lesson === null) return;
       const { step, phase } = lesson.position;
-      // From the end screen, Back returns to the last step.
-      dispatch({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
+      dispatch({ kind: 'goToStep', step: phase === 'ended' ? step : step - 1 });
     },
-    goToLessonStep: (step) => dispatch({ kind: 'goTo', step }),
+    goToLessonStep: (step) => dispatch({ kind: 'goToStep', step }),
     ...createAnswerActions(store, progress, dispatch),
-    submitObservation: (option) => dispatch({ kind: 'observe', option }),
+    submitObservation: (option) => dispatch({ kind: 'answerObservation', option }),
     skipTask() {
-      dispatch({ kind: 'done' });
+      dispatch({ kind: 'taskDone' });
       dispatch({ kind: 'continue' });
     },
-    showProof,
+    showDecidingEvent,
   };
 
   return { actions, openAt, openLinkedQuestion };

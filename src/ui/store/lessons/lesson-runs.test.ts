@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
-import { advanceToPhase, LESSON, currentLessonPosition, until } from '../testing/lessons.ts';
+import { advanceToPhase, TEST_LESSON, currentLessonPosition, eventually } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
@@ -10,7 +10,7 @@ import type { LessonProgress } from './state.ts';
 
 /** Advances to the next task, and gives the lesson time to start watching the task's condition. */
 async function advanceToTask(testStore: TestStore): Promise<void> {
-  await advanceToPhase(testStore, 'doing');
+  await advanceToPhase(testStore, 'doingTask');
   await testStore.environment.advance(200);
 }
 
@@ -19,10 +19,9 @@ test('the user completes or skips the tasks of a lesson in order', async () => {
   const { actions, state } = testStore;
   await actions.openLesson('tour');
   await advanceToTask(testStore);
-  // `hold` is the moment that the lesson keeps the run from passing, if any.
-  expect(state()).toMatchObject({ hold: null, playing: false });
+  expect(state()).toMatchObject({ playbackLimit: null, playing: false });
   await actions.continueLesson();
-  expect(currentLessonPosition(testStore), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doing' });
+  expect(currentLessonPosition(testStore), 'the task is not done yet').toMatchObject({ step: 0, phase: 'doingTask' });
   actions.play();
   await advanceToPhase(testStore, 'reading');
   expect(state().playing).toBe(false);
@@ -63,7 +62,7 @@ test('playback resumes after the user runs a command during a task', async () =>
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');
   await testStore.environment.advance(100);
   expect(state().playing).toBe(true);
-  expect(currentLessonPosition(testStore).phase).toBe('doing');
+  expect(currentLessonPosition(testStore).phase).toBe('doingTask');
 });
 
 test('a lesson with several runs switches between them without adding browser history entries', async () => {
@@ -71,21 +70,21 @@ test('a lesson with several runs switches between them without adding browser hi
   const testStore = await startTestStore();
   const { actions, state, environment } = testStore;
   await actions.openLesson(multiRunLesson.id);
-  await advanceToPhase(testStore, 'reading', 'asking', 'doing');
+  await advanceToPhase(testStore, 'reading', 'asking', 'doingTask');
   const firstRun = state().run;
   const otherRunStep = multiRunLesson.steps.findIndex(
     ({ run }, i) => i > 0 && run !== undefined && run !== multiRunLesson.steps[0]!.run,
   );
   await actions.goToLessonStep(otherRunStep);
-  await advanceToPhase(testStore, 'reading', 'asking', 'doing');
+  await advanceToPhase(testStore, 'reading', 'asking', 'doingTask');
   expect(state().run).not.toEqual(firstRun);
   await environment.advance(1000);
-  await until(() =>
+  await eventually(() =>
     expect(environment.hash).toBe(`lesson/${multiRunLesson.id}/${multiRunLesson.steps[otherRunStep]!.id}`),
   );
-  expect(environment.entries).toHaveLength(1);
-  await actions.backInLesson();
-  await advanceToPhase(testStore, 'reading', 'asking', 'doing', 'explaining');
+  expect(environment.historyEntries).toHaveLength(1);
+  await actions.goToPreviousLessonStep();
+  await advanceToPhase(testStore, 'reading', 'asking', 'doingTask', 'explaining');
   expect(currentLessonPosition(testStore).step).toBe(otherRunStep - 1);
 });
 
@@ -99,32 +98,31 @@ test(
       await actions.openLesson(id);
       for (const [i, step] of steps.entries()) {
         await actions.goToLessonStep(i);
-        await advanceToPhase(testStore, 'reading', 'asking', 'doing');
-        const { events, hold, end, lesson } = state();
+        await advanceToPhase(testStore, 'reading', 'asking', 'doingTask');
+        const { eventCount, playbackLimit, recordedEnd, lesson } = state();
         const name = `${id}/${step.id}`;
         expect(lesson!.position, name).toMatchObject({ step: i });
-        if (hold === null) continue;
-        expect(events, name).toBeLessThanOrEqual(hold.events);
-        expect(end.events, name).toBeLessThanOrEqual(hold.events);
-        if (step.question !== undefined) expect(events, name).toBe(hold.events);
+        if (playbackLimit === null) continue;
+        expect(eventCount, name).toBeLessThanOrEqual(playbackLimit.events);
+        expect(recordedEnd.events, name).toBeLessThanOrEqual(playbackLimit.events);
+        if (step.question !== undefined) expect(eventCount, name).toBe(playbackLimit.events);
       }
     }
   },
 );
 
-test('a comparison step shows a run with a broken rule next to the same run with the correct rule', async () => {
+test('a comparison step shows a run with a disabled rule next to the same run with the rule enabled', async () => {
   const steps = [
-    { id: 'broken', text: 'It is lost.', at: 'end' },
-    { id: 'both', text: 'With the rule it is not.', compare: 'rule' as const },
+    { id: 'broken', text: 'It is lost.', startMarker: 'end' },
+    { id: 'both', text: 'With the rule it is not.', compareWithEnabled: 'rule' as const },
   ];
-  (LESSONS as Lesson[]).push({ ...LESSON, id: 'two-branches', runs: { one: { scenario: 'figure-8' } }, steps });
+  (LESSONS as Lesson[]).push({ ...TEST_LESSON, id: 'two-branches', runs: { one: { scenario: 'figure-8' } }, steps });
   onTestFinished(() => void (LESSONS as Lesson[]).pop());
   const testStore = await startTestStore();
   const { actions, state } = testStore;
   await actions.openLesson('two-branches', 'both');
   await advanceToPhase(testStore, 'reading');
-  // `unsafe` lists the rules that are turned off.
-  await until(() => expect(state()).toMatchObject({ comparedBranch: 1, unsafe: [] }));
+  await eventually(() => expect(state()).toMatchObject({ comparedBranch: 1, disabledRules: [] }));
   expect(state().branches).toHaveLength(2);
   await actions.goToLessonStep(0);
   await advanceToPhase(testStore, 'reading', 'asking');
@@ -136,7 +134,7 @@ test('a comparison step shows that with PreVote, a rejoining server does not rai
   const { actions, state } = testStore;
   await actions.openLesson('back-with-term-17', 'side-by-side');
   await advanceToPhase(testStore, 'reading');
-  await until(() => expect(state()).toMatchObject({ comparedBranch: 1, branch: 2 }));
+  await eventually(() => expect(state()).toMatchObject({ comparedBranch: 1, branch: 2 }));
   expect(
     state()
       .servers.slice(1)
@@ -148,7 +146,7 @@ describe('quiz questions', () => {
   test('become due once their lesson is complete, and only a valid answer is recorded', async () => {
     const { actions, state } = await startTestStore();
     expect(await actions.fetchDueQuizItems()).toEqual([]);
-    const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
+    const lesson = LESSONS.find(({ quizItemIds }) => quizItemIds.length > 0)!;
     const progress = { lessons: { [lesson.id]: { step: lesson.steps[0]!.id, done: true } }, answers: [] };
     const [dueItem] = await dueAfter(progress);
     const wrongOption = dueItem!.variant.answers.findIndex((option) => !option.right);
@@ -163,10 +161,10 @@ describe('quiz questions', () => {
 
   test('open an example run at the event that proves the answer', async () => {
     const { actions, state } = await startTestStore();
-    await actions.openQuizProof('q01');
-    await until(() => expect(state().selection.kind).toBe('event'));
-    expect(state()).toMatchObject({ page: 'run', playing: false, selection: { event: state().events - 1 } });
-    await actions.openQuizProof('q99');
+    await actions.openQuizExampleRun('q01');
+    await eventually(() => expect(state().selection.kind).toBe('event'));
+    expect(state()).toMatchObject({ page: 'run', playing: false, selection: { event: state().eventCount - 1 } });
+    await actions.openQuizExampleRun('q99');
     expect(state().notices.at(-1)?.text).toBe(
       'There is no quiz question named “q99”. Open the quiz to see all questions.',
     );
@@ -177,7 +175,7 @@ describe('quiz questions', () => {
 async function dueAfter(progress: LessonProgress): Promise<readonly DueQuizItem[]> {
   const store = new FakeStorage();
   store.setItem('raftarium.progress', JSON.stringify(progress));
-  const { actions } = await startTestStore((environment) => (environment.store = store));
+  const { actions } = await startTestStore((environment) => (environment.localStorage = store));
   const due = await actions.fetchDueQuizItems();
   expect(due.length).toBeGreaterThan(0);
   return due;

@@ -12,7 +12,7 @@ export interface LoadedLessonRun {
   /**
    * The fully simulated run, positioned at its start. Its scenario has no notes, because the lesson supplies the text.
    */
-  readonly stored: StoredRun;
+  readonly storedRun: StoredRun;
   /** Returns undefined for an unknown marker. */
   momentOf(marker: RunMarker): Moment | undefined;
 }
@@ -31,7 +31,7 @@ export async function loadLessonRun(
   moments.set('start', { events: storedRun.events ?? 0, now: storedRun.at });
   moments.set('end', result.end);
   return {
-    stored: { ...storedRun, scenario: scenario && { ...scenario, story: [] } },
+    storedRun: { ...storedRun, scenario: scenario && { ...scenario, story: [] } },
     momentOf: (marker) => moments.get(marker),
   };
 }
@@ -43,7 +43,7 @@ function fromInlineRun({ title, run, markers }: InlineLessonRun): LoadedLessonRu
   // `acts` are the scenario's own commands.
   const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
   return {
-    stored: { ...toStoredRun(run), events: start.events, known: recordedEnd, scenario },
+    storedRun: { ...toStoredRun(run), events: start.events, known: recordedEnd, scenario },
     momentOf: (marker) => (marker === 'start' ? start : markers[marker]),
   };
 }
@@ -62,7 +62,7 @@ export function createLessonRunLoader(
 }
 
 /** Whether the current branch starts with all of the commands of the lesson's run. */
-export function containsLessonRun({ stored: storedRun }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
+export function containsLessonRun({ storedRun }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
   const [lessonCommands, branchCommands] = [storedRun.run.commands, run?.commands ?? []];
   return (
     run?.seed === storedRun.run.seed &&
@@ -72,5 +72,5 @@ export function containsLessonRun({ stored: storedRun }: LoadedLessonRun, { run 
 }
 
 /** Whether the run has exactly the moment's events and has reached its time. */
-export const isAtMoment = ({ events, clock }: Pick<RunState, 'events' | 'clock'>, moment: Moment): boolean =>
-  events === moment.events && clock >= moment.now;
+export const isAtMoment = ({ eventCount, clock }: Pick<RunState, 'eventCount' | 'clock'>, moment: Moment): boolean =>
+  eventCount === moment.events && clock >= moment.now;

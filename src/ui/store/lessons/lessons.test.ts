@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import {
-  rightAnswer,
-  rightObservation,
-  wrongAnswers,
-  wrongObservation,
+  correctAnswerTo,
+  correctObservationOption,
+  wrongAnswersTo,
+  wrongObservationOption,
 } from '../../../content/lessons/testing/answers.ts';
 import {
   advanceToPhase,
-  LESSON_ID,
-  LESSON,
+  TEST_LESSON_ID,
+  TEST_LESSON,
   openTestLesson,
   questionAt,
   currentLessonPosition,
-  stepOf,
-  until,
+  currentStepId,
+  eventually,
 } from '../testing/lessons.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
@@ -25,12 +25,11 @@ test('a lesson opens at its first step in a new history entry, with the run held
   const { state, environment } = testStore;
   expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
   expect(currentLessonPosition(testStore)).toMatchObject({ step: 0, phase: 'reading' });
-  // `hold` is the moment that the lesson keeps the run from passing.
-  expect(state().hold).not.toBeNull();
-  expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
+  expect(state().playbackLimit).not.toBeNull();
+  expect(state().recordedEnd.events).toBeLessThanOrEqual(state().playbackLimit!.events);
   await environment.advance(1000);
-  await until(() => expect(environment.hash).toBe(`lesson/${LESSON_ID}/${LESSON.steps[0]!.id}`));
-  expect(environment.entries).toHaveLength(1);
+  await eventually(() => expect(environment.hash).toBe(`lesson/${TEST_LESSON_ID}/${TEST_LESSON.steps[0]!.id}`));
+  expect(environment.historyEntries).toHaveLength(1);
 });
 
 test('the recorded answer and the exported results have both lines of the chosen option', async () => {
@@ -46,60 +45,60 @@ test('a question holds the run until it is answered, and a wrong observation cau
   const testStore = await openTestLesson('s3-is-asked-twice');
   const { actions, state } = testStore;
   const question = questionAt('s3-is-asked-twice');
-  const eventsBeforeAnswer = state().events;
+  const eventsBeforeAnswer = state().eventCount;
   expect(currentLessonPosition(testStore).phase).toBe('asking');
   expect(await actions.command('crash', { server: 1 })).toContain('Submit an answer to the question first');
   actions.goToEnd();
   actions.step();
   await testStore.environment.advance(500);
-  expect(state().events).toBe(eventsBeforeAnswer);
+  expect(state().eventCount).toBe(eventsBeforeAnswer);
 
   actions.submitAnswer();
   await testStore.environment.advance(100);
   expect(currentLessonPosition(testStore).phase, 'no answer was chosen').toBe('asking');
-  const wrongAnswer = wrongAnswers(question.prompt, 5).at(-1)!;
+  const wrongAnswer = wrongAnswersTo(question.prompt, 5).at(-1)!;
   await actions.draftAnswer(wrongAnswer);
-  expect(state().lesson!.draft).toEqual(wrongAnswer);
+  expect(state().lesson!.answerDraft).toEqual(wrongAnswer);
   await actions.submitAnswer();
   expect(currentLessonPosition(testStore).phase).toBe('watching');
   await advanceToPhase(testStore, 'observing');
-  const eventsAfterAnswer = state().events;
+  const eventsAfterAnswer = state().eventCount;
   expect(eventsAfterAnswer).toBeGreaterThan(eventsBeforeAnswer);
-  await actions.submitObservation(wrongObservation(question));
+  await actions.submitObservation(wrongObservationOption(question));
   expect(currentLessonPosition(testStore).phase).toBe('replaying');
-  await testStore.until(({ events }) => events === eventsBeforeAnswer);
+  await testStore.advanceUntil(({ eventCount }) => eventCount === eventsBeforeAnswer);
   await advanceToPhase(testStore, 'observing');
-  expect(state().events).toBe(eventsAfterAnswer);
-  await actions.submitObservation(rightObservation(question));
+  expect(state().eventCount).toBe(eventsAfterAnswer);
+  await actions.submitObservation(correctObservationOption(question));
   expect(currentLessonPosition(testStore)).toMatchObject({
     phase: 'explaining',
-    observed: [wrongObservation(question), rightObservation(question)],
+    observationAnswers: [wrongObservationOption(question), correctObservationOption(question)],
   });
   expect(state().lesson!.grade).toMatchObject({ right: false });
-  expect(state().lesson!.grade!.wrong!.misconception).not.toBe('');
+  expect(state().lesson!.grade!.wrongAnswerFeedback!.misconception).not.toBe('');
 
-  await actions.showProof('right');
-  await until(() => expect(state().selection).toEqual({ kind: 'event', event: eventsAfterAnswer - 1 }));
-  expect(state().progress.answers).toMatchObject([{ question: `${LESSON_ID}/s3-is-asked-twice`, right: false }]);
+  await actions.showDecidingEvent('right');
+  await eventually(() => expect(state().selection).toEqual({ kind: 'event', event: eventsAfterAnswer - 1 }));
+  expect(state().progress.answers).toMatchObject([{ question: `${TEST_LESSON_ID}/s3-is-asked-twice`, right: false }]);
 });
 
 /** Plays the lesson to its end with correct answers. */
 async function completeLesson(testStore: TestStore): Promise<void> {
   for (;;) {
-    await advanceToPhase(testStore, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
+    await advanceToPhase(testStore, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doingTask');
     const { lesson } = testStore.state();
     const { question } = lesson!.lesson.steps[lesson!.position.step]!;
     switch (lesson!.position.phase) {
       case 'ended':
         return;
       case 'asking':
-        await testStore.actions.draftAnswer(rightAnswer(question!.prompt));
+        await testStore.actions.draftAnswer(correctAnswerTo(question!.prompt));
         await testStore.actions.submitAnswer();
         break;
       case 'observing':
-        await testStore.actions.submitObservation(rightObservation(question!));
+        await testStore.actions.submitObservation(correctObservationOption(question!));
         break;
-      case 'doing':
+      case 'doingTask':
         await testStore.actions.skipTask();
         break;
       default:
@@ -110,17 +109,17 @@ async function completeLesson(testStore: TestStore): Promise<void> {
 
 test('finishing a lesson records the answers, and resets the resume point to the first step', async () => {
   const store = new FakeStorage();
-  const testStore = await openTestLesson('', (environment) => (environment.store = store));
+  const testStore = await openTestLesson('', (environment) => (environment.localStorage = store));
   await completeLesson(testStore);
   const { progress } = testStore.state();
-  expect(progress.lessons[LESSON_ID]).toEqual({ step: LESSON.steps[0]!.id, done: true });
-  const questions = LESSON.steps.filter(({ question }) => question !== undefined);
+  expect(progress.lessons[TEST_LESSON_ID]).toEqual({ step: TEST_LESSON.steps[0]!.id, done: true });
+  const questions = TEST_LESSON.steps.filter(({ question }) => question !== undefined);
   expect(progress.answers.map(({ right }) => right)).toEqual(questions.map(() => true));
   const csvLines = (await testStore.actions.fetchResultsCsv()).split('\r\n');
   expect(csvLines[0]).toBe('when,question,given,right,misconception');
   // One line per answer, plus the header and the empty string after the last line break.
   expect(csvLines).toHaveLength(questions.length + 2);
-  expect(csvLines[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
+  expect(csvLines[1]).toContain(`${TEST_LESSON_ID}/${questions[0]!.id}`);
   await testStore.actions.eraseProgress();
   expect(testStore.state().progress).toEqual({ lessons: {}, answers: [] });
   expect([...store.items.keys()]).not.toContain('raftarium.progress');
@@ -128,21 +127,21 @@ test('finishing a lesson records the answers, and resets the resume point to the
 
 test('a lesson resumes where the user stopped, even after a reload', async () => {
   const store = new FakeStorage();
-  const firstVisit = await openTestLesson('candidates', (environment) => (environment.store = store));
+  const firstVisit = await openTestLesson('candidates', (environment) => (environment.localStorage = store));
   await firstVisit.environment.advance(1000);
   const { hash } = firstVisit.environment;
-  expect(hash).toBe(`lesson/${LESSON_ID}/candidates`);
-  firstVisit.environment.leave();
+  expect(hash).toBe(`lesson/${TEST_LESSON_ID}/candidates`);
+  firstVisit.environment.closePage();
 
-  const secondVisit = await openTestLesson('', (environment) => (environment.store = store));
-  expect(stepOf(secondVisit)).toBe('candidates');
+  const secondVisit = await openTestLesson('', (environment) => (environment.localStorage = store));
+  expect(currentStepId(secondVisit)).toBe('candidates');
   const reloadedVisit = await startTestStore((environment) => {
-    environment.store = store;
+    environment.localStorage = store;
     environment.hash = hash;
   });
   await advanceToPhase(reloadedVisit, 'reading');
-  expect(stepOf(reloadedVisit)).toBe('candidates');
-  expect(reloadedVisit.state().events).toBe(firstVisit.state().events);
+  expect(currentStepId(reloadedVisit)).toBe('candidates');
+  expect(reloadedVisit.state().eventCount).toBe(firstVisit.state().eventCount);
 });
 
 describe('user actions during a lesson', () => {
@@ -151,37 +150,37 @@ describe('user actions during a lesson', () => {
     const { actions, state } = testStore;
     const { run } = state();
     expect(await actions.command('crash', { server: 2 })).toBe('');
-    await until(() => expect(state().branches.length).toBe(2));
+    await eventually(() => expect(state().branches.length).toBe(2));
     await actions.continueLesson();
     await advanceToPhase(testStore, 'asking');
-    expect(stepOf(testStore)).toBe('s3-is-asked-twice');
+    expect(currentStepId(testStore)).toBe('s3-is-asked-twice');
     expect(state().run!.commands).toEqual(run!.commands);
   });
 
   test('undo reverts the user’s commands but not the lesson’s', async () => {
     const testStore = await openTestLesson('candidates');
     const { actions, state } = testStore;
-    const { events, branch } = state();
+    const { eventCount, branch } = state();
     actions.undo();
-    await until(() =>
+    await eventually(() =>
       expect(state().notices.at(-1)?.text).toContain('In a lesson, you can undo only your own actions'),
     );
-    expect(state()).toMatchObject({ events, branch });
+    expect(state()).toMatchObject({ eventCount, branch });
     await actions.command('crash', { server: 2 });
     actions.undo();
-    await until(() => expect(state()).toMatchObject({ events, branch }));
+    await eventually(() => expect(state()).toMatchObject({ eventCount, branch }));
     expect(state().lesson).not.toBeNull();
   });
 
   test('leaving the lesson keeps the run at its position and removes the hold', async () => {
     const testStore = await openTestLesson('s3-is-asked-twice');
     const { actions, state, environment } = testStore;
-    const { events, end } = state();
+    const { eventCount, recordedEnd } = state();
     await actions.leaveLesson();
-    await until(() => expect(state()).toMatchObject({ lesson: null, hold: null, events }));
-    await until(() => expect(state().end.events).toBeGreaterThan(end.events));
+    await eventually(() => expect(state()).toMatchObject({ lesson: null, playbackLimit: null, eventCount }));
+    await eventually(() => expect(state().recordedEnd.events).toBeGreaterThan(recordedEnd.events));
     await environment.advance(1000);
-    await until(() => expect(environment.hash).not.toContain('lesson'));
+    await eventually(() => expect(environment.hash).not.toContain('lesson'));
     expect(await actions.command('crash', { server: 1 })).toBe('');
   });
 
@@ -190,22 +189,22 @@ describe('user actions during a lesson', () => {
     const { actions, state, environment } = testStore;
     await environment.advance(1000);
     await actions.openScenario('figure-8', { playing: false });
-    await until(() => expect(environment.hash).toBe('figure-8'));
-    await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
-    environment.back();
+    await eventually(() => expect(environment.hash).toBe('figure-8'));
+    await eventually(() => expect(state()).toMatchObject({ lesson: null, playbackLimit: null }));
+    environment.goBack();
     await advanceToPhase(testStore, 'reading');
-    expect(stepOf(testStore)).toBe('candidates');
+    expect(currentStepId(testStore)).toBe('candidates');
   });
 });
 
 test('a lesson still holds the run at its question after a worker crash', async () => {
   const testStore = await openTestLesson('s3-is-asked-twice');
   const { state, environment } = testStore;
-  const { events, hold, end } = state();
+  const { eventCount, playbackLimit, recordedEnd } = state();
   environment.worker.crash();
-  await until(() => expect(environment.workers).toHaveLength(2));
-  await until(() => expect(state().notices.at(-1)?.text).toContain('was restarted'));
-  await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));
+  await eventually(() => expect(environment.workers).toHaveLength(2));
+  await eventually(() => expect(state().notices.at(-1)?.text).toContain('was restarted'));
+  await eventually(() => expect(state()).toMatchObject({ phase: 'ready', eventCount, playbackLimit, recordedEnd }));
   expect(currentLessonPosition(testStore).phase).toBe('asking');
 });
 
@@ -216,12 +215,14 @@ describe('links', () => {
     ['lesson/', 'is not a valid lesson link. Valid links look like #lesson/losing-a-leader'],
   ])('the invalid link %s shows an error', async (hash, expectedMessage) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));
-    await until(() => expect(state().notices.at(-1)?.text).toContain(expectedMessage));
+    await eventually(() => expect(state().notices.at(-1)?.text).toContain(expectedMessage));
     expect(state()).toMatchObject({ phase: 'ready', lesson: null });
   });
 
   test('an unknown step shows a notice, and the lesson starts at its first step', async () => {
-    const testStore = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
+    const testStore = await startTestStore(
+      (environment) => (environment.hash = `lesson/${TEST_LESSON_ID}/candidatess`),
+    );
     await advanceToPhase(testStore, 'reading');
     expect(currentLessonPosition(testStore).step).toBe(0);
     expect(testStore.state().notices.at(-1)?.text).toBe(
@@ -231,12 +232,12 @@ describe('links', () => {
 
   test.each(['lessons', 'experiment'])('#%s opens a page that covers the run', async (page) => {
     const { state, environment, actions } = await startTestStore((environment) => (environment.hash = page));
-    await until(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
+    await eventually(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
     await environment.advance(1000);
     expect(environment.hash).toBe(page);
     actions.setPage('run');
     await environment.advance(1000);
-    await until(() => expect(environment.hash).not.toBe(page));
+    await eventually(() => expect(environment.hash).not.toBe(page));
   });
 });
 
@@ -245,11 +246,11 @@ test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answer
   async (text) => {
     const store = new FakeStorage();
     store.setItem('raftarium.progress', text);
-    const { actions, state } = await startTestStore((environment) => (environment.store = store));
+    const { actions, state } = await startTestStore((environment) => (environment.localStorage = store));
     await actions.fetchSyllabus();
     expect(state().progress).toEqual({ lessons: {}, answers: [] });
     expect(store.items.get('raftarium.progress.unreadable')).toBe(text);
-    expect(state().notices.at(-1)?.tone).toBe('problem');
+    expect(state().notices.at(-1)?.severity).toBe('problem');
   },
 );
 
@@ -267,11 +268,11 @@ test('a scenario whose text has comments, curly quotes and trailing commas can b
 test('leaving a scenario’s lesson restores the other branches and keeps the current position', async () => {
   const testStore = await startTestStore();
   const { actions, state } = testStore;
-  const { events } = state();
+  const { eventCount } = state();
   actions.step();
-  await until(() => expect(state().events).toBeGreaterThan(events));
+  await eventually(() => expect(state().eventCount).toBeGreaterThan(eventCount));
   actions.stepBack();
-  await until(() => expect(state().events).toBe(events));
+  await eventually(() => expect(state().eventCount).toBe(eventCount));
   await actions.command('crash', { server: 1 });
   await actions.addStoryStep('note');
   actions.updateStoryStep(0, { note: 'S1 is down.' });
@@ -279,9 +280,9 @@ test('leaving a scenario’s lesson restores the other branches and keeps the cu
   await actions.openScenarioAsLesson();
   await advanceToPhase(testStore, 'reading');
   expect(state().branches).toHaveLength(1);
-  const eventsInLesson = state().events;
+  const eventsInLesson = state().eventCount;
   actions.leaveLesson();
-  await until(() => expect(state()).toMatchObject({ lesson: null, branch, scenario, events: eventsInLesson }));
+  await eventually(() => expect(state()).toMatchObject({ lesson: null, branch, scenario, eventCount: eventsInLesson }));
   expect(state().branches.map(({ id }) => id)).toEqual(branches.map(({ id }) => id));
 });
 
@@ -292,28 +293,31 @@ test('a scenario becomes a lesson of its notes and questions, and no progress is
   const { scenario } = state();
   const { story } = scenario!;
   actions.seekMoment(story[1]!.moment);
-  await until(() => expect(state().events).toBe(story[1]!.moment.events));
+  await eventually(() => expect(state().eventCount).toBe(story[1]!.moment.events));
   await actions.openScenarioAsLesson();
   await advanceToPhase(testStore, 'reading', 'asking');
-  expect(state().lesson).toMatchObject({ fromScenario: true, lesson: { title: state().scenario!.title } });
+  expect(state().lesson).toMatchObject({ isFromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
   expect(currentLessonPosition(testStore).step, 'starts at the current step').toBe(1);
   expect(state().lesson!.previousStepTime, 'has the time of the previous step').toBe(story[0]!.moment.now);
   const questionIndex = story.findIndex(({ question }) => question !== null);
   await actions.goToLessonStep(questionIndex);
   await advanceToPhase(testStore, 'asking');
-  expect(state()).toMatchObject({ events: story[questionIndex]!.moment.events, hold: story[questionIndex]!.moment });
+  expect(state()).toMatchObject({
+    eventCount: story[questionIndex]!.moment.events,
+    playbackLimit: story[questionIndex]!.moment,
+  });
   await actions.setHandCount(0, 7);
   await actions.setHandCount(1, 3.4);
   await actions.setHandCount(99, 1);
   expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
   await actions.revealAnswer();
   await advanceToPhase(testStore, 'explaining');
-  expect(state().lesson).toMatchObject({ grade: null, position: { answer: { kind: 'hands' } } });
-  expect(state().events).toBe(story[questionIndex + 1]!.moment.events);
+  expect(state().lesson).toMatchObject({ grade: null, position: { answer: { kind: 'classPoll' } } });
+  expect(state().eventCount).toBe(story[questionIndex + 1]!.moment.events);
   expect(state().progress).toEqual({ lessons: {}, answers: [] });
   // Stepping back by mistake must not lose the hand counts.
-  await actions.backInLesson();
+  await actions.goToPreviousLessonStep();
   await advanceToPhase(testStore, 'reading', 'asking');
   await actions.goToLessonStep(questionIndex);
   await advanceToPhase(testStore, 'asking');

@@ -8,7 +8,7 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
   const lesson = content.findLesson(id);
   if (lesson !== undefined) return { lesson };
   const ids = content.LESSONS.map(({ id }) => id);
-  return { problem: lessonText.noLesson(id, closestMatch(id, ids)) };
+  return { problem: lessonText.unknownLesson(id, closestMatch(id, ids)) };
 }
 
 /**
@@ -17,19 +17,18 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
  */
 export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   const lastPositioningStep = steps.findLastIndex(
-    // A step sets the position if it names a marker (`at`) or a run.
-    (step, i) => i <= stepIndex && (step.at !== undefined || step.run !== undefined),
+    (step, i) => i <= stepIndex && (step.startMarker !== undefined || step.run !== undefined),
   );
   const restartStep = Math.max(lastPositioningStep, 0);
   return steps.slice(restartStep, stepIndex).some(({ task }) => task !== undefined) ? restartStep : stepIndex;
 }
 
 /** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */
-export function findStep({ steps }: Lesson, id: string): { readonly at: number; readonly problem: string } {
+export function findStep({ steps }: Lesson, id: string): { readonly stepIndex: number; readonly problem: string } {
   const ids = steps.map((step) => step.id);
   const stepIndex = ids.indexOf(id);
   return {
-    at: Math.max(stepIndex, 0),
-    problem: stepIndex < 0 && id !== '' ? lessonText.noStep(id, closestMatch(id, ids)) : '',
+    stepIndex: Math.max(stepIndex, 0),
+    problem: stepIndex < 0 && id !== '' ? lessonText.unknownStep(id, closestMatch(id, ids)) : '',
   };
 }

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { PLAYLISTS } from '../../../content/lessons/index.ts';
+import { LESSON_PLANS } from '../../../content/lessons/index.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 
 // Tests that a lesson plan stays active on this device until it ends or an unrelated lesson is opened.
 
-const [plan] = PLAYLISTS;
-const [firstLesson, secondLesson] = plan!.lessons;
-const lastLesson = plan!.lessons.at(-1)!;
+const [plan] = LESSON_PLANS;
+const [firstLesson, secondLesson] = plan!.lessonIds;
+const lastLesson = plan!.lessonIds.at(-1)!;
 
 test('a plan stays active across its lessons and a reload, and ends when an unrelated lesson is opened', async () => {
   const store = new FakeStorage();
-  const { actions, state } = await startTestStore((environment) => void (environment.store = store));
+  const { actions, state } = await startTestStore((environment) => void (environment.localStorage = store));
   // The empty string means that no particular step is requested.
   await actions.openLesson(firstLesson!, '', plan!.id);
   await actions.openLesson(secondLesson!);
   expect(state().progress.plan).toBe(plan!.id);
 
-  const secondVisit = await startTestStore((environment) => void (environment.store = store));
+  const secondVisit = await startTestStore((environment) => void (environment.localStorage = store));
   await secondVisit.actions.fetchSyllabus();
   expect(secondVisit.state().progress.plan).toBe(plan!.id);
   await secondVisit.actions.openLesson('an-ordered-log');

@@ -7,7 +7,7 @@ import { createProgressTracker } from './progress.ts';
 
 function openTab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
-  environment.store = store;
+  environment.localStorage = store;
   const appStore = createAppStore(environment);
   appStore.start();
   return {
@@ -61,8 +61,8 @@ test('progress stays in memory while storage fails, and is saved once storage wo
   progress.recordAnswer(answer('a'));
   progress.recordAnswer(answer('b'));
   expect(getProgress().answers).toHaveLength(2);
-  environment.store = new FakeStorage();
-  openTab(environment.store as FakeStorage).progress.recordAnswer(answer('c'));
+  environment.localStorage = new FakeStorage();
+  openTab(environment.localStorage as FakeStorage).progress.recordAnswer(answer('c'));
   progress.recordAnswer(answer('d'));
   expect(getProgress().answers.map(({ question }) => question)).toEqual(['c', 'a', 'b', 'd']);
 });

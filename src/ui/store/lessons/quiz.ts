@@ -15,11 +15,11 @@ import { lessonText } from './text.ts';
 export interface QuizActions {
   /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
   fetchDueQuizItems(): Promise<readonly DueQuizItem[]>;
-  /** Opens the quiz at this item. `form` is the zero-based index of the item's variant. */
-  openQuizItem(item: string, form: number): void;
+  /** Opens the quiz at this item. `variantIndex` is zero-based. */
+  openQuizItem(item: string, variantIndex: number): void;
   answerQuiz(dueItem: DueQuizItem, option: number): void;
   /** Opens the run that proves the item's answer, at the decisive moment. */
-  openQuizProof(item: string): Promise<void>;
+  openQuizExampleRun(item: string): Promise<void>;
 }
 
 interface Dependencies {
@@ -39,33 +39,33 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
       return dueQuizItems(QUIZ, LESSONS, { done: completedLessons, answers });
     },
-    openQuizItem(item, form) {
+    openQuizItem(item, variantIndex) {
       pages.setPage('quiz');
-      store.setState({ quizPreset: { item, form } });
+      store.setState({ quizPreset: { item, variantIndex } });
     },
-    answerQuiz({ item, variantIndex: form, variant }, option) {
+    answerQuiz({ item, variantIndex, variant }, option) {
       const chosenOption = variant.answers[option];
       if (chosenOption === undefined) return;
-      const { right: isCorrect, wrong: feedback } = gradeOption(chosenOption);
+      const { right: isCorrect, wrongAnswerFeedback: feedback } = gradeOption(chosenOption);
       const answerText = optionText(chosenOption);
       const misconception = feedback?.misconception ?? '';
       progress.recordAnswer({
-        question: quizVariantKey(item.id, form),
+        question: quizVariantKey(item.id, variantIndex),
         right: isCorrect,
         given: answerText,
         misconception,
       });
     },
-    async openQuizProof(id) {
+    async openQuizExampleRun(id) {
       const { QUIZ } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
-      if (item === undefined) return notices.show('problem', lessonText.noItem(id));
+      if (item === undefined) return notices.show('problem', lessonText.unknownQuizItem(id));
       const { run, at } = item.proof;
       const lessonRun = await loadLessonRun(run, scenarios);
       const moment = lessonRun?.momentOf(at);
-      if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.noProof);
+      if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.exampleRunUnavailable);
       // Open a library scenario with its notes, which give more context.
-      const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.stored;
+      const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.storedRun;
       const runAtProof = { ...storedRun, at: moment.now, events: moment.events };
       const problem = await runs.switchTo(runAtProof, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));

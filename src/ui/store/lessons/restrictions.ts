@@ -13,24 +13,24 @@ type State = ViewState & RunState & LessonState;
 /** Commands are rejected in these phases, so that the user predicts the outcome instead of trying it out. */
 const PREDICTION_PHASES: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
 
-export function whyNoCommand({ lesson, presenting }: State): string {
+export function whyCommandsBlocked({ lesson, presenting }: State): string {
   if (lesson === null || !PREDICTION_PHASES.includes(lesson.position.phase)) return '';
   // A presentation has no Submit button. The presenter reveals the answer instead.
   return presenting ? lessonText.revealFirst : lessonText.predictFirst;
 }
 
 /** The user can't undo the lesson's own commands. */
-const whyNoUndo = ({ lesson, scenario, run }: State): string =>
+const whyUndoBlocked = ({ lesson, scenario, run }: State): string =>
   lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0 ? lessonText.nothingToUndo : '';
 
-/** Explains why playback can't continue past the moment at which the lesson holds the run. */
-const whyHeld = ({ lesson }: State): string =>
+/** Explains why playback can't continue past the lesson's playback limit. */
+const whyPlaybackLimited = ({ lesson }: State): string =>
   /asking|observing/.test(lesson?.position.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
 
 export const createLessonPolicy = (getState: () => State): LessonPolicy => ({
   isLessonOpen: () => getState().lesson !== null,
-  whyNoCommand: () => whyNoCommand(getState()),
-  whyNoUndo: () => whyNoUndo(getState()),
-  whyHeld: () => whyHeld(getState()),
+  whyCommandsBlocked: () => whyCommandsBlocked(getState()),
+  whyUndoBlocked: () => whyUndoBlocked(getState()),
+  whyPlaybackLimited: () => whyPlaybackLimited(getState()),
   getPresentedScenario: () => getState().lesson?.sourceScenario,
 });

@@ -10,7 +10,7 @@ import { createRunControl } from './run-control.ts';
 
 // Tests that a lesson can play the run up to a moment and hold it there, whatever the user presses.
 
-const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
+const VIEW = { logEnd: 0, logColumns: 40, messageFilterServer: 0, inspectedServer: 0, maxMessages: 100 };
 
 /** Records a short run (two seconds, or three timeouts with the manual clock) and seeks back to its start. */
 async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
@@ -19,30 +19,30 @@ async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
   await testStore.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
   const { request } = testStore.session;
   const { state, environment } = testStore;
-  // `stopOnKey` would stop early at the first important message.
-  if (clock === 'auto') await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
+  if (clock === 'auto')
+    await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: VIEW });
   else
     for (const server of [1, 2, 3])
       await request({ type: 'runCommand', name: 'timeout', args: { server }, view: VIEW });
-  const { end } = state();
+  const { recordedEnd } = state();
   const momentAfter = async (event: number): Promise<Moment> => {
     await request({ type: 'seek', to: { kind: 'after', event }, view: VIEW });
-    const { events, clock: now } = state();
-    return { events, now };
+    const { eventCount, clock: now } = state();
+    return { events: eventCount, now };
   };
-  const midpoint = await momentAfter(Math.floor(end.events / 2));
-  const nearEnd = await momentAfter(end.events - 2);
+  const midpoint = await momentAfter(Math.floor(recordedEnd.events / 2));
+  const nearEnd = await momentAfter(recordedEnd.events - 2);
   await request({ type: 'seek', to: { kind: 'start' }, view: VIEW });
   return {
     ...testStore,
     request,
-    half: midpoint,
-    later: nearEnd,
-    end,
+    midpoint,
+    nearEnd,
+    recordedEnd,
     control: createRunControl(testStore),
-    position: (): Moment => ({ events: state().events, now: state().clock }),
+    position: (): Moment => ({ events: state().eventCount, now: state().clock }),
     /** Plays until the run pauses, and returns the real time that took, in milliseconds. */
-    untilPaused: async (): Promise<number> => {
+    playUntilPaused: async (): Promise<number> => {
       const startTime = environment.now;
       while (state().playing && environment.now - startTime < 60_000) await environment.nextFrame();
       return environment.now - startTime;
@@ -58,64 +58,63 @@ describe.each(['auto', 'manual'] as const)('with the %s clock', (clock) => {
   test.each([false, true])(
     'the run plays to a moment and pauses exactly there; reduced motion: %s',
     async (reducedMotion) => {
-      const {
-        control,
-        store,
-        half: midpoint,
-        later: nearEnd,
-        state,
-        position,
-        untilPaused,
-      } = await startWithRecordedRun(clock);
+      const { control, store, midpoint, nearEnd, state, position, playUntilPaused } = await startWithRecordedRun(clock);
       store.setState({ reducedMotion });
       const arrival = control.playTo(midpoint, 'play');
       expect(state().playing).toBe(true);
-      await untilPaused();
+      await playUntilPaused();
       expect(position()).toEqual(midpoint);
       expect(await resultOf(arrival)).toBe(true);
       const secondArrival = control.playTo(nearEnd, 'play');
-      await untilPaused();
+      await playUntilPaused();
       expect([position(), await resultOf(secondArrival)]).toEqual([nearEnd, true]);
     },
   );
 
   test('a held run plays up to the hold, and shows a notice on any attempt to go further', async () => {
-    const { control, half: midpoint, state, position, actions, untilPaused, end } = await startWithRecordedRun(clock);
-    expect(await control.hold(midpoint)).toBe(true);
-    expect(state()).toMatchObject({ hold: midpoint, end: midpoint });
+    const { control, midpoint, state, position, actions, playUntilPaused, recordedEnd } =
+      await startWithRecordedRun(clock);
+    expect(await control.setPlaybackLimit(midpoint)).toBe(true);
+    expect(state()).toMatchObject({ playbackLimit: midpoint, recordedEnd: midpoint });
     actions.play();
-    await untilPaused();
+    await playUntilPaused();
     expect(position()).toEqual(midpoint);
     const noticeTexts = () => state().notices.map(({ text }) => text);
-    for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKeyEvent, actions.nextMessage]) {
+    for (const press of [
+      actions.play,
+      actions.step,
+      actions.goToEnd,
+      actions.nextKeyEvent,
+      actions.goToNextMessageArrival,
+    ]) {
       press();
       await flushPromises();
       await flushPromises();
       expect([position(), state().playing, noticeTexts()]).toEqual([midpoint, false, [storeText.waitsForLesson]]);
     }
-    actions.nudge(10_000);
-    actions.seek(end.now);
+    actions.seekBy(10_000);
+    actions.seek(recordedEnd.now);
     await flushPromises();
     expect([position(), noticeTexts()]).toEqual([midpoint, [storeText.waitsForLesson]]);
-    await control.hold(null);
-    expect(state()).toMatchObject({ hold: null, end });
+    await control.setPlaybackLimit(null);
+    expect(state()).toMatchObject({ playbackLimit: null, recordedEnd });
   });
 
   test('slow playback takes longer than normal playback', async () => {
-    const { control, half: midpoint, later: nearEnd, untilPaused } = await startWithRecordedRun(clock);
+    const { control, midpoint, nearEnd, playUntilPaused } = await startWithRecordedRun(clock);
     const durations: number[] = [];
-    for (const mode of ['play', 'slow'] as const) {
+    for (const mode of ['play', 'slowReplay'] as const) {
       await control.jumpTo(midpoint);
       void control.playTo(nearEnd, mode);
-      durations.push(await untilPaused());
+      durations.push(await playUntilPaused());
     }
     expect(durations[1]! / durations[0]!).toBeGreaterThan(1.5);
   });
 });
 
 test('while a question is open, the notice asks for an answer', async () => {
-  const { control, store, half: midpoint, actions, state } = await startWithRecordedRun();
-  await control.hold(midpoint);
+  const { control, store, midpoint, actions, state } = await startWithRecordedRun();
+  await control.setPlaybackLimit(midpoint);
   await control.jumpTo(midpoint);
   store.setState({ lesson: { position: { phase: 'asking' } } as never });
   actions.play();
@@ -123,22 +122,14 @@ test('while a question is open, the notice asks for an answer', async () => {
 });
 
 test('playback stops at the target even after a pause, and seeking to the target also counts as arriving', async () => {
-  const {
-    control,
-    half: midpoint,
-    later: nearEnd,
-    player,
-    position,
-    environment,
-    actions,
-    untilPaused,
-  } = await startWithRecordedRun();
+  const { control, midpoint, nearEnd, player, position, environment, actions, playUntilPaused } =
+    await startWithRecordedRun();
   const arrival = control.playTo(midpoint, 'play');
   await environment.advance(50);
   player.pause();
   expect(await resultOf(arrival)).toBe('pending');
   actions.play();
-  await untilPaused();
+  await playUntilPaused();
   expect([position(), await resultOf(arrival)]).toEqual([midpoint, true]);
   const secondArrival = control.playTo(nearEnd, 'play');
   actions.seekMoment(nearEnd);
@@ -151,15 +142,7 @@ test('playback stops at the target even after a pause, and seeking to the target
 });
 
 test('playback to a target is canceled by a new target or a new branch', async () => {
-  const {
-    control,
-    half: midpoint,
-    later: nearEnd,
-    request,
-    position,
-    environment,
-    actions,
-  } = await startWithRecordedRun();
+  const { control, midpoint, nearEnd, request, position, environment, actions } = await startWithRecordedRun();
   const firstArrival = control.playTo(nearEnd, 'play');
   const supersedingArrival = control.playTo(midpoint, 'play');
   expect([await resultOf(firstArrival), await resultOf(supersedingArrival)]).toEqual([false, 'pending']);
@@ -174,16 +157,16 @@ test('playback to a target is canceled by a new target or a new branch', async (
 test('watching a condition resolves with true when it is met, and with false when it is canceled', async () => {
   const { control, request, state } = await startWithRecordedRun();
   const crash = { type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW } as const;
-  const crashWatch = control.watch({ name: 'serverCrashes', args: { server: 2 } });
+  const crashWatch = control.waitForCondition({ name: 'serverCrashes', args: { server: 2 } });
   // Replies arrive in order, so the worker is watching the condition once this request resolves.
   await request({ type: 'getStateHash' });
   expect(await resultOf(crashWatch)).toBe('pending');
   await vi.waitFor(async () => {
     await request(crash);
-    expect(state().conditionMet).toBe(true);
+    expect(state().isConditionMet).toBe(true);
   });
   await vi.waitFor(async () => expect(await resultOf(crashWatch)).toBe(true));
-  const canceledWatch = control.watch({ name: 'serverRestarts', args: { server: 0 } });
-  expect(await control.watch(null)).toBe(false);
+  const canceledWatch = control.waitForCondition({ name: 'serverRestarts', args: { server: 0 } });
+  expect(await control.waitForCondition(null)).toBe(false);
   expect(await resultOf(canceledWatch)).toBe(false);
 });

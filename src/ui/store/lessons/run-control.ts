@@ -10,22 +10,22 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 
 export interface RunControl {
-  /** Hides everything after this moment, or removes the hold if null. Resolves with false if the request fails. */
-  hold(moment: Moment | null): Promise<boolean>;
+  /** Hides everything after this moment, or removes the limit if null. Resolves with false if the request fails. */
+  setPlaybackLimit(moment: Moment | null): Promise<boolean>;
   /**
-   * Plays to a moment and pauses there. `closely` also lingers on the last event, and `slow` does that at about half
-   * speed. The user can pause, resume or step on the way. Resolves with true on arrival, and with false if the branch
-   * changes or a later call cancels this one.
+   * Plays to a moment and pauses there. `playAndLinger` also lingers on the last event, and `slowReplay` does that at
+   * about half speed. The user can pause, resume or step on the way. Resolves with true on arrival, and with false if
+   * the branch changes or a later call cancels this one.
    */
-  playTo(moment: Moment, mode: 'play' | 'closely' | 'slow'): Promise<boolean>;
+  playTo(moment: Moment, mode: 'play' | 'playAndLinger' | 'slowReplay'): Promise<boolean>;
   jumpTo(moment: Moment): Promise<boolean>;
   /** Resolves with true when the condition is next met, and with false if it is null or a later call replaces it. */
-  watch(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
+  waitForCondition(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
 }
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly player: Pick<Player, 'move' | 'play' | 'endGuidance'>;
+  readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
 }
 
 export function createRunControl({ store, player }: Dependencies): RunControl {
@@ -35,12 +35,12 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
   let lastWatchId = 0;
 
   /**
-   * Resolves with true once `isMet`, and with false once `isLost` or on cancellation. `setCancel` receives the cancel
-   * function.
+   * Resolves with true once `isMet`, and with false once `isAborted` or on cancellation. `setCancel` receives the
+   * cancel function.
    */
   function waitFor(
     isMet: (state: RunState) => boolean,
-    isLost: (state: RunState) => boolean,
+    isAborted: (state: RunState) => boolean,
     setCancel: (cancel: () => void) => void,
   ) {
     return new Promise<boolean>((resolve) => {
@@ -49,7 +49,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
         resolve(wasMet);
       };
       const check = (state: RunState) => {
-        if (isLost(state)) settle(false);
+        if (isAborted(state)) settle(false);
         else if (isMet(state)) settle(true);
       };
       const unsubscribe = subscribe(check);
@@ -59,37 +59,37 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
   }
 
   return {
-    async hold(moment) {
+    async setPlaybackLimit(moment) {
       cancelPlay();
-      return (await player.move({ type: 'setHold', at: moment }))?.ok === true;
+      return (await player.pauseAndRequest({ type: 'setHold', at: moment }))?.ok === true;
     },
     async playTo(moment, mode) {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
       // The epoch changes whenever another run or branch is shown.
-      const { epoch } = getState();
-      const guidance = { stop: moment, slow: mode === 'slow', decidesQuestion: mode !== 'play' };
+      const { historyVersion } = getState();
+      const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', decidesQuestion: mode !== 'play' };
       player.play(guidance);
       const arrived = await waitFor(
         // Wait for the pause too, so that the decisive event is seen before the lesson explains it.
         (state) => hasArrived(state, moment) && !state.playing,
-        (state) => state.epoch !== epoch,
+        (state) => state.historyVersion !== historyVersion,
         (cancel) => (cancelPlay = cancel),
       );
-      player.endGuidance(guidance);
+      player.endGuidedPlayback(guidance);
       return arrived;
     },
     async jumpTo(moment) {
       cancelPlay();
-      return (await player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.ok === true;
+      return (await player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } }))?.ok === true;
     },
-    async watch(condition) {
+    async waitForCondition(condition) {
       cancelWatch();
       const watchId = ++lastWatchId;
-      const reply = await player.move({ type: 'watchCondition', condition });
+      const reply = await player.pauseAndRequest({ type: 'watchCondition', condition });
       if (!reply?.ok || condition === null || watchId !== lastWatchId) return false;
       return waitFor(
-        ({ conditionMet }) => conditionMet,
+        ({ isConditionMet }) => isConditionMet,
         () => false,
         (cancel) => (cancelWatch = cancel),
       );
@@ -98,4 +98,4 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
 }
 
 /** A position past the moment also counts, because the user may have stepped beyond it. */
-const hasArrived = ({ events, clock }: RunState, moment: Moment): boolean => hasReached(moment, events, clock);
+const hasArrived = ({ eventCount, clock }: RunState, moment: Moment): boolean => hasReached(moment, eventCount, clock);

@@ -18,16 +18,16 @@ export const initialLessonState: LessonState = {
 export interface OpenLesson {
   readonly lesson: Lesson;
   /** Whether the lesson was built from a scenario's notes and questions. No progress is saved for such a lesson. */
-  readonly fromScenario: boolean;
+  readonly isFromScenario: boolean;
   /** The scenario that the lesson was built from, if any. It is restored when the lesson closes. */
   readonly sourceScenario?: OpenScenario;
   /** For a shared question, the URL hash that opened it. */
-  readonly link?: string;
+  readonly sharedLinkHash?: string;
   /** For a lesson that was built from a scenario, the simulated time of the previous step. */
   readonly previousStepTime?: Micros;
   readonly position: LessonPosition;
   /** The answer that the user has chosen but not submitted yet. */
-  readonly draft: LessonAnswer | null;
+  readonly answerDraft: LessonAnswer | null;
   /** The grade of the submitted answer; null before submission and for a show of hands. */
   readonly grade: AnswerGrade | null;
   /** The number of raised hands for each option of the question. */

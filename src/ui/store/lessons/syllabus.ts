@@ -1,5 +1,5 @@
 /** The list of lessons, which is loaded on first use, and the user's results in them. */
-import type { SyllabusPart, Playlist, Lesson } from '../../../content/lessons/types.ts';
+import type { SyllabusTopic, LessonPlan, Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { SliceStore } from '../slice.ts';
@@ -8,10 +8,10 @@ import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
 export interface Syllabus {
-  readonly parts: readonly SyllabusPart[];
+  readonly topics: readonly SyllabusTopic[];
   /** In teaching order. */
   readonly lessons: readonly Lesson[];
-  readonly playlists: readonly Playlist[];
+  readonly plans: readonly LessonPlan[];
   readonly quiz: readonly QuizItem[];
 }
 
@@ -31,8 +31,8 @@ interface Dependencies {
 export function createSyllabus({ store, notices, progress }: Dependencies): SyllabusActions {
   return {
     async fetchSyllabus() {
-      const { SYLLABUS_PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../../content/index.ts');
-      return { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+      const { SYLLABUS_TOPICS, LESSONS, LESSON_PLANS, QUIZ } = await import('../../../content/index.ts');
+      return { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS, quiz: QUIZ };
     },
     fetchResultsCsv: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
     eraseProgress() {

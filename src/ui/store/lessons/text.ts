@@ -1,8 +1,8 @@
 /** Notices and errors about lessons and quiz questions. */
 export const lessonText = {
-  noLesson: (id: string, suggestion: string | undefined) =>
+  unknownLesson: (id: string, suggestion: string | undefined) =>
     `There is no lesson named “${id}”. ${suggestion === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${suggestion}”?`}`,
-  noStep: (id: string, suggestion: string | undefined) =>
+  unknownStep: (id: string, suggestion: string | undefined) =>
     `This lesson has no step named “${id}”, so it will start from the beginning.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
   simulationStopped:
     'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
@@ -11,8 +11,9 @@ export const lessonText = {
     missingPart === ''
       ? 'This run has no notes or questions to present.'
       : `Your question is incomplete. ${missingPart}`,
-  noProof: 'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
-  noItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
+  exampleRunUnavailable:
+    'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
+  unknownQuizItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
   predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',
   revealFirst: 'Press Enter to reveal the answer first, and then the simulation will continue.',
   nothingToUndo: 'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',

@@ -18,20 +18,20 @@ describe('saving and restoring', () => {
 
   test('a run is offered after a reload and continues where it was', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await firstVisit.environment.advance(4000);
     await firstVisit.actions.command('crash', { server: 2 });
     await firstVisit.environment.advance(1000);
-    firstVisit.environment.leave();
+    firstVisit.environment.closePage();
     const { clock } = firstVisit.state();
 
     const { state, actions, environment } = await startTestStore(
-      (fakeEnvironment) => (fakeEnvironment.store = storage),
+      (fakeEnvironment) => (fakeEnvironment.localStorage = storage),
     );
-    expect(state().previousRun).toEqual({ at: clock, commands: 1 });
+    expect(state().previousRun).toEqual({ at: clock, commandCount: 1 });
     // Only watching the default run must not overwrite the saved run.
     await environment.advance(5000);
-    environment.leave();
+    environment.closePage();
     actions.continuePreviousRun();
     await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock, previousRun: null });
@@ -49,7 +49,7 @@ describe('saving and restoring', () => {
     ];
     const run = { ...defaultRun(1, 3), clock: 'manual', initial: initialServers };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 0 }));
-    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     actions.continuePreviousRun();
     await flushPromises();
     expect(
@@ -62,12 +62,12 @@ describe('saving and restoring', () => {
     await flushPromises();
     expect(state().playing).toBe(false);
     // The notice appears next to the playback controls.
-    expect(state().notices).toMatchObject([{ tone: 'info', place: 'transport' }]);
+    expect(state().notices).toMatchObject([{ severity: 'info', topic: 'transport' }]);
     expect(state().notices[0]!.text).toContain('manual');
 
     expect(await actions.command('timeout', { server: 1 })).toBe('');
-    expect(state()).toMatchObject({ clock: 1000, messages: [{ fate: 'held' }, { fate: 'held' }] });
-    expect(await actions.command('deliver', { message: state().messages[0]!.id })).toBe('');
+    expect(state()).toMatchObject({ clock: 1000, messagesInFlight: [{ fate: 'held' }, { fate: 'held' }] });
+    expect(await actions.command('deliver', { message: state().messagesInFlight[0]!.id })).toBe('');
     expect(state().run!.commands.map(({ at, name }) => [at, name])).toEqual([
       [1000, 'timeout'],
       [2000, 'deliver'],
@@ -87,7 +87,7 @@ describe('saving and restoring', () => {
     const oldStep = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [oldStep], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
-    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     actions.continuePreviousRun();
     await flushPromises();
     const { step: index, ...rest } = oldStep;
@@ -96,13 +96,13 @@ describe('saving and restoring', () => {
 
   test('a run that the user declined to continue is not offered again', async () => {
     const storage = new FakeStorage();
-    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const firstVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await firstVisit.actions.command('crash', { server: 2 });
     await firstVisit.environment.advance(3000);
-    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     secondVisit.actions.discardPreviousRun();
     await secondVisit.environment.advance(3000);
-    const thirdVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const thirdVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     expect(thirdVisit.state().previousRun).toBe(null);
   });
 
@@ -111,7 +111,7 @@ describe('saving and restoring', () => {
     async (text) => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
-      const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+      const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
       expect(state()).toMatchObject({ phase: 'ready', previousRun: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
       expect([...storage.items.values()]).toContain(text);
@@ -119,7 +119,9 @@ describe('saving and restoring', () => {
   );
 
   test('the app works without storage, and reports that once', async () => {
-    const { state, environment, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = null));
+    const { state, environment, actions } = await startTestStore(
+      (fakeEnvironment) => (fakeEnvironment.localStorage = null),
+    );
     actions.setTheme('dark');
     await actions.command('crash', { server: 1 });
     await environment.advance(5000);
@@ -129,13 +131,18 @@ describe('saving and restoring', () => {
 
   test('preferences survive a reload', async () => {
     const storage = new FakeStorage();
-    const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     actions.setTheme('dark');
-    actions.setVerbosity('off');
-    actions.setSingleKeys(false);
+    actions.setAnnouncementLevel('off');
+    actions.setCharacterShortcutsEnabled(false);
     actions.setReducedMotion(true);
-    const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
-    expect(state()).toMatchObject({ theme: 'dark', verbosity: 'off', singleKeys: false, reducedMotion: true });
+    const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
+    expect(state()).toMatchObject({
+      theme: 'dark',
+      announcementLevel: 'off',
+      characterShortcutsEnabled: false,
+      reducedMotion: true,
+    });
   });
 });
 
@@ -157,12 +164,12 @@ describe('a crashed worker', () => {
     environment.worker.crash();
     await flushPromises();
     await environment.advance(500);
-    expect(state()).toMatchObject({ phase: 'stopped', playing: false, tooSlow: false });
+    expect(state()).toMatchObject({ phase: 'stopped', playing: false, isTooSlow: false });
     expect(await actions.command('crash', { server: 1 })).toMatch(/\.$/);
     actions.play();
     expect(state().playing).toBe(false);
 
-    actions.setLogEnd(3);
+    actions.setLastVisibleLogIndex(3);
     await flushPromises();
     actions.restartWorker();
     await flushPromises();
@@ -192,31 +199,31 @@ describe('the event list', () => {
     actions.setSpeed(1);
     const initialRowCount = state().eventList.rows.length;
     await environment.advance(3000);
-    const { rows, waiting: waitingCount, matching: matchCount } = state().eventList;
+    const { rows, pendingRowCount: waitingCount, matchCount } = state().eventList;
     expect(rows.length - initialRowCount).toBeLessThanOrEqual(13);
     expect(waitingCount).toBeGreaterThan(0);
     expect(matchCount).toBeGreaterThan(rows.length);
     actions.pause();
     await environment.nextFrame();
-    expect(state().eventList.waiting).toBe(0);
+    expect(state().eventList.pendingRowCount).toBe(0);
     const ids = state().eventList.rows.map(({ id }) => id);
     expect(ids).toEqual([...ids].sort((a, b) => b - a));
   });
 
   test('does not change while frozen, until the user asks for the waiting rows', async () => {
-    const { state, actions, environment, until } = await startTestStore();
+    const { state, actions, environment, advanceUntil } = await startTestStore();
     actions.setPanelTab('events');
-    await until(({ eventList }) => eventList.rows.length > 2);
+    await advanceUntil(({ eventList }) => eventList.rows.length > 2);
     actions.freezeEventList(true);
     const { rows } = state().eventList;
-    await until(({ eventList }) => eventList.waiting > 2);
+    await advanceUntil(({ eventList }) => eventList.pendingRowCount > 2);
     expect(state().eventList.rows).toBe(rows);
     actions.pause();
     await environment.nextFrame();
     expect(state().eventList.rows).toBe(rows);
-    actions.showWaitingEvents();
+    actions.showPendingEvents();
     await flushPromises();
-    expect(state().eventList.waiting).toBe(0);
+    expect(state().eventList.pendingRowCount).toBe(0);
     expect(state().eventList.rows.length).toBeGreaterThan(rows.length);
   });
 
@@ -252,7 +259,7 @@ describe('screen reader announcements', () => {
 
   test('can be turned off, but a requested state summary is still announced, even twice in a row', async () => {
     const { state, actions, environment } = await startTestStore();
-    actions.setVerbosity('off');
+    actions.setAnnouncementLevel('off');
     await environment.advance(5000);
     expect(state().announcements.polite).toBe('');
     actions.pause();
@@ -271,7 +278,7 @@ describe('screen reader announcements', () => {
     const violation: Violation = {
       check: 'electionSafety',
       event: 3,
-      against: 2,
+      conflictingEvent: 2,
       servers: [1, 2],
       index: 0,
       term: 1,
@@ -284,11 +291,10 @@ describe('screen reader announcements', () => {
     };
     await environment.nextFrame();
     environment.worker.serve = serve;
-    // `broken` means that the headline reports a safety violation.
-    expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
+    expect(state()).toMatchObject({ playing: false, headline: { isViolation: true }, selection: { kind: 'none' } });
     await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();
     await environment.advance(1000);
-    expect(state()).toMatchObject({ playing: true, headline: { broken: true } });
+    expect(state()).toMatchObject({ playing: true, headline: { isViolation: true } });
   });
 });

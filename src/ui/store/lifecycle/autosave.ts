@@ -18,7 +18,7 @@ const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'scenario'] as const;
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly environment: Pick<StoreEnvironment, 'after'>;
+  readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly player: Pick<Player, 'onTick'>;
   readonly capture: RunCapture;
   readonly previousRun: PreviousRun;
@@ -43,7 +43,7 @@ export function createAutosave({ store, environment, player, capture, previousRu
   store.subscribe((state, previousState) => {
     if (SAVED_FIELDS.every((key) => state[key] === previousState[key])) return;
     cancelPendingSave();
-    cancelPendingSave = environment.after(DEBOUNCE_MS, save);
+    cancelPendingSave = environment.setTimer(DEBOUNCE_MS, save);
   });
 
   player.onTick((realTime) => {

@@ -13,7 +13,7 @@ describe('a run with starting logs', () => {
     const { seed } = state().run!;
     await actions.startWithLogs([runningServer(2, 1, 2), { ...runningServer(2, 1), down: true }, runningServer(2, 1)]);
     await flushPromises();
-    expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, undoLabel: 'Undo new run' });
+    expect(state()).toMatchObject({ serverCount: 3, playing: false, clock: 0, undoLabel: 'Undo new run' });
     const summaries = state().servers.flatMap((server) =>
       server ? [[server.status, server.role, server.currentTerm, server.votedFor, server.lastIndex]] : [],
     );
@@ -32,16 +32,16 @@ describe('a run with starting logs', () => {
     const { state, actions, environment } = await startTestStore();
     await actions.startWithLogs([runningServer(1, 1), { ...runningServer(1, 1), down: true }, runningServer(1)]);
     await environment.advance(200);
-    actions.sameSeedAgain();
+    actions.restartWithSameSeed();
     await flushPromises();
     expect(state().servers[2]!.status).toBe('down');
   });
 
   test('can be played, and undo then applies to the last command first', async () => {
-    const { state, actions, until } = await startTestStore();
+    const { state, actions, advanceUntil } = await startTestStore();
     await actions.startWithLogs([runningServer(2, 1, 2), runningServer(2, 1), runningServer(2, 1)]);
     actions.play();
-    await until(({ servers }) => servers.some((server) => server?.role === 'leader'));
+    await advanceUntil(({ servers }) => servers.some((server) => server?.role === 'leader'));
     expect(state().servers.filter((server) => server?.role === 'leader')).toHaveLength(1);
     actions.pause();
     await actions.command('crash', { server: 3 });

@@ -9,13 +9,13 @@ export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log
 }
 
 /**
- * The run has all rules enabled, regardless of the current run. `known` is the moment after the `down` servers have
- * crashed.
+ * The run has all rules enabled, regardless of the current run. `recordedEnd` is the moment after the `down` servers
+ * have crashed.
  */
 export function createRunWithLogs(
   seed: number,
   servers: readonly StartingServer[],
-): { readonly run: Run; readonly known: Moment } {
+): { readonly run: Run; readonly recordedEnd: Moment } {
   const serverCount = servers.length;
   const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
   const initialServers = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
@@ -26,6 +26,6 @@ export function createRunWithLogs(
     .map((server, i): RunCommand => ({ at: 0, after: serverCount + i, name: 'crash', args: { server } }));
   return {
     run: { ...defaultRun(seed, serverCount), initial: initialServers, commands },
-    known: { events: serverCount + commands.length, now: 0 },
+    recordedEnd: { events: serverCount + commands.length, now: 0 },
   };
 }

@@ -38,7 +38,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     // `acts` are the scenario's own commands.
     const commandCount = countUserCommands(noteCount > 0 ? [] : (scenario?.acts ?? []), run.commands);
     if (commandCount + noteCount > 0)
-      store.setState({ previousRun: { at, commands: commandCount, ...(noteCount > 0 && { notes: noteCount }) } });
+      store.setState({ previousRun: { at, commandCount, ...(noteCount > 0 && { noteCount }) } });
   }
 
   function discard(): void {

@@ -58,15 +58,15 @@ function storedRun(
   exportedBranches: StoredBranches | null,
   scenario = state.scenario,
 ): StoredRun | null {
-  const { run, clock, events, playing, end, branch, bookmarks } = state;
+  const { run, clock, eventCount, playing, recordedEnd, branch, bookmarks } = state;
   if (run === null) return null;
   // The event count isn't exact during playback, so it is left out.
-  const position = playing ? { at: clock } : { at: clock, events };
+  const position = playing ? { at: clock } : { at: clock, events: eventCount };
   return {
     run,
     ...position,
     // The end of the recorded part of the run.
-    known: end,
+    known: recordedEnd,
     branch,
     branches: withCurrentBranch(state, exportedBranches),
     bookmarks,
@@ -76,14 +76,14 @@ function storedRun(
 
 /** Updates the exported branches with the current branch, which may have grown since the export. */
 function withCurrentBranch(
-  { run, end, branch, branches }: RunState,
+  { run, recordedEnd, branch, branches }: RunState,
   exportedBranches: StoredBranches | null,
 ): StoredBranches | null {
   if (run === null || branches.length < 2 || !exportedBranches?.list.some(({ id }) => id === branch)) return null;
   // A stored branch omits its first `shared` commands, which it has in common with its parent.
   const list = exportedBranches.list.map((storedBranch) =>
     storedBranch.id === branch
-      ? { ...storedBranch, end, commands: run.commands.slice(storedBranch.shared) }
+      ? { ...storedBranch, end: recordedEnd, commands: run.commands.slice(storedBranch.shared) }
       : storedBranch,
   );
   return { ...exportedBranches, list, shown: branch };

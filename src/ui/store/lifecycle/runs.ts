@@ -22,8 +22,8 @@ import type { LifecycleState } from './state.ts';
 
 export interface RunActions {
   newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
-  sameSeedAgain(): void;
-  newSeed(): void;
+  restartWithSameSeed(): void;
+  restartWithNewSeed(): void;
   /**
    * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
    */
@@ -37,21 +37,21 @@ export interface Runs {
   /** Opens a run without remembering the current one. These methods resolve with '', or with an error message. */
   load(storedRun: StoredRun, playing: boolean): Promise<string>;
   /** Opens a run, and remembers the current one for undo. */
-  switchTo(storedRun: StoredRun, options: VisitOptions): Promise<string>;
+  switchTo(storedRun: StoredRun, options: SwitchOptions): Promise<string>;
   /** Like `switchTo`, but paused. A single undo closes the run, instead of undoing the commands that it came with. */
-  switchToPrepared(storedRun: StoredRun): Promise<string>;
+  switchToPrebuiltRun(storedRun: StoredRun): Promise<string>;
   /** Whether the user has changed nothing since the run was opened. */
   isUntouched(storedRun: StoredRun): boolean;
   /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
   undoNewRun(): boolean;
   /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
-  onLeave(listener: LeaveListener): void;
+  onLeaveRun(listener: LeaveListener): void;
 }
 
 /** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
 type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => void) => void) => void;
 
-export interface VisitOptions {
+export interface SwitchOptions {
   readonly playing: boolean;
   /** False if the browser has already created the entry, as it does for a pasted link. */
   readonly addHistoryEntry: boolean;
@@ -91,7 +91,7 @@ export function createRuns({
   let openedRun: StoredRun | null = null;
   let lastOpenId = 0;
   /** The last run that was opened with commands that undo must not remove one by one. */
-  let preparedRun: StoredRun | null = null;
+  let prebuiltRun: StoredRun | null = null;
   const leaveEvent = createSliceEvent<Parameters<LeaveListener>>();
 
   async function open(storedRun: StoredRun, playing: boolean): Promise<string> {
@@ -123,12 +123,12 @@ export function createRuns({
    * happens.
    */
   function warnIfImpossible(run: Run): void {
-    notices.dismissAll(({ place }) => place === STARTING_LOGS_PLACE);
+    notices.dismissAll(({ topic }) => topic === STARTING_LOGS_TOPIC);
     const problem = impossibleStartWarning(run);
-    if (problem !== '') notices.show('problem', problem, STARTING_LOGS_PLACE);
+    if (problem !== '') notices.show('problem', problem, STARTING_LOGS_TOPIC);
   }
 
-  async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: VisitOptions): Promise<string> {
+  async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {
     previousRun.discard();
     const previousUndoTarget = runBeforeSwitch;
     runBeforeSwitch = capture.getCurrent();
@@ -139,7 +139,7 @@ export function createRuns({
       runBeforeSwitch = previousUndoTarget;
       return problem;
     }
-    setState({ runsOpened: getState().runsOpened + 1 });
+    setState({ openedRunCount: getState().openedRunCount + 1 });
     openedEvent.emit();
     return '';
   }
@@ -156,8 +156,8 @@ export function createRuns({
     const { seed = run.seed, servers = run.options.servers } = changes;
     const problem = validateNewRun(seed, servers, run.options.servers);
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
-    if (preparedRun !== null && openedRun === preparedRun && seed === run.seed && servers === run.options.servers)
-      return switchOrReport(preparedRun, true);
+    if (prebuiltRun !== null && openedRun === prebuiltRun && seed === run.seed && servers === run.options.servers)
+      return switchOrReport(prebuiltRun, true);
     if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsNewRun);
     await switchOrReport(toStoredRun(createFreshRun(run, seed, servers, network)), true);
   }
@@ -167,18 +167,18 @@ export function createRuns({
     const canReturn =
       runBeforeSwitch !== null && !policy.isLessonOpen() && run?.commands.length === openedRun?.run.commands.length;
     const undoLabel =
-      canReturn && (commandLabel === '' || openedRun === preparedRun) ? storeText.undoNewRun : commandLabel;
+      canReturn && (commandLabel === '' || openedRun === prebuiltRun) ? storeText.undoNewRun : commandLabel;
     if (undoLabel !== getState().undoLabel) setState({ undoLabel });
   });
 
   const actions: RunActions = {
     newRun: (changes) => void restart({ seed: environment.randomSeed(), ...changes }),
-    sameSeedAgain: () => void restart({}),
-    newSeed: () => void restart({ seed: environment.randomSeed() }),
+    restartWithSameSeed: () => void restart({}),
+    restartWithNewSeed: () => void restart({ seed: environment.randomSeed() }),
     async startWithLogs(servers) {
-      const { run, known: recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
-      preparedRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
-      await switchOrReport(preparedRun, false);
+      const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
+      prebuiltRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
+      await switchOrReport(prebuiltRun, false);
     },
     continuePreviousRun() {
       const storedRun = previousRun.get();
@@ -191,8 +191,8 @@ export function createRuns({
   return {
     actions,
     switchTo,
-    switchToPrepared(storedRun) {
-      preparedRun = storedRun;
+    switchToPrebuiltRun(storedRun) {
+      prebuiltRun = storedRun;
       return switchTo(storedRun, { playing: false, addHistoryEntry: true });
     },
     load: open,
@@ -201,7 +201,7 @@ export function createRuns({
       bookmarks.length === openedRun.bookmarks.length &&
       scenario?.story.length === openedRun.scenario?.story.length &&
       (branches === null) === (openedRun.branches === null),
-    onLeave: leaveEvent.subscribe,
+    onLeaveRun: leaveEvent.subscribe,
     undoNewRun() {
       // Commands in the current run are undone first.
       if (runBeforeSwitch === null || getState().undoLabel !== storeText.undoNewRun) return false;
@@ -213,16 +213,15 @@ export function createRuns({
   };
 }
 
-/** The `place` of the warning about starting logs. */
-const STARTING_LOGS_PLACE = 'initial';
+const STARTING_LOGS_TOPIC = 'initial';
 
 /** The view state that is reset when another run opens. */
 const VIEW_OF_NEW_RUN = {
   selection: { kind: 'none' },
-  tool: 'select',
+  pointerTool: 'select',
   explanationQuery: null,
   comparedBranch: 0,
-  viewAs: 0,
+  viewAsServer: 0,
 } as const satisfies Partial<State>;
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {
@@ -237,11 +236,17 @@ const isIntegerInRange = (n: number, low: number, high: number) => Number.isInte
 function createFreshRun(run: Run, seed: number, servers: number, network: State['network']): Run {
   const { initial: initialServers, ...rest } = run;
   const isSameSize = servers === run.options.servers;
-  // `reads` is the default read mode, and `dials` holds the settings, such as latency and timeouts.
+  // In a run's options, `reads` is the default read mode, and `dials` holds the settings, such as latency.
   const options =
     isSameSize && seed === run.seed
       ? run.options
-      : { ...run.options, ...network.options, reads: network.reads, servers, dials: toRunSettings(network.dials) };
+      : {
+          ...run.options,
+          ...network.options,
+          reads: network.defaultReadMode,
+          servers,
+          dials: toRunSettings(network.settings),
+        };
   // Starting logs belong to specific servers, so they are dropped when the size changes.
   return { ...rest, ...(isSameSize && initialServers ? { initial: initialServers } : {}), seed, options, commands: [] };
 }

@@ -3,11 +3,11 @@ import type { Micros } from '../../../sim/state/types.ts';
 
 export interface LifecycleState {
   /** Increases each time the user opens another run. */
-  readonly runsOpened: number;
+  readonly openedRunCount: number;
   /** The label of the Undo button, which undoes either a command or the opening of this run; '' if neither is possible. */
   readonly undoLabel: string;
   /** A summary of the run saved by the previous page load; null if there is none or the user declined to continue it. */
-  readonly previousRun: { readonly at: Micros; readonly commands: number; readonly notes?: number } | null;
+  readonly previousRun: { readonly at: Micros; readonly commandCount: number; readonly noteCount?: number } | null;
 }
 
-export const initialLifecycleState: LifecycleState = { runsOpened: 0, undoLabel: '', previousRun: null };
+export const initialLifecycleState: LifecycleState = { openedRunCount: 0, undoLabel: '', previousRun: null };

@@ -18,46 +18,46 @@ export interface BrokenLinkNotice {
   /** Whether the broken link should stay in the address bar instead of being replaced with `hash`. */
   shouldKeepUrl(hash: string): Promise<boolean>;
   /** Call when the address bar no longer shows the broken link. */
-  end(): void;
+  stopKeepingUrl(): void;
 }
 
 interface BrokenLinkCallbacks {
   /** Puts the broken link back in the address bar. */
-  readonly restore: (hash: string) => void;
+  readonly restoreHash: (hash: string) => void;
   /** Called when the user dismisses the notice. */
-  readonly dismissed: () => void;
+  readonly onDismissed: () => void;
 }
 
-export const LINK_NOTICE_PLACE = 'address';
+export const LINK_NOTICE_TOPIC = 'address';
 
 interface Dependencies {
   readonly store: SliceStore<NoticeState>;
-  readonly environment: Pick<StoreEnvironment, 'copy'>;
+  readonly environment: Pick<StoreEnvironment, 'copyToClipboard'>;
   readonly notices: Notices;
 }
 
 export function createBrokenLinkNotice(
   { store, environment, notices }: Dependencies,
-  { restore: restoreHash, dismissed: onDismissed }: BrokenLinkCallbacks,
+  { restoreHash, onDismissed }: BrokenLinkCallbacks,
 ): BrokenLinkNotice {
   /** The hash of the current run at the time of the error. The broken link stays until that hash changes. */
   let hashAtError: Promise<string> | null = null;
 
   store.subscribe((state, previousState) => {
     if (hashAtError === null || state.notices === previousState.notices) return;
-    if (state.notices.some(({ place, tone }) => place === LINK_NOTICE_PLACE && tone === 'problem')) return;
+    if (state.notices.some(({ topic, severity }) => topic === LINK_NOTICE_TOPIC && severity === 'problem')) return;
     hashAtError = null;
     onDismissed();
   });
 
   function show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void {
     const copy = async () => {
-      if (await environment.copy(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
+      if (await environment.copyToClipboard(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_TOPIC);
       // The URL may have changed since the error, so restore the link for copying by hand.
       restoreHash(link.hash);
       show(linkText.copyBlocked, link, getCurrentHash);
     };
-    notices.show('problem', message, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
+    notices.show('problem', message, LINK_NOTICE_TOPIC, { label: linkText.copy, run: () => void copy() });
     // If the current run's hash can't be built, there is nothing to replace the broken link with.
     hashAtError = getCurrentHash().catch(() => '');
   }
@@ -65,6 +65,6 @@ export function createBrokenLinkNotice(
   return {
     show,
     shouldKeepUrl: async (hash) => hashAtError !== null && (await hashAtError) === hash,
-    end: () => (hashAtError = null),
+    stopKeepingUrl: () => (hashAtError = null),
   };
 }

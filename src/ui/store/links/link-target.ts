@@ -24,12 +24,12 @@ export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
   /** Lessons and pages open themselves. `open` resolves with '', or with an error message. */
-  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
+  | { readonly kind: 'lessonOrPage'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
-      readonly stored: StoredRun;
+      readonly storedRun: StoredRun;
       /** The view state from the link; null to keep the current view. */
-      readonly look: LinkViewState | null;
+      readonly viewState: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
       readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtNow'>) => string;
       /** The part of the notice that even an embed must show. */
@@ -60,15 +60,16 @@ export function createLinkResolver({
   scenarios,
   lessons,
 }: Dependencies): LinkResolver {
-  async function readRun({ shared: sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
-    const { run, branches, moment, end, look: viewState, title } = sharedRun;
+  async function readRun({ sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
+    const { run, branches, moment, end, viewState, title } = sharedRun;
     const { simulatorVersion } = run;
     const question = getLinkedQuestion(sharedRun);
     if (question !== null && !store.getState().embedded) {
       const link = environment.getHash();
       return {
-        kind: 'lesson',
-        open: (isFirstLink) => lessons.openLinkedQuestion(question, link, isFirstLink ? 'first' : 'there'),
+        kind: 'lessonOrPage',
+        open: (isFirstLink) =>
+          lessons.openLinkedQuestion(question, link, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
       };
     }
     const storedRun: StoredRun = {
@@ -87,7 +88,7 @@ export function createLinkResolver({
     const warning = isOtherVersion ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
     const getNotice = ({ clock }: Pick<RunState, 'clock'>) =>
       `${linkText.shared(title, run.commands.length, clock)} ${warning}`.trimEnd();
-    return { kind: 'run', stored: storedRun, look: viewState, getNotice, warning };
+    return { kind: 'run', storedRun, viewState, getNotice, warning };
   }
 
   return async (link, isFirstLink, openDefault) => {
@@ -99,13 +100,13 @@ export function createLinkResolver({
       case 'cluster': {
         const { seed = DEFAULT_SEED, servers, preset } = link;
         const storedRun = toStoredRun(defaultRun(seed, servers, preset));
-        return { kind: 'run', stored: storedRun, look: null, getNotice: () => '', warning: '' };
+        return { kind: 'run', storedRun, viewState: null, getNotice: () => '', warning: '' };
       }
       case 'lessons':
       case 'experiment':
       case 'game':
         return {
-          kind: 'lesson',
+          kind: 'lessonOrPage',
           async open(isFirstLink) {
             const problem = isFirstLink ? await openDefault() : '';
             pages.setPage(link.kind);
@@ -114,7 +115,10 @@ export function createLinkResolver({
         };
       case 'lesson': {
         const { lesson, step } = link;
-        return { kind: 'lesson', open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'first' : 'there') };
+        return {
+          kind: 'lessonOrPage',
+          open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
+        };
       }
       case 'run': {
         const target = await readRun(link);
@@ -155,7 +159,7 @@ async function scenarioOf(
 }
 
 async function readScenario(
-  { name, place: linkPosition, look: viewState }: Extract<ParsedLink, { kind: 'scenario' }>,
+  { name, position: linkPosition, viewState }: Extract<ParsedLink, { kind: 'scenario' }>,
   scenarios: Dependencies['scenarios'],
 ): Promise<LinkTarget> {
   const storedRun = await scenarios.loadRun(name);
@@ -168,8 +172,8 @@ async function readScenario(
   if (linkPosition === null)
     return {
       kind: 'run',
-      stored: storedRun,
-      look: viewState,
+      storedRun,
+      viewState,
       getNotice: () => linkText.scenario(title, storedRun.at),
       warning: '',
     };
@@ -188,7 +192,7 @@ async function readScenario(
       ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.taken)
       : linkText.scenario(title, clock);
   };
-  return { kind: 'run', stored: positionedRun, look: viewState, getNotice, warning: '' };
+  return { kind: 'run', storedRun: positionedRun, viewState, getNotice, warning: '' };
 }
 
 /** If the link is for the saved run, as after a reload, adds the bookmarks and the scenario that links leave out. */
@@ -197,14 +201,14 @@ function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarg
   const savedRun = previousRun.get();
   const isSameRun =
     savedRun !== null &&
-    deepEqual(savedRun.run, target.stored.run) &&
-    sameBranches(savedRun.branches, target.stored.branches);
+    deepEqual(savedRun.run, target.storedRun.run) &&
+    sameBranches(savedRun.branches, target.storedRun.branches);
   if (!isSameRun) return target;
   previousRun.discard();
   const { bookmarks, scenario } = savedRun;
   return {
     ...target,
-    stored: { ...target.stored, bookmarks, scenario: scenario ?? target.stored.scenario },
+    storedRun: { ...target.storedRun, bookmarks, scenario: scenario ?? target.storedRun.scenario },
     getNotice: () => '',
   };
 }

@@ -22,10 +22,10 @@ import { toViewParams } from './view-params.ts';
 type State = ViewState & RunState & LessonState;
 
 /**
- * Where a link opens. `step` is the current lesson step. `question` is the scenario's current question, without its
- * answer or any later events. `blank` is the same cluster without any commands.
+ * Where a link opens. `question` is the scenario's current question, without its answer or any later events.
+ * `moment` is the current position in the run.
  */
-export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
+export type LinkStart = 'lessonStep' | 'question' | 'moment' | 'start' | 'withoutCommands';
 
 interface LinkSource {
   /** `state.run` must not be null. */
@@ -45,12 +45,12 @@ export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>):
   if (page === 'lessons') return writeCatalogLink().slice(1);
   if (page === 'game') return GAME_PATH;
   if (page === 'experiment') return writeExperimentLink().slice(1);
-  return lesson?.link ?? stepHash(lesson)?.slice(1) ?? null;
+  return lesson?.sharedLinkHash ?? stepHash(lesson)?.slice(1) ?? null;
 }
 
 /** Returns the hash of the current lesson step, or null if the lesson has no URL. */
 function stepHash(lesson: State['lesson']): string | null {
-  if (lesson === null || lesson.fromScenario) return null;
+  if (lesson === null || lesson.isFromScenario) return null;
   const { id, steps } = lesson.lesson;
   return writeLessonLink(id, steps[lesson.position.step]!.id);
 }
@@ -65,9 +65,9 @@ interface Dependencies {
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
   async function runHash({ state, branches, opensAt }: LinkSource): Promise<string> {
-    const { run, events, clock, eventsAtNow: eventsAtCurrentTime, end, scenario } = state;
+    const { run, eventCount, clock, eventsAtNow: eventsAtCurrentTime, recordedEnd, scenario } = state;
     const start = startOf(run!);
-    const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
+    const isStart = opensAt === 'start' || (clock === 0 && eventCount <= start.events);
     const viewParams = toViewParams(state);
     // The current selection may not exist at the start of the run.
     const viewState = opensAt === 'start' ? pickView(viewParams) : viewParams;
@@ -78,13 +78,13 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
       const position = isStart ? null : { at: clock, taken: eventsAtCurrentTime };
       if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, position, viewState);
     }
-    const moment = isStart ? start : { events, now: clock };
+    const moment = isStart ? start : { events: eventCount, now: clock };
     return writeRun({
       run: run!,
       branches,
       moment,
-      end,
-      look: viewState,
+      end: recordedEnd,
+      viewState,
       title: scenario?.title ?? '',
       ...getSharedStory(state),
     });
@@ -102,7 +102,15 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
         at < moment.now || (at === moment.now && eventsBeforeCommand < eventsAtSameTime),
     );
     const run = { ...state.run!, commands };
-    return writeRun({ run, branches: null, moment, end: moment, look: {}, title: state.scenario?.title ?? '', story });
+    return writeRun({
+      run,
+      branches: null,
+      moment,
+      end: moment,
+      viewState: {},
+      title: state.scenario?.title ?? '',
+      story,
+    });
   }
 
   /** Counts the events up to this moment that happened at exactly its time. */
@@ -123,8 +131,8 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   return async (source) => {
     const { opensAt, state } = source;
     if (opensAt === 'question') return (await questionHash(source.state)).slice(1);
-    const step = opensAt === 'step' ? stepHash(state.lesson) : null;
-    const hash = step ?? (opensAt === 'blank' ? blankHash(state.run!) : runHash(source));
+    const step = opensAt === 'lessonStep' ? stepHash(state.lesson) : null;
+    const hash = step ?? (opensAt === 'withoutCommands' ? hashWithoutCommands(state.run!) : runHash(source));
     return (await hash).slice(1);
   };
 }
@@ -134,11 +142,11 @@ const writeRun = async (sharedRun: SharedRun): Promise<string> =>
   (await import('../../../formats/link/writer.ts')).writeRunLink(sharedRun);
 
 /** Returns the hash of the same cluster without commands or starting logs. */
-function blankHash({ initial: _, ...rest }: Run): Promise<string> {
+function hashWithoutCommands({ initial: _, ...rest }: Run): Promise<string> {
   const run = { ...rest, commands: [] };
   const shortHash = shortClusterHash(run);
   if (shortHash !== null) return Promise.resolve(shortHash);
-  return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), look: {}, title: '' });
+  return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), viewState: {}, title: '' });
 }
 
 /**

@@ -7,16 +7,16 @@ import { type TestStore, startTestStore } from '../testing/test-store.ts';
 
 // Tests how the notes and questions of a run are shared through a link.
 
-const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
+const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
 const storyIn = (state: State) => state.scenario!.story;
 
 /** Opens a scenario at its first question, before the outcome. */
-async function atQuestion(name: string): Promise<TestStore> {
+async function openAtFirstQuestion(name: string): Promise<TestStore> {
   const testStore = await openLink(name);
   const questionStep = storyIn(testStore.state()).find(({ question }) => question !== null)!;
   testStore.actions.seekMoment(questionStep.moment);
-  await until(() => expect(testStore.state().events).toBe(questionStep.moment.events));
+  await eventually(() => expect(testStore.state().eventCount).toBe(questionStep.moment.events));
   return testStore;
 }
 
@@ -24,17 +24,17 @@ async function createLink({ actions }: TestStore, opensAt: 'question' | 'moment'
   const { hash } = (await actions.fetchLink(opensAt))!;
   const link = await readLink(hash);
   if (link.kind !== 'run') throw new Error(`Not a link to a run: ${hash}`);
-  return [hash, link.shared];
+  return [hash, link.sharedRun];
 }
 
 describe('a link to a question', () => {
   test('contains no later events, no correct answer and no explanation', async () => {
-    const teacher = await atQuestion('minority-partition');
-    const { run, events } = teacher.state();
-    const { question } = storyIn(teacher.state()).find((step) => step.question !== null)!;
-    const [, sharedRun] = await createLink(teacher, 'question');
+    const instructor = await openAtFirstQuestion('minority-partition');
+    const { run, eventCount } = instructor.state();
+    const { question } = storyIn(instructor.state()).find((step) => step.question !== null)!;
+    const [, sharedRun] = await createLink(instructor, 'question');
     expect(sharedRun.moment).toEqual(sharedRun.end);
-    expect(sharedRun.moment.events).toBe(events);
+    expect(sharedRun.moment.events).toBe(eventCount);
     expect(sharedRun.run.commands.length).toBeLessThan(run!.commands.length);
     expect(sharedRun.run.commands).toEqual(run!.commands.slice(0, sharedRun.run.commands.length));
     const questionStep = sharedRun.story!.at(-1) as Exclude<SharedRun['story'], string | undefined>[number];
@@ -46,10 +46,15 @@ describe('a link to a question', () => {
   });
 
   test('is answered without a grade, and then the student can control the run', async () => {
-    const [hash, { moment }] = await createLink(await atQuestion('minority-partition'), 'question');
+    const [hash, { moment }] = await createLink(await openAtFirstQuestion('minority-partition'), 'question');
     const { actions, state, environment } = await openLink(hash);
-    await until(() => expect(state().lesson?.position.phase).toBe('asking'));
-    expect(state()).toMatchObject({ events: moment.events, end: moment, hold: moment, playing: false });
+    await eventually(() => expect(state().lesson?.position.phase).toBe('asking'));
+    expect(state()).toMatchObject({
+      eventCount: moment.events,
+      recordedEnd: moment,
+      playbackLimit: moment,
+      playing: false,
+    });
     await environment.advance(1000);
     expect(environment.hash).toBe(hash.slice(1));
     actions.draftAnswer({ kind: 'choice', option: 1 });
@@ -57,27 +62,27 @@ describe('a link to a question', () => {
     expect(state().lesson).toMatchObject({ position: { phase: 'ended' }, grade: null });
     expect(state().progress.answers).toEqual([]);
     actions.leaveLesson();
-    await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
+    await eventually(() => expect(state()).toMatchObject({ lesson: null, playbackLimit: null }));
     await actions.command('healAll', {});
     expect(state().run!.commands.at(-1)).toMatchObject({ name: 'healAll' });
   });
 
   test('can also be created while the scenario is presented as a lesson', async () => {
-    const teacher = await atQuestion('minority-partition');
+    const teacher = await openAtFirstQuestion('minority-partition');
     await teacher.actions.openScenarioAsLesson();
-    await until(() => expect(teacher.state().lesson?.position.phase).toBe('asking'));
+    await eventually(() => expect(teacher.state().lesson?.position.phase).toBe('asking'));
     const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.position.step]!;
     const [, sharedRun] = await createLink(teacher, 'question');
     expect(sharedRun.story).toMatchObject([{ moment: sharedRun.end, question: { text: question!.text } }]);
     // The run that is saved during the presentation still includes the scenario's notes.
-    teacher.environment.leave();
+    teacher.environment.closePage();
     expect(teacher.storage.load('run', readStoredRun)!.scenario!.story.length).toBeGreaterThan(1);
   });
 });
 
 describe('notes and questions in a link', () => {
   test('from a custom scenario include the answers, and can be opened as a lesson', async () => {
-    const author = await atQuestion('minority-partition');
+    const author = await openAtFirstQuestion('minority-partition');
     const text = await author.actions.fetchScenarioText('Mine');
     expect(await author.actions.openScenarioText(text.replace(/"title": .*/, '"title": "Mine",'))).toEqual([]);
     await flushPromises();
@@ -92,11 +97,11 @@ describe('notes and questions in a link', () => {
     expect(state().scenario).toMatchObject({ name: '', title: 'Mine' });
     expect(storyIn(state()).map(contentOf)).toEqual(storyIn(author.state()).map(contentOf));
     await actions.openScenarioAsLesson();
-    await until(() => expect(state().lesson?.lesson.title).toBe('Mine'));
+    await eventually(() => expect(state().lesson?.lesson.title).toBe('Mine'));
   });
 
   test('from a library scenario are restored even after the user adds a command', async () => {
-    const author = await atQuestion('minority-partition');
+    const author = await openAtFirstQuestion('minority-partition');
     await author.actions.command('healAll', {});
     const [hash, sharedRun] = await createLink(author, 'moment');
     expect(sharedRun.story).toBe('minority-partition');

@@ -5,7 +5,7 @@ import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
-import { hasLeftScenario, getCurrentStep, getBranchStory } from '../run/story.ts';
+import { hasLeftScenario, getCurrentStoryStepIndex, getBranchStory } from '../run/story.ts';
 import { toCompleteQuestion } from '../scenarios/story-editor.ts';
 
 type State = RunState & LessonState;
@@ -36,7 +36,7 @@ export const hasShareableQuestion = (state: State): boolean => getStoryUpToQuest
 /** Returns the steps up to the current question, with the correct answer removed, or null if there is no question. */
 export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null {
   if (state.lesson !== null) return getLessonQuestion(state, state.lesson);
-  const stepIndex = getCurrentStep(state);
+  const stepIndex = getCurrentStoryStepIndex(state);
   const steps = state.scenario?.story.slice(0, stepIndex + 1) ?? [];
   const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
   if (question === null || hasLeftScenario(state)) return null;
@@ -50,12 +50,18 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
 
 /** During a presentation, the scenario's questions are part of a lesson. */
 function getLessonQuestion(
-  { events, clock }: State,
-  { fromScenario, lesson, position }: OpenLesson,
+  { eventCount, clock }: State,
+  { isFromScenario, lesson, position }: OpenLesson,
 ): readonly SharedStep[] | null {
   const { text: note, question } = lesson.steps[position.step]!;
-  if (!fromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
-  return [{ moment: { events, now: clock }, note, question: withoutSolution(question.text, question.prompt.answers) }];
+  if (!isFromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
+  return [
+    {
+      moment: { events: eventCount, now: clock },
+      note,
+      question: withoutSolution(question.text, question.prompt.answers),
+    },
+  ];
 }
 
 const withoutSolution = (text: string, answers: readonly { readonly text: string }[]): SharedStep['question'] => ({

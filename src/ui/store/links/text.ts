@@ -20,7 +20,7 @@ export const linkText = {
     `There is no built-in scenario named “${name}”.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
   notARun: (problem: string) => `This link cannot be opened. ${problem}`,
   showsDefault: (problem: string) => `${problem} The default run is shown instead.`,
-  changesNothing: (problem: string) => `${problem} Your current run is unchanged.`,
+  keepsCurrentRun: (problem: string) => `${problem} Your current run is unchanged.`,
   copy: 'Copy link',
   copied: 'Link copied.',
   copyBlocked: 'The browser blocked access to the clipboard. Copy the link from the address bar instead.',

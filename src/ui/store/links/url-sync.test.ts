@@ -7,26 +7,53 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 // Tests links with two separate stores, a sender and a receiver, that share nothing but the URL.
 
 const WAIT_OPTIONS = { timeout: 20_000 };
-const until = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
+const eventually = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
 const openLink = (hash: string) => startTestStore((fakeEnvironment) => (fakeEnvironment.hash = hash.replace(/^#/, '')));
 
 async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
   const testStore = await startTestStore(prepare);
-  await testStore.until((state) => findLeader(state) !== null);
+  await testStore.advanceUntil((state) => findLeader(state) !== null);
   testStore.actions.pause();
   await flushPromises();
   return testStore;
 }
 /** Returns everything that a user could see, for comparing two stores. */
 const visibleState = async ({ state, actions }: TestStore) => {
-  // `dock` says whether the timeline or the space-time diagram is open.
-  const { clock, events, eventsAtNow, servers, logs, messages, network, branch, branches, end, selection, dock } =
-    state();
+  const {
+    clock,
+    eventCount,
+    eventsAtNow,
+    servers,
+    logs,
+    messagesInFlight,
+    network,
+    branch,
+    branches,
+    recordedEnd,
+    selection,
+    historyView,
+  } = state();
   const comparableServers = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
-  // Leave out each branch's own end, because `end` is more up to date for the current branch.
-  const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
-  const fields = { clock, events, eventsAtNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
+  // Leave out each branch's own end, because `recordedEnd` is more up to date for the current branch.
+  const forks = branches.map(({ id, fork, firstCommand, firstLeader }) => ({
+    id,
+    fork,
+    firstCommand,
+    leader: firstLeader,
+  }));
+  const fields = {
+    clock,
+    events: eventCount,
+    eventsAtNow,
+    messages: messagesInFlight,
+    cuts: network.cuts,
+    branch,
+    forks,
+    end: recordedEnd,
+    selection,
+    dock: historyView,
+  };
   return { ...fields, servers: comparableServers, rows, entries, digest: await actions.fetchStateHash() };
 };
 
@@ -36,8 +63,8 @@ describe('a link', () => {
     const { actions, state } = sender;
     const { id } = findLeader(state())!;
     await actions.command('crash', { server: id });
-    actions.runTo(state().clock + 700_000);
-    await until(() => expect(state().search).toBeNull());
+    actions.runToTime(state().clock + 700_000);
+    await eventually(() => expect(state().timeSearch).toBeNull());
     await actions.command('partition', {
       sides: [
         [1, 2],
@@ -46,15 +73,15 @@ describe('a link', () => {
     });
     const crashTime = state().run!.commands[0]!.at;
     actions.seek(crashTime + 100_000);
-    await until(() => expect(state().clock).toBe(crashTime + 100_000));
+    await eventually(() => expect(state().clock).toBe(crashTime + 100_000));
     await actions.command('restart', { server: id });
-    await until(() => expect(state().branches).toHaveLength(2));
+    await eventually(() => expect(state().branches).toHaveLength(2));
     actions.step();
     await flushPromises();
-    actions.setDock('spaceTime');
+    actions.setHistoryView('spaceTime');
     actions.select({ kind: 'server', server: 2 });
-    const { hash, commands, branches } = (await actions.fetchLink('moment'))!;
-    expect([commands, branches]).toEqual([2, 1]);
+    const { hash, commandCount, otherBranchCount } = (await actions.fetchLink('moment'))!;
+    expect([commandCount, otherBranchCount]).toEqual([2, 1]);
     // A link that encodes a whole run starts with its format version, 1.
     expect(hash).toMatch(/^#1/);
 
@@ -68,11 +95,11 @@ describe('a link', () => {
   test('can open at the start of the run, or as a cluster without commands', async () => {
     const { actions, state } = await pausedWithLeader();
     await actions.command('crash', { server: 1 });
-    const { end } = state();
+    const { recordedEnd } = state();
     const storeAtStart = await openLink((await actions.fetchLink('start'))!.hash);
-    expect(storeAtStart.state()).toMatchObject({ clock: 0, events: 5, end, playing: false });
-    const blankLink = (await actions.fetchLink('blank'))!;
-    expect(blankLink).toMatchObject({ hash: '#cluster?seed=1&servers=5', commands: 0 });
+    expect(storeAtStart.state()).toMatchObject({ clock: 0, eventCount: 5, recordedEnd, playing: false });
+    const blankLink = (await actions.fetchLink('withoutCommands'))!;
+    expect(blankLink).toMatchObject({ hash: '#cluster?seed=1&servers=5', commandCount: 0 });
     const blankStore = await openLink(blankLink.hash);
     expect(blankStore.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
   });
@@ -81,8 +108,8 @@ describe('a link', () => {
     const sender = await openLink('cluster?seed=4&servers=3&options=etcd');
     const { actions, state } = sender;
     expect(state().network.options).toMatchObject({ preVote: true, checkQuorum: true });
-    actions.runTo(1_000_000);
-    await until(() => expect(findLeader(state())?.lastApplied).toBeGreaterThan(0));
+    actions.runToTime(1_000_000);
+    await eventually(() => expect(findLeader(state())?.lastApplied).toBeGreaterThan(0));
     const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id })).toBe('');
     expect(await actions.command('setOption', { option: 'stickiness', state: 'off' })).toBe('');
@@ -90,14 +117,13 @@ describe('a link', () => {
     expect(await visibleState(receiver)).toEqual(await visibleState(sender));
     expect(receiver.state().servers[id]!.snapshotIndex).toBeGreaterThan(0);
     expect(receiver.state().network.options).toEqual(state().network.options);
-    expect((await actions.fetchLink('blank'))!.hash).toBe('#cluster?seed=4&servers=3&options=etcd');
+    expect((await actions.fetchLink('withoutCommands'))!.hash).toBe('#cluster?seed=4&servers=3&options=etcd');
   });
 
   test('from another version of the simulator opens, and says that it may play differently', async () => {
     const run = { ...defaultRun(7), simulatorVersion: 2 };
     const moment = { events: 5, now: 0 };
-    // `look` is the view state: the open view and tab, and the selection.
-    const hash = await writeRunLink({ run, branches: null, moment, end: moment, look: {}, title: '' });
+    const hash = await writeRunLink({ run, branches: null, moment, end: moment, viewState: {}, title: '' });
     const { state } = await openLink(hash);
     expect(state()).toMatchObject({ playing: false, run: { seed: 7 } });
     expect(state().notices[0]!.text).toMatch(/version 2, .* may play differently/);
@@ -106,8 +132,8 @@ describe('a link', () => {
   test('that is invalid can be copied from the error notice', async () => {
     const { state, environment } = await openLink('1AAAA');
     state().notices.at(-1)!.button!.run();
-    expect(environment.copied).toBe('https://example.org/raft/#1AAAA');
-    await until(() => expect(state().notices.at(-1)!.text).toBe('Link copied.'));
+    expect(environment.clipboardText).toBe('https://example.org/raft/#1AAAA');
+    await eventually(() => expect(state().notices.at(-1)!.text).toBe('Link copied.'));
   });
 
   test.each([
@@ -122,8 +148,8 @@ describe('a link', () => {
     '%E0%A4%A',
   ])('that is invalid, such as %s, shows one error and opens the default run', async (hash) => {
     const { state } = await openLink(hash);
-    expect(state().notices.filter(({ tone }) => tone === 'problem')).toHaveLength(1);
-    expect(state()).toMatchObject({ phase: 'ready', size: 5, playing: true, run: { seed: 1 } });
+    expect(state().notices.filter(({ severity }) => severity === 'problem')).toHaveLength(1);
+    expect(state()).toMatchObject({ phase: 'ready', serverCount: 5, playing: true, run: { seed: 1 } });
   });
 });
 
@@ -143,15 +169,15 @@ describe('the URL', () => {
     const { environment, actions, state } = await pausedWithLeader();
     expect(environment.hash).toBe('');
     await environment.advance(600);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     const previousHash = environment.hash;
     actions.play();
     await environment.advance(1500);
     expect(environment.hash).toBe(previousHash);
     actions.pause();
     await environment.advance(600);
-    await until(() => expect(environment.hash).not.toBe(previousHash));
-    expect(environment.entries).toEqual([]);
+    await eventually(() => expect(environment.hash).not.toBe(previousHash));
+    expect(environment.historyEntries).toEqual([]);
     const receiver = await openLink(environment.hash);
     expect(receiver.state().clock).toBe(state().clock);
   });
@@ -168,28 +194,28 @@ describe('the URL', () => {
     const { environment, actions, state } = await pausedWithLeader();
     const { clock, run } = state();
     actions.newRun({ seed: 7, servers: 3 });
-    await until(() => expect(environment.entries).toHaveLength(1));
+    await eventually(() => expect(environment.historyEntries).toHaveLength(1));
     expect(environment.hash).toBe('cluster?seed=7&servers=3');
-    const [previousEntry] = environment.entries;
+    const [previousEntry] = environment.historyEntries;
     expect(previousEntry).toMatch(/^1/);
-    environment.back();
-    await until(() => expect(state().size).toBe(5));
+    environment.goBack();
+    await eventually(() => expect(state().serverCount).toBe(5));
     expect(state()).toMatchObject({ clock, run: run!, playing: false });
-    environment.visit('cluster?seed=7&servers=3');
-    await until(() => expect(state().size).toBe(3));
+    environment.navigateToHash('cluster?seed=7&servers=3');
+    await eventually(() => expect(state().serverCount).toBe(3));
   });
 
   test('is not changed in an embed, which also stores nothing', async () => {
     const store = new FakeStorage();
     const { environment, actions, state } = await startTestStore((fakeEnvironment) => {
       fakeEnvironment.isEmbedded = true;
-      fakeEnvironment.store = store;
+      fakeEnvironment.localStorage = store;
       fakeEnvironment.hash = 'cluster?seed=3&servers=3';
     });
     await environment.advance(1000);
     await actions.command('crash', { server: 1 });
     actions.pause();
-    environment.leave();
+    environment.closePage();
     await environment.advance(1000);
     expect(environment.hash).toBe('cluster?seed=3&servers=3');
     expect(store.items.size).toBe(0);
@@ -199,14 +225,14 @@ describe('the URL', () => {
   test('restores the saved run and its bookmarks after a reload, without an offer to continue', async () => {
     const store = new FakeStorage();
     const { environment, actions, state } = await pausedWithLeader(
-      (fakeEnvironment) => (fakeEnvironment.store = store),
+      (fakeEnvironment) => (fakeEnvironment.localStorage = store),
     );
     await actions.command('crash', { server: 2 });
     actions.addBookmark('here');
     await environment.advance(1000);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     const secondVisit = await startTestStore((fakeEnvironment) => {
-      fakeEnvironment.store = store;
+      fakeEnvironment.localStorage = store;
       fakeEnvironment.hash = environment.hash;
     });
     expect(secondVisit.state()).toMatchObject({ clock: state().clock, previousRun: null, notices: [], playing: false });
@@ -215,28 +241,28 @@ describe('the URL', () => {
 
   test('of a shared run does not overwrite the saved run, which is still offered on the next visit', async () => {
     const store = new FakeStorage();
-    const ownVisit = await pausedWithLeader((fakeEnvironment) => (fakeEnvironment.store = store));
+    const ownVisit = await pausedWithLeader((fakeEnvironment) => (fakeEnvironment.localStorage = store));
     await ownVisit.actions.command('crash', { server: 2 });
     await ownVisit.environment.advance(1000);
     const sender = await pausedWithLeader();
     await sender.actions.command('crash', { server: 3 });
     const { hash } = (await sender.actions.fetchLink('moment'))!;
     const linkVisit = await startTestStore((fakeEnvironment) => {
-      fakeEnvironment.store = store;
+      fakeEnvironment.localStorage = store;
       fakeEnvironment.hash = hash.slice(1);
     });
     await linkVisit.environment.advance(1000);
     expect(linkVisit.state()).toMatchObject({ previousRun: null });
-    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = store));
-    expect(state()).toMatchObject({ previousRun: { commands: 1 } });
+    const { state, actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = store));
+    expect(state()).toMatchObject({ previousRun: { commandCount: 1 } });
     actions.continuePreviousRun();
-    await until(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
+    await eventually(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
   });
 });
 
 describe('an invalid link', () => {
   const BROKEN_HASH = 'figure-99';
-  const problems = ({ state }: TestStore) => state().notices.filter(({ tone }) => tone === 'problem');
+  const problems = ({ state }: TestStore) => state().notices.filter(({ severity }) => severity === 'problem');
 
   test('stays in the address bar until the error is dismissed', async () => {
     const testStore = await startTestStore((fakeEnvironment) => {
@@ -247,7 +273,7 @@ describe('an invalid link', () => {
     await environment.advance(2000);
     expect(environment.hash).toBe(BROKEN_HASH);
     actions.dismissNotice(problems(testStore)[0]!.id);
-    await until(() => expect(environment.hash).toBe('cluster?seed=1&servers=5'));
+    await eventually(() => expect(environment.hash).toBe('cluster?seed=1&servers=5'));
   });
 
   test('is replaced after a user action, but can still be copied', async () => {
@@ -258,9 +284,9 @@ describe('an invalid link', () => {
     const { environment, actions } = testStore;
     actions.select({ kind: 'server', server: 2 });
     await environment.advance(2000);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     problems(testStore)[0]!.button!.run();
-    expect(environment.copied).toBe(`https://example.org/raft/#${BROKEN_HASH}`);
+    expect(environment.clipboardText).toBe(`https://example.org/raft/#${BROKEN_HASH}`);
   });
 
   test('returns to the address bar if the browser blocks the clipboard', async () => {
@@ -272,9 +298,9 @@ describe('an invalid link', () => {
     const { environment, actions } = testStore;
     actions.select({ kind: 'server', server: 2 });
     await environment.advance(2000);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     problems(testStore)[0]!.button!.run();
-    await until(() => expect(problems(testStore)[0]!.text).toContain('Copy the link from the address bar'));
+    await eventually(() => expect(problems(testStore)[0]!.text).toContain('Copy the link from the address bar'));
     await environment.advance(2000);
     expect(environment.hash).toBe(BROKEN_HASH);
     expect(problems(testStore)[0]!.button).toBeDefined();
@@ -284,19 +310,19 @@ describe('an invalid link', () => {
     const testStore = await pausedWithLeader();
     const { environment, actions, state } = testStore;
     actions.select({ kind: 'server', server: 3 });
-    actions.setDock('spaceTime');
+    actions.setHistoryView('spaceTime');
     await environment.advance(1000);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     // The epoch would change if a run were loaded.
-    const [{ epoch, clock, selection, dock }, address] = [state(), environment.hash];
-    environment.visit(BROKEN_HASH);
-    await until(() => expect(problems(testStore)).toHaveLength(1));
+    const [{ historyVersion, clock, selection, historyView }, address] = [state(), environment.hash];
+    environment.navigateToHash(BROKEN_HASH);
+    await eventually(() => expect(problems(testStore)).toHaveLength(1));
     await environment.advance(2000);
     expect(environment.hash).toBe(BROKEN_HASH);
-    environment.back();
+    environment.goBack();
     await environment.advance(2000);
     expect(environment.hash).toBe(address);
-    expect(state()).toMatchObject({ epoch, clock, selection, dock });
+    expect(state()).toMatchObject({ historyVersion, clock, selection, historyView });
   });
 });
 
@@ -305,20 +331,20 @@ describe('Back and Forward', () => {
     const { environment, actions, state } = await pausedWithLeader();
     actions.select({ kind: 'client', client: 1 });
     await environment.advance(1000);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
     const firstHash = environment.hash;
     const secondHash = 'figure-8?at=0.05&view=space-time&tab=rules&select=S4&as=2';
-    environment.visit(secondHash);
-    await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
-    expect(state()).toMatchObject({ dock: 'spaceTime', panelTab: 'rules', viewAs: 2 });
-    environment.back();
-    await until(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
-    expect(state()).toMatchObject({ dock: 'timeline', panelTab: 'why', viewAs: 0 });
+    environment.navigateToHash(secondHash);
+    await eventually(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
+    expect(state()).toMatchObject({ historyView: 'spaceTime', panelTab: 'rules', viewAsServer: 2 });
+    environment.goBack();
+    await eventually(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
+    expect(state()).toMatchObject({ historyView: 'timeline', panelTab: 'why', viewAsServer: 0 });
     await environment.advance(1000);
     expect(environment.hash).toBe(firstHash);
-    environment.visit(secondHash);
-    await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
-    expect(state()).toMatchObject({ dock: 'spaceTime', panelTab: 'rules', viewAs: 2 });
+    environment.navigateToHash(secondHash);
+    await eventually(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
+    expect(state()).toMatchObject({ historyView: 'spaceTime', panelTab: 'rules', viewAsServer: 2 });
   });
 });
 
@@ -331,33 +357,33 @@ test('a link that is pasted while the page is updating the URL still opens', asy
   await vi.dynamicImportSettled();
   // Building the hash takes several turns of the event loop.
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
-  environment.visit(environment.hash);
-  await until(() => expect(state().size).toBe(3));
+  environment.navigateToHash(environment.hash);
+  await eventually(() => expect(state().serverCount).toBe(3));
 });
 
 test('a link that is pasted while the page is adding a history entry for a new run still opens', async () => {
   const { actions, state, store, environment } = await openLink('cluster?seed=3&servers=5');
-  const unsubscribe = store.subscribe(({ size }) => {
-    if (size === 4) environment.hash = 'cluster?seed=9&servers=3';
+  const unsubscribe = store.subscribe(({ serverCount }) => {
+    if (serverCount === 4) environment.hash = 'cluster?seed=9&servers=3';
   });
   actions.newRun({ seed: 7, servers: 4 });
-  await until(() => expect(state().size).toBe(4));
+  await eventually(() => expect(state().serverCount).toBe(4));
   unsubscribe();
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
-  environment.visit(environment.hash);
-  await until(() => expect(state().size).toBe(3));
-  environment.visit('cluster?seed=3&servers=5');
-  await until(() => expect(state()).toMatchObject({ size: 5, run: { seed: 3 } }));
+  environment.navigateToHash(environment.hash);
+  await eventually(() => expect(state().serverCount).toBe(3));
+  environment.navigateToHash('cluster?seed=3&servers=5');
+  await eventually(() => expect(state()).toMatchObject({ serverCount: 5, run: { seed: 3 } }));
 });
 
 test('a pending URL update for the old run does not overwrite the link to the next run', async () => {
   const { actions, state, environment } = await openLink('cluster?seed=3&servers=5');
   await actions.command('crash', { server: 1 });
   const next = 'cluster?seed=9&servers=3';
-  environment.visit(next);
+  environment.navigateToHash(next);
   // The URL update for the crash comes due while the next link is being read.
   await environment.nextFrame(600);
-  await until(() => expect(state().size).toBe(3));
+  await eventually(() => expect(state().serverCount).toBe(3));
   for (let turn = 0; turn < 100; turn++) await new Promise((next) => setTimeout(next));
   expect(environment.hash).toBe(next);
 });
@@ -365,19 +391,19 @@ test('a pending URL update for the old run does not overwrite the link to the ne
 test.each([
   ['cluster?seed=9&servers=3', 3],
   ['figure-99', 5],
-])('pasting %s while the first link is still loading does not leave the page empty', async (hash, size) => {
+])('pasting %s while the first link is still loading does not leave the page empty', async (hash, serverCount) => {
   const { state } = await startTestStore((fakeEnvironment) => {
     fakeEnvironment.hash = 'figure-8';
-    void Promise.resolve().then(() => fakeEnvironment.visit(hash));
+    void Promise.resolve().then(() => fakeEnvironment.navigateToHash(hash));
   });
-  await until(() => expect(state()).toMatchObject({ phase: 'ready', size }));
+  await eventually(() => expect(state()).toMatchObject({ phase: 'ready', serverCount }));
 });
 
 describe('a time in a scenario link', () => {
   test.each(['1.288.2', '99999'])('that is past the end, at=%s, opens at the end with a notice', async (at) => {
     const { state } = await openLink(`figure-8?at=${at}`);
-    const { clock, end, events, notices } = state();
-    expect({ events, now: clock }).toEqual(end);
+    const { clock, recordedEnd, eventCount, notices } = state();
+    expect({ events: eventCount, now: clock }).toEqual(recordedEnd);
     expect(notices).toHaveLength(1);
     expect(notices[0]!.text).toMatch(
       /paused at its end \(0\.\d+ s\), because the time in the link \((1\.288|99999) s\) is past the end\.$/,
@@ -405,11 +431,11 @@ describe('sharing and export', () => {
   test('the base URL is validated and saved, and a local URL is flagged', async () => {
     const store = new FakeStorage();
     const { actions } = await pausedWithLeader((fakeEnvironment) => {
-      fakeEnvironment.store = store;
+      fakeEnvironment.localStorage = store;
       fakeEnvironment.pageUrl = 'http://127.0.0.1:4173/';
     });
     expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
-    expect(await actions.fetchLink('moment')).toMatchObject({ local: true, tooLong: false });
+    expect(await actions.fetchLink('moment')).toMatchObject({ isLocal: true, isTooLong: false });
     for (const invalidUrl of ['example.org', 'javascript:alert(1)', 'https://', 'file:///x'])
       expect(actions.setShareBaseUrl(invalidUrl)).toContain('https://');
     // A password would appear in every link, and a link can have only one query string and one hash.
@@ -418,10 +444,10 @@ describe('sharing and export', () => {
       expect(actions.setShareBaseUrl(urlWithSuffix)).toContain('? or #');
     expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
     expect(actions.setShareBaseUrl(' https://example.org/raft/ ')).toBe('');
-    const { link, local } = (await actions.fetchLink('moment'))!;
-    expect(link).toMatch(/^https:\/\/example\.org\/raft\/#1/);
-    expect(local).toBe(false);
-    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = store));
+    const { url, isLocal } = (await actions.fetchLink('moment'))!;
+    expect(url).toMatch(/^https:\/\/example\.org\/raft\/#1/);
+    expect(isLocal).toBe(false);
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = store));
     expect(secondVisit.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
     secondVisit.actions.setShareBaseUrl('');
     expect(secondVisit.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
@@ -432,14 +458,14 @@ describe('sharing and export', () => {
     const shortestLink = 'https://example.org/#cluster?seed=1&servers=5';
     for (const length of [2000, 2001]) {
       actions.setShareBaseUrl(`https://example.org/${'a'.repeat(length - shortestLink.length)}`);
-      const { link, tooLong } = (await actions.fetchLink('blank'))!;
-      expect([link.length, tooLong]).toEqual([length, length > 2000]);
+      const { url, isTooLong } = (await actions.fetchLink('withoutCommands'))!;
+      expect([url.length, isTooLong]).toEqual([length, length > 2000]);
     }
   });
 
   test('the event table and the trace have one line per event, plus their header lines', async () => {
     const { actions, state } = await pausedWithLeader();
-    const { events } = state().end;
+    const { events } = state().recordedEnd;
     const lines = (await actions.fetchEventTable())!.split('\r\n');
     // The two extra items are the header and the empty string after the last line break.
     expect(lines).toHaveLength(events + 2);

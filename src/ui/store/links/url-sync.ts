@@ -15,7 +15,7 @@ import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
-import { createBrokenLinkNotice, LINK_NOTICE_PLACE, type BrokenLink } from './broken-link.ts';
+import { createBrokenLinkNotice, LINK_NOTICE_TOPIC, type BrokenLink } from './broken-link.ts';
 import { DEFAULT_SEED, type LinkResolver, type LinkTarget } from './link-target.ts';
 import { type RunHashWriter, writePageHash } from './link-writer.ts';
 import { linkText } from './text.ts';
@@ -34,15 +34,15 @@ const DEBOUNCE_MS = 500;
 const LINKED_FIELDS = [
   'run',
   'scenario',
-  'events',
+  'eventCount',
   'clock',
   'branch',
   'branches',
-  'dock',
+  'historyView',
   'phoneView',
   'panelTab',
   'selection',
-  'viewAs',
+  'viewAsServer',
   'selectedRule',
   'playing',
   'page',
@@ -51,9 +51,9 @@ const LINKED_FIELDS = [
 
 /** A run and its view state at the time when the user left it, for Back and Forward. */
 interface VisitedRun {
-  readonly stored: StoredRun;
+  readonly storedRun: StoredRun;
   /** The view state: the open view and tab, and the selection. */
-  readonly look: LinkViewState;
+  readonly viewState: LinkViewState;
 }
 
 const MAX_VISITED_RUNS = 20;
@@ -65,7 +65,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
   readonly capture: RunCapture;
-  readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeave'>;
+  readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeaveRun'>;
   readonly resolveLink: LinkResolver;
   readonly writeRunHash: RunHashWriter;
 }
@@ -105,8 +105,8 @@ export function createUrlSync({
   const brokenLinkNotice = createBrokenLinkNotice(
     { store, environment, notices },
     {
-      restore: (hash) => void (isHashChangePending() || setBrowserHash(hash, 'replace')),
-      dismissed: () => void (getState().playing || write()),
+      restoreHash: (hash) => void (isHashChangePending() || setBrowserHash(hash, 'replace')),
+      onDismissed: () => void (getState().playing || write()),
     },
   );
   /** Opens the default run and starts playback. */
@@ -118,14 +118,14 @@ export function createUrlSync({
     if (LINKED_FIELDS.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
     if (state.phase !== 'ready') return;
-    if (!state.playing) cancelPendingWrite = environment.after(DEBOUNCE_MS, () => void write());
+    if (!state.playing) cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void write());
     // Closing a page must update the URL even if playback resumes immediately.
     else if (state.page !== previousState.page) void write();
   });
 
   function updateHash(hash: string, entry: 'replace' | 'push'): void {
     if (isHashChangePending()) return;
-    brokenLinkNotice.end();
+    brokenLinkNotice.stopKeepingUrl();
     shownHash = hash;
     if (hash !== currentHash) setBrowserHash(hash, entry);
   }
@@ -145,7 +145,7 @@ export function createUrlSync({
   function remember(storedRun: StoredRun | null, viewState: LinkViewState): void {
     if (storedRun === null || shownHash === null) return;
     visitedRuns.delete(shownHash);
-    visitedRuns.set(shownHash, { stored: storedRun, look: viewState });
+    visitedRuns.set(shownHash, { storedRun, viewState });
     for (const oldestHash of [...visitedRuns.keys()].slice(0, visitedRuns.size - MAX_VISITED_RUNS))
       visitedRuns.delete(oldestHash);
   }
@@ -177,7 +177,7 @@ export function createUrlSync({
     });
   }
 
-  runs.onLeave((storedRun, onOpened) => {
+  runs.onLeaveRun((storedRun, onOpened) => {
     const previousState = getState();
     onOpened(() => pushHistoryEntry(previousState, storedRun));
   });
@@ -204,7 +204,7 @@ export function createUrlSync({
     const hash = environment.getHash();
     browserHash = hash;
     if (!isFirstLink && hash === currentHash) return;
-    brokenLinkNotice.end();
+    brokenLinkNotice.stopKeepingUrl();
     currentHash = hash;
     // The user went back from a broken link to the run that is still open.
     if (hash === shownHash && finishedOpenId === lastOpenId) return;
@@ -231,13 +231,13 @@ export function createUrlSync({
     if (!isCurrent()) return;
     if (target.kind === 'nothing') return void (isFirstLink && (await openDefault()));
     if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, isFirstLink);
-    if (target.kind === 'lesson') {
+    if (target.kind === 'lessonOrPage') {
       const problem = await target.open(isFirstLink);
       if (problem === '') shownHash = hash;
       else if (isCurrent()) reportBrokenLink(problem, { hash, url }, isFirstLink);
       return;
     }
-    const { stored: storedRun, look: viewState } = target;
+    const { storedRun, viewState } = target;
     // Close any page that belonged to the previous URL.
     const { page } = getState();
     if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'modelChecker')
@@ -252,12 +252,12 @@ export function createUrlSync({
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
     const notice = getState().embedded ? target.warning : target.getNotice(getState());
     // Dismiss the notices about the previous link.
-    notices.dismissAll(({ place }) => place === LINK_NOTICE_PLACE);
-    if (notice !== '') notices.show('info', notice, LINK_NOTICE_PLACE);
+    notices.dismissAll(({ topic }) => topic === LINK_NOTICE_TOPIC);
+    if (notice !== '') notices.show('info', notice, LINK_NOTICE_TOPIC);
   }
 
   function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {
-    const message = isFirstLink ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
+    const message = isFirstLink ? linkText.showsDefault(problem) : linkText.keepsCurrentRun(problem);
     const defaultRunOpened = isFirstLink ? openDefault() : Promise.resolve('');
     brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchShownHash));
   }
@@ -277,10 +277,10 @@ export function createUrlSync({
   };
 }
 
-const toLinkTarget = ({ stored: storedRun, look: viewState }: VisitedRun): LinkTarget => ({
+const toLinkTarget = ({ storedRun, viewState }: VisitedRun): LinkTarget => ({
   kind: 'run',
-  stored: storedRun,
-  look: viewState,
+  storedRun,
+  viewState,
   getNotice: () => '',
   warning: '',
 });

@@ -5,29 +5,35 @@ import type { PanelTab, Selection, ViewState } from '../view/state.ts';
 
 const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
 
-export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, selectedRule }: ViewState): LinkViewState {
-  const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
+export function toViewParams({
+  historyView,
+  phoneView,
+  panelTab,
+  selection,
+  viewAsServer,
+  selectedRule,
+}: ViewState): LinkViewState {
+  const view = historyView === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
   const selectionParam = selectionText(selection);
   return {
     ...(view && { view }),
     // The notes editor is never shared, because the recipient may have to answer a question first.
     ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
     ...(selectionParam && { selection: selectionParam }),
-    // `as` is the server for "View as".
-    ...(viewAs !== 0 && { as: viewAs }),
+    ...(viewAsServer !== 0 && { viewAsServer }),
     ...(selectedRule !== '' && { rule: selectedRule }),
   };
 }
 
 /** Ignores references to anything that doesn't exist in this run. */
 export function fromViewParams(params: LinkViewState, state: RunState): Partial<ViewState> {
-  const { view, tab, selection = '', as: viewAs = 0, rule = '' } = params;
+  const { view, tab, selection = '', viewAsServer: viewAs = 0, rule = '' } = params;
   return {
-    dock: view === 'space-time' ? 'spaceTime' : 'timeline',
+    historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
     phoneView: view === 'logs' ? 'logs' : 'stage',
     panelTab: TABS.find((candidateTab) => candidateTab === tab) ?? 'why',
     selection: readSelection(selection, state) ?? { kind: 'none' },
-    viewAs: viewAs <= state.size ? viewAs : 0,
+    viewAsServer: viewAs <= state.serverCount ? viewAs : 0,
     selectedRule: rule,
   };
 }
@@ -53,18 +59,19 @@ function selectionText(selection: Selection): string | undefined {
 }
 
 /** Returns null if the run has no such item. An entry is identified by its server and index in the current logs. */
-function readSelection(text: string, { size, logs, end, network }: RunState): Selection | null {
+function readSelection(text: string, { serverCount, logs, recordedEnd, network }: RunState): Selection | null {
   const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
   if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
   const [, server, otherServer, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
   const [, letter, number] = /^([me])(\d+)$/i.exec(text) ?? [];
   if (letter?.toLowerCase() === 'm') return { kind: 'message', message: Number(number) };
-  if (letter !== undefined) return Number(number) < end.events ? { kind: 'event', event: Number(number) } : null;
-  if (server === undefined || !isServer(Number(server), size)) return null;
+  if (letter !== undefined)
+    return Number(number) < recordedEnd.events ? { kind: 'event', event: Number(number) } : null;
+  if (server === undefined || !isServer(Number(server), serverCount)) return null;
   const from = Number(server);
   if (otherServer !== undefined) {
     const to = Number(otherServer);
-    return isServer(to, size) && to !== from ? { kind: 'link', from, to } : null;
+    return isServer(to, serverCount) && to !== from ? { kind: 'link', from, to } : null;
   }
   if (index === undefined) return { kind: 'server', server: from };
   // `logs.rows` has a row per server, which starts at log index `logs.first` and holds positions in `logs.entries`.

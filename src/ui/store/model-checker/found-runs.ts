@@ -5,7 +5,7 @@ import { isBefore, type Moment } from '../../../history/index.ts';
 import type { RunDiagram, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 import type { Actions } from '../app-store.ts';
 import { deepEqual } from '../deep-equal.ts';
-import { whyNoCommand } from '../lessons/restrictions.ts';
+import { whyCommandsBlocked } from '../lessons/restrictions.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Player } from '../playback/player.ts';
@@ -45,22 +45,29 @@ function storyOf({ start, steps }: RunDiagram, openingNote = '') {
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly player: Pick<Player, 'move'>;
-  readonly runs: Pick<Runs, 'switchToPrepared'>;
-  readonly actions: Pick<Actions, 'getShareBaseUrl' | 'play' | 'present' | 'select' | 'setPage' | 'setPhoneView'>;
+  readonly player: Pick<Player, 'pauseAndRequest'>;
+  readonly runs: Pick<Runs, 'switchToPrebuiltRun'>;
+  readonly actions: Pick<
+    Actions,
+    'getShareBaseUrl' | 'play' | 'startPresentation' | 'select' | 'setPage' | 'setPhoneView'
+  >;
 }
 
 export function createFoundRuns({ store, player, runs, actions }: Dependencies): FoundRunActions {
   const { getState } = store;
-  const seek = (moment: Moment) => player.move({ type: 'seek', to: { kind: 'moment', moment } });
+  const seek = (moment: Moment) => player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } });
 
   async function branchOff(forkMoment: Moment, { run, title }: TitledFoundRun): Promise<string> {
-    const rejection = whyNoCommand(getState());
+    const rejection = whyCommandsBlocked(getState());
     if (rejection !== '') return rejection;
     await seek(forkMoment);
-    // `added` has the commands that the found steps add to the run that the search started from.
-    const reply = await player.move({ type: 'addBranch', name: title, commands: run.added, end: endOf(run) });
-    if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
+    const reply = await player.pauseAndRequest({
+      type: 'addBranch',
+      name: title,
+      commands: run.addedCommands,
+      end: endOf(run),
+    });
+    if (!reply?.ok) return reply?.error.message ?? storeText.workerStopped;
     await seek(run.start);
     return '';
   }
@@ -75,7 +82,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       acts: run.commands,
       text: '',
     };
-    return runs.switchToPrepared({
+    return runs.switchToPrebuiltRun({
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
@@ -94,8 +101,9 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   return {
     async play(foundRun) {
       const { start } = foundRun;
-      const { run, end, reducedMotion } = getState();
-      const startsInCurrentRun = start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(end, start.moment);
+      const { run, recordedEnd, reducedMotion } = getState();
+      const startsInCurrentRun =
+        start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(recordedEnd, start.moment);
       const problem = await (startsInCurrentRun ? branchOff(start.moment, foundRun) : open(foundRun));
       if (problem !== '') return problem;
       showRun();
@@ -107,7 +115,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       const problem = await open(foundRun, foundRun.title);
       if (problem !== '') return problem;
       showRun();
-      actions.present();
+      actions.startPresentation();
       return '';
     },
     async fetchLink({ run, title }) {
@@ -116,7 +124,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         branches: null,
         moment: run.start,
         end: endOf(run),
-        look: {},
+        viewState: {},
         title: truncateTitle(title),
         story: storyOf(run),
       };

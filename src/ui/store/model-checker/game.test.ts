@@ -4,7 +4,7 @@ import { startTestStore } from '../testing/test-store.ts';
 import { createFakeModelCheckerWorkers } from '../testing/model-checker-workers.ts';
 import { createGame } from './game.ts';
 
-async function enter() {
+async function enterGame() {
   const testStore = await startTestStore();
   const game = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
   await game.enter();
@@ -14,24 +14,23 @@ async function enter() {
     await vi.waitUntil(() => state().search!.phase !== 'searching', { timeout: 60_000, interval: 1 });
     return state().search!;
   }
-  return { scene: testStore, game, state, round, waitForSearch };
+  return { testStore, game, state, round, waitForSearch };
 }
 
 test('following the hints solves a level in the fewest steps (par), the best score is saved, and the next visit opens the next level', async () => {
-  const { scene: testStore, game, state, round, waitForSearch } = await enter();
+  const { testStore, game, state, round, waitForSearch } = await enterGame();
   const { level } = round();
-  for (let step = 0; step < level.par; step++) {
-    // `isBroken` means that the player has reached a safety violation.
-    expect(round().isBroken).toBe(false);
-    game.hint();
-    const { choice } = (await waitForSearch()).found!.steps[step]!;
-    expect(round().next.filter((option) => deepEqual(option.choice, choice))).toHaveLength(1);
-    await game.take(choice);
+  for (let step = 0; step < level.shortestStepCount; step++) {
+    expect(round().violatesProperty).toBe(false);
+    game.requestHint();
+    const { choice } = (await waitForSearch()).foundRun!.steps[step]!;
+    expect(round().nextSteps.filter((option) => deepEqual(option.choice, choice))).toHaveLength(1);
+    await game.takeStep(choice);
   }
-  expect(state().scores).toEqual({ [level.rule]: { steps: level.par, hints: level.par } });
+  expect(state().scores).toEqual({ [level.rule]: { steps: level.shortestStepCount, hints: level.shortestStepCount } });
   const { steps } = round().run;
-  await game.begin(level);
-  for (const { choice } of steps) await game.take(choice);
+  await game.startLevel(level);
+  for (const { choice } of steps) await game.takeStep(choice);
   const secondVisit = createGame(testStore.storage, createFakeModelCheckerWorkers().start);
   await secondVisit.enter();
   expect(secondVisit.useGame.getState()).toMatchObject({
@@ -41,16 +40,16 @@ test('following the hints solves a level in the fewest steps (par), the best sco
 });
 
 test('with all rules on, the search finds no violation and the user gets two steps more than the shortest solution (par)', async () => {
-  const { game, state, round, waitForSearch } = await enter();
+  const { game, state, round, waitForSearch } = await enterGame();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   // The second argument turns the level's rule on.
-  await game.begin(level, true);
+  await game.startLevel(level, true);
   expect((await waitForSearch()).progress.result?.kind).toBe('none');
-  for (let step = 0; step < level.par + 3; step++) {
-    const [firstOption] = round().next;
-    if (firstOption) await game.take(firstOption.choice);
+  for (let step = 0; step < level.shortestStepCount + 3; step++) {
+    const [firstOption] = round().nextSteps;
+    if (firstOption) await game.takeStep(firstOption.choice);
   }
-  expect([round().run.steps.length, round().isBroken]).toEqual([level.par + 2, false]);
+  expect([round().run.steps.length, round().violatesProperty]).toEqual([level.shortestStepCount + 2, false]);
   await game.undo();
-  expect(round().run.steps).toHaveLength(level.par + 1);
+  expect(round().run.steps).toHaveLength(level.shortestStepCount + 1);
 });

@@ -1,6 +1,6 @@
 /**
- * The "Break it" game: the user chooses events to cause a violation with one rule off, and then tries with all rules
- * on.
+ * The "Break it" game: the user chooses events to cause a violation with one rule disabled, and then tries with all
+ * rules enabled.
  */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
@@ -14,9 +14,9 @@ export interface GameState {
   /** The easiest first. */
   readonly levels: readonly GameLevel[];
   readonly round: GameRound | null;
-  /** With the rule off, the search for a hint from the present step. With it on, the search from the start. */
+  /** With the rule disabled, the search for a hint from the current step. Otherwise, the search from the start. */
   readonly search: ModelCheckState | null;
-  /** The best score on this device, by the id of the broken rule. */
+  /** The best score on this device, by the id of the disabled rule. */
   readonly scores: Readonly<Partial<Record<string, GameScore>>>;
   readonly problem: string;
 }
@@ -24,9 +24,9 @@ export interface GameState {
 export interface GameRound extends GamePosition {
   readonly level: GameLevel;
   /** Whether the level's rule is turned back on, so that all rules apply. */
-  readonly on: boolean;
+  readonly isRuleEnabled: boolean;
   /** The number of hints used in this round. */
-  readonly hints: number;
+  readonly hintsUsed: number;
 }
 
 export interface GameScore {
@@ -38,10 +38,10 @@ export interface GameActions {
   readonly useGame: UseBoundStore<StoreApi<GameState>>;
   /** Resumes the current round, or starts the first unsolved level. */
   enter(): Promise<void>;
-  begin(level: GameLevel, isRuleOn?: boolean): Promise<void>;
-  take(choice: ModelChoice): Promise<void>;
+  startLevel(level: GameLevel, isRuleOn?: boolean): Promise<void>;
+  takeStep(choice: ModelChoice): Promise<void>;
   undo(): Promise<void>;
-  hint(): void;
+  requestHint(): void;
   leave(): void;
 }
 
@@ -49,16 +49,16 @@ export interface GameActions {
 const EXTRA_STEPS = 2;
 const KEY = 'scores';
 
-export const getStepLimit = ({ par }: GameLevel): number => par + EXTRA_STEPS;
+export const getStepLimit = ({ shortestStepCount }: GameLevel): number => shortestStepCount + EXTRA_STEPS;
 export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
 const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
 export function toRoundQuery(
-  { level, on: isRuleOn }: Pick<GameRound, 'level' | 'on'>,
+  { level, isRuleEnabled: isRuleOn }: Pick<GameRound, 'level' | 'isRuleEnabled'>,
   steps: number = getStepLimit(level),
 ): ModelCheckRequest {
   return {
-    start: { kind: 'rule', rule: level.rule, on: isRuleOn },
+    start: { kind: 'rule', rule: level.rule, keepsRuleEnabled: isRuleOn },
     question: level.question,
     bounds: { ...level.bounds, steps },
   };
@@ -83,26 +83,25 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   ): Promise<void> {
     const round = {
       ...roundSetup,
-      ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), after: choices })),
+      ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), priorSteps: choices })),
     };
-    if (!round.on) searchFor(null);
+    if (!round.isRuleEnabled) searchFor(null);
     setState({ round, problem: '' });
-    // `isBroken` means that the user has caused the violation, which solves the level.
-    if (round.isBroken) saveScore(round);
+    if (round.violatesProperty) saveScore(round);
   }
   async function begin(level: GameLevel, isRuleOn = false): Promise<void> {
-    await playChoices({ level, on: isRuleOn, hints: 0 }, []);
-    if (isRuleOn) searchFor(toRoundQuery({ level, on: isRuleOn }));
+    await playChoices({ level, isRuleEnabled: isRuleOn, hintsUsed: 0 }, []);
+    if (isRuleOn) searchFor(toRoundQuery({ level, isRuleEnabled: isRuleOn }));
   }
 
   /** Rereads storage, because another tab may have solved other levels. */
   const loadScores = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
-  function saveScore({ level, run, hints }: GameRound): void {
+  function saveScore({ level, run, hintsUsed }: GameRound): void {
     const scores = loadScores();
     const [bestScore, steps] = [scores[level.rule], run.steps.length];
     // Fewer hints is better, and the number of steps breaks a tie.
-    if (bestScore && (bestScore.hints - hints || bestScore.steps - steps) <= 0) return;
-    setState({ scores: { ...scores, [level.rule]: { steps, hints } } });
+    if (bestScore && (bestScore.hints - hintsUsed || bestScore.steps - steps) <= 0) return;
+    setState({ scores: { ...scores, [level.rule]: { steps, hints: hintsUsed } } });
     storage.save(KEY, getState().scores);
   }
 
@@ -111,27 +110,27 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
-    else if (round.on) searchFor(toRoundQuery(round));
+    else if (round.isRuleEnabled) searchFor(toRoundQuery(round));
   }
 
   return {
     useGame,
     enter: () => enter().catch(fail),
-    begin: (level, isRuleOn) => begin(level, isRuleOn).catch(fail),
-    async take(choice) {
+    startLevel: (level, isRuleOn) => begin(level, isRuleOn).catch(fail),
+    async takeStep(choice) {
       const { round } = getState();
-      if (round && !round.isBroken && getStepsLeft(round) > 0)
+      if (round && !round.violatesProperty && getStepsLeft(round) > 0)
         await playChoices(round, [...choicesOf(round), choice]).catch(fail);
     },
     async undo() {
       const { round } = getState();
       if (round) await playChoices(round, choicesOf(round).slice(0, -1)).catch(fail);
     },
-    hint() {
+    requestHint() {
       const { round, search } = getState();
       if (round === null || search !== null) return;
-      setState({ round: { ...round, hints: round.hints + 1 } });
-      searchFor({ ...toRoundQuery(round, getStepsLeft(round)), after: choicesOf(round) });
+      setState({ round: { ...round, hintsUsed: round.hintsUsed + 1 } });
+      searchFor({ ...toRoundQuery(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
     },
     leave() {
       searchFor(null);

@@ -6,23 +6,23 @@ import { createQueryForm, toModelCheckQuery } from './query-form.ts';
 import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
 
-const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 1 });
-const SMALL_CLUSTER_QUERY = { start: { kind: 'small' } } as const;
+const waitUntil = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 1 });
+const SMALL_CLUSTER_QUERY = { start: { kind: 'smallCluster' } } as const;
 
 async function openPage(hash = 'cluster?seed=1&servers=3') {
   const testStore = await startTestStore((environment) => Object.assign(environment, { hash, reducedMotion: true }));
   const workers = createFakeModelCheckerWorkers();
   const results = createModelCheckResults(workers.start);
   const queryForm = createQueryForm(testStore, createModelCheckerClient(workers.start), results);
-  const all = () => results.useModelCheckResults.getState().answers;
-  const newest = () => all()[0]!;
-  async function found() {
-    await until(() => newest().phase !== 'searching');
-    expect(newest().problem).toBe('');
-    return { start: newest().query.start, run: newest().found!, title: 'Can it?' };
+  const allSearches = () => results.useModelCheckResults.getState().searches;
+  const newestSearch = () => allSearches()[0]!;
+  async function waitForFoundRun() {
+    await waitUntil(() => newestSearch().phase !== 'searching');
+    expect(newestSearch().problem).toBe('');
+    return { start: newestSearch().query.start, run: newestSearch().foundRun!, title: 'Can it?' };
   }
-  async function toEnd() {
-    await testStore.player.move({ type: 'seek', to: { kind: 'end' } });
+  async function seekToEnd() {
+    await testStore.player.pauseAndRequest({ type: 'seek', to: { kind: 'end' } });
     return testStore.state();
   }
   return {
@@ -31,10 +31,10 @@ async function openPage(hash = 'cluster?seed=1&servers=3') {
     workers,
     results,
     queryForm,
-    all,
-    newest,
-    found,
-    toEnd,
+    all: allSearches,
+    newest: newestSearch,
+    found: waitForFoundRun,
+    toEnd: seekToEnd,
   };
 }
 
@@ -42,12 +42,12 @@ test('a found run plays as a branch that ends in the state that the model checke
   const page = await openPage('normal-election?at=0.4');
   const hashBefore = await page.actions.fetchStateHash();
   const { id } = page.state().servers.find((server) => server?.role === 'follower')!;
-  await page.queryForm.ask({ question: { kind: 'wins', server: id } });
+  await page.queryForm.applyPreset({ question: { kind: 'winsElection', server: id } });
   const found = await page.found();
   expect(await page.play(found)).toBe('');
   const { servers, branches, undoLabel } = await page.toEnd();
   expect(servers[id]!.role).toBe('leader');
-  expect(found.run.steps.at(-1)!.after.servers).toMatchObject(
+  expect(found.run.steps.at(-1)!.clusterAfter.servers).toMatchObject(
     servers.slice(1).map(({ role, currentTerm }) => ({ role, term: currentTerm })),
   );
   expect(found.run.steps.at(-1)!.messages).toMatchObject([
@@ -59,25 +59,24 @@ test('a found run plays as a branch that ends in the state that the model checke
   expect(await page.actions.fetchStateHash()).toBe(hashBefore);
 });
 
-test('a rule that is off for the search is off in the result’s link, but stays on in the current run', async () => {
+test('a rule that is disabled for the search is disabled in the result’s link, but stays enabled in the current run', async () => {
   const page = await openPage();
-  await page.queryForm.ask({});
-  void page.queryForm.setRuleOff('votesTwice');
-  void page.queryForm.setQuestion({ kind: 'breaks', property: 'electionSafety' });
+  await page.queryForm.applyPreset({});
+  void page.queryForm.setDisabledRule('votesTwice');
+  void page.queryForm.setQuestion({ kind: 'violatesProperty', property: 'electionSafety' });
   await page.queryForm.search();
   const found = await page.found();
   const linkedPage = await openPage((await page.fetchLink(found)).split('#')[1]);
   expect(linkedPage.state().violations).toEqual([]);
   expect(linkedPage.state().scenario!.story).toHaveLength(found.run.steps.length);
   expect((await linkedPage.toEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
-  // `unsafe` lists the rules that are turned off.
-  expect(page.state().unsafe).toEqual([]);
+  expect(page.state().disabledRules).toEqual([]);
 });
 
 test('a found run with a different start replaces the current run until it is undone', async () => {
   const page = await openPage();
   const { run } = page.state();
-  await page.queryForm.ask({ start: { kind: 'rule', rule: 'votesTwice' } });
+  await page.queryForm.applyPreset({ start: { kind: 'rule', rule: 'votesTwice' } });
   await page.play(await page.found());
   expect((await page.toEnd()).violations).toHaveLength(1);
   page.actions.undo();
@@ -86,7 +85,7 @@ test('a found run with a different start replaces the current run until it is un
 
 test('bounds that the user has set are kept when the question changes', async () => {
   const { queryForm } = await openPage();
-  await queryForm.ask({});
+  await queryForm.applyPreset({});
   queryForm.setBounds({ steps: 3 });
   await queryForm.setQuestion({ kind: 'staleRead' });
   const { bounds } = toModelCheckQuery(queryForm.useQueryForm.getState().form!);
@@ -96,23 +95,23 @@ test('bounds that the user has set are kept when the question changes', async ()
 
 test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
   const { queryForm, results, newest, workers } = await openPage();
-  await queryForm.ask(SMALL_CLUSTER_QUERY);
-  await until(() => newest().progress.states > 0);
+  await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
+  await waitUntil(() => newest().progress.stateCount > 0);
   expect([results.stopAll(), results.stopAll()]).toEqual([true, false]);
   const { id, progress } = newest();
-  const worker = workers.alive().at(-1)!;
+  const worker = workers.runningWorkers().at(-1)!;
   const requestCount = worker.requests.length;
-  await until(() => newest().progress.states > progress.states);
+  await waitUntil(() => newest().progress.stateCount > progress.stateCount);
   expect([newest().phase, worker.requests.length]).toEqual(['stopped', requestCount]);
   results.resume(id);
-  await until(() => worker.requests.length > requestCount + 1);
+  await waitUntil(() => worker.requests.length > requestCount + 1);
   await queryForm.leave();
-  expect([newest().phase, workers.alive()]).toEqual(['released', []]);
+  expect([newest().phase, workers.runningWorkers()]).toEqual(['released', []]);
 });
 
 test('at most two searches run at a time, and a repeated search is listed once', async () => {
   const { queryForm, all } = await openPage();
-  await queryForm.ask(SMALL_CLUSTER_QUERY);
+  await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
   for (const steps of [30, 31, 31]) {
     queryForm.setBounds({ steps });
     await queryForm.search();
@@ -123,11 +122,11 @@ test('at most two searches run at a time, and a repeated search is listed once',
 
 test('a worker crash and an invalid question both fail with an error message', async () => {
   const { queryForm, newest, workers } = await openPage();
-  await queryForm.ask(SMALL_CLUSTER_QUERY);
-  workers.alive().at(-1)!.crash();
-  await until(() => newest().phase === 'failed');
+  await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
+  workers.runningWorkers().at(-1)!.crash();
+  await waitUntil(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/memory/);
-  await queryForm.ask({ question: { kind: 'expect', expect: { leeder: 'S1' } } });
-  await until(() => newest().phase === 'failed');
+  await queryForm.applyPreset({ question: { kind: 'expect', expect: { leeder: 'S1' } } });
+  await waitUntil(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/leeder/);
 });

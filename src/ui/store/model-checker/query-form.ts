@@ -8,7 +8,7 @@ import type {
   ModelCheckRequest,
   ModelCheckStart,
 } from '../../../workers/model-checker/protocol.ts';
-import { whyNoCommand } from '../lessons/restrictions.ts';
+import { whyCommandsBlocked } from '../lessons/restrictions.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
 import type { SharingActions } from '../sharing/sharing.ts';
@@ -32,37 +32,41 @@ export interface ModelCheckForm extends ModelCheckProposal {
 export type ModelCheckOutput =
   | { readonly kind: 'nothing' | 'waiting' }
   | { readonly kind: 'problem'; readonly problem: string }
-  | { readonly kind: 'answer'; readonly id: number }
+  | { readonly kind: 'searchResult'; readonly id: number }
   /** Explains why a rule is needed, for a rule that the model checker has no search for. */
-  | { readonly kind: 'need'; readonly rule: MutantId; readonly need: Exclude<RuleNecessity, { kind: 'search' }> }
   | {
-      readonly kind: 'next';
+      readonly kind: 'ruleNecessity';
+      readonly rule: MutantId;
+      readonly necessity: Exclude<RuleNecessity, { kind: 'search' }>;
+    }
+  | {
+      readonly kind: 'nextOutcomes';
       readonly start: ModelCheckStart;
       readonly outcomes: readonly NextOutcome[];
-      readonly chosen: ChosenPath | null;
+      readonly selectedPath: OutcomePath | null;
     };
 
-interface ChosenPath {
-  readonly prospect: NextOutcome;
+interface OutcomePath {
+  readonly outcome: NextOutcome;
   readonly run: RunDiagram;
 }
 
 export interface QueryFormActions {
   readonly useQueryForm: UseBoundStore<StoreApi<QueryFormState>>;
   /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
-  ask(ask: ModelCheckPreset): Promise<void>;
+  applyPreset(ask: ModelCheckPreset): Promise<void>;
   /** Defaults to the current moment of the run. */
   setStart(start?: ModelCheckStart): Promise<void>;
-  setRuleOff(disabledRule: MutantId | undefined): Promise<void>;
+  setDisabledRule(disabledRule: MutantId | undefined): Promise<void>;
   setQuestion(question: ModelCheckQuery): Promise<void>;
   setBounds(bounds: Partial<ModelCheckBounds>): void;
   search(): Promise<void>;
   /**
    * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
    */
-  recall(answer: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
-  lookAhead(): Promise<void>;
-  choose(outcome: NextOutcome): Promise<void>;
+  restoreSearch(answer: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
+  listNextOutcomes(): Promise<void>;
+  selectOutcome(outcome: NextOutcome): Promise<void>;
   /** Call when the page closes. Terminates all workers and resets the form. */
   leave(): Promise<void>;
 }
@@ -103,12 +107,14 @@ export function createQueryForm(
     // Replies arrive in order, so this waits for the last frame of a run that was just paused.
     await actions.fetchStateHash();
     const state = store.getState();
-    if (whyNoCommand(state) !== '') throw new Error(whyNoCommand(state));
-    const { run, events, clock } = state;
+    if (whyCommandsBlocked(state) !== '') throw new Error(whyCommandsBlocked(state));
+    const { run, eventCount, clock } = state;
     // Without an open run, start from the model checker's built-in small cluster.
-    return run === null ? { kind: 'small' } : { kind: 'moment', run, moment: { events, now: clock } };
+    return run === null
+      ? { kind: 'smallCluster' }
+      : { kind: 'moment', run, moment: { events: eventCount, now: clock } };
   }
-  async function fill(
+  async function fillForm(
     start: ModelCheckStart,
     question: ModelCheckQuery | null,
     customBounds: ModelCheckForm['customBounds'] = {},
@@ -118,46 +124,46 @@ export function createQueryForm(
     return form;
   }
   async function refreshBounds({ start, question }: ModelCheckForm): Promise<void> {
-    const { bounds, unsafe: disabledRules } = await client.request({ type: 'proposeCheck', start, question });
-    changeForm({ bounds, unsafe: disabledRules });
+    const { bounds, disabledRules } = await client.request({ type: 'proposeCheck', start, question });
+    changeForm({ bounds, disabledRules });
   }
-  const search = (form: ModelCheckForm) => show({ kind: 'answer', id: results.search(toModelCheckQuery(form)) });
-  async function lookAhead({ start }: ModelCheckForm): Promise<void> {
+  const search = (form: ModelCheckForm) => show({ kind: 'searchResult', id: results.search(toModelCheckQuery(form)) });
+  async function listNextOutcomes({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
     const outcomes = await client.request({ type: 'getNextOutcomes', start });
     show({
-      kind: 'next',
+      kind: 'nextOutcomes',
       start,
       outcomes,
-      chosen: outcomes[0] ? await fetchPath(outcomes[0], start) : null,
+      selectedPath: outcomes[0] ? await fetchPath(outcomes[0], start) : null,
     });
   }
-  async function fetchPath(outcome: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
+  async function fetchPath(outcome: NextOutcome, start: ModelCheckStart): Promise<OutcomePath> {
     const choices = outcome.steps.map(({ choice }) => choice);
-    return { prospect: outcome, run: await client.request({ type: 'playChoices', start, choices }) };
+    return { outcome, run: await client.request({ type: 'playChoices', start, choices }) };
   }
 
-  async function ask({ start, question }: ModelCheckPreset): Promise<void> {
+  async function applyPreset({ start, question }: ModelCheckPreset): Promise<void> {
     if (start?.kind === 'rule') {
       const necessity = await client.request({ type: 'getRuleNecessity', rule: start.rule });
       if (necessity.kind !== 'search') {
-        await fill(await getCurrentStart(), null);
-        return show({ kind: 'need', rule: start.rule, need: necessity });
+        await fillForm(await getCurrentStart(), null);
+        return show({ kind: 'ruleNecessity', rule: start.rule, necessity });
       }
     }
-    const form = await fill(start ?? (await getCurrentStart()), typeof question === 'object' ? question : null);
-    if (question === 'next') await lookAhead(form);
+    const form = await fillForm(start ?? (await getCurrentStart()), typeof question === 'object' ? question : null);
+    if (question === 'next') await listNextOutcomes(form);
     else if (start || question) search(form);
     else show({ kind: 'nothing' });
   }
 
   return {
     useQueryForm,
-    ask: (preset) => enqueue(() => ask(preset)),
-    setStart: (start) => enqueue(async () => void (await fill(start ?? (await getCurrentStart()), null))),
-    setRuleOff(disabledRule) {
+    applyPreset: (preset) => enqueue(() => applyPreset(preset)),
+    setStart: (start) => enqueue(async () => void (await fillForm(start ?? (await getCurrentStart()), null))),
+    setDisabledRule(disabledRule) {
       const { form } = getState();
-      if (form !== null) changeForm({ start: { ...form.start, off: disabledRule } });
+      if (form !== null) changeForm({ start: { ...form.start, disabledRule } });
       return withForm(refreshBounds);
     },
     setQuestion(question) {
@@ -166,20 +172,20 @@ export function createQueryForm(
     },
     setBounds: (bounds) => changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
     search: () => withForm(search),
-    recall: ({ id, query }, bounds) =>
+    restoreSearch: ({ id, query }, bounds) =>
       enqueue(async () => {
-        const form = await fill(query.start, query.question);
+        const form = await fillForm(query.start, query.question);
         const customBounds = Object.entries(bounds ?? query.bounds).filter(
           ([name, limit]) => form.bounds[name as keyof ModelCheckBounds] !== limit,
         );
         changeForm({ customBounds: Object.fromEntries(customBounds) });
-        show({ kind: 'answer', id: bounds ? results.search({ ...query, bounds }) : id });
+        show({ kind: 'searchResult', id: bounds ? results.search({ ...query, bounds }) : id });
       }),
-    lookAhead: () => withForm(lookAhead),
-    choose: (outcome) =>
+    listNextOutcomes: () => withForm(listNextOutcomes),
+    selectOutcome: (outcome) =>
       enqueue(async () => {
         const { output } = getState();
-        if (output.kind === 'next') show({ ...output, chosen: await fetchPath(outcome, output.start) });
+        if (output.kind === 'nextOutcomes') show({ ...output, selectedPath: await fetchPath(outcome, output.start) });
       }),
     leave() {
       client.close();

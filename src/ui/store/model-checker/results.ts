@@ -10,7 +10,7 @@ export interface ModelCheckEntry extends ModelCheckState {
 }
 
 export interface ModelCheckResults {
-  readonly useModelCheckResults: UseBoundStore<StoreApi<{ readonly answers: readonly ModelCheckEntry[] }>>;
+  readonly useModelCheckResults: UseBoundStore<StoreApi<{ readonly searches: readonly ModelCheckEntry[] }>>;
   /** Starts a search and returns its id. It replaces any earlier search with the same query. */
   search(query: ModelCheckRequest): number;
   stop(id: number): void;
@@ -26,7 +26,7 @@ const MAX_WORKERS = 2;
 
 export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {
   const useModelCheckResults: ModelCheckResults['useModelCheckResults'] = create(() => ({
-    answers: [] as readonly ModelCheckEntry[],
+    searches: [] as readonly ModelCheckEntry[],
   }));
   /** The searches that still have a worker, oldest first. */
   const runningSearches = new Map<number, RunningModelCheck>();
@@ -34,19 +34,19 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
 
   function upsert(entry: ModelCheckEntry): void {
     if (entry.phase !== 'searching' && entry.phase !== 'stopped') runningSearches.delete(entry.id);
-    useModelCheckResults.setState(({ answers }) => ({
-      answers: [entry, ...answers.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
+    useModelCheckResults.setState(({ searches }) => ({
+      searches: [entry, ...searches.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
     }));
   }
   function remove(removedId: number): void {
     runningSearches.get(removedId)?.release();
-    useModelCheckResults.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== removedId) }));
+    useModelCheckResults.setState(({ searches }) => ({ searches: searches.filter(({ id }) => id !== removedId) }));
   }
 
   return {
     useModelCheckResults,
     search(query) {
-      for (const [i, entry] of useModelCheckResults.getState().answers.entries())
+      for (const [i, entry] of useModelCheckResults.getState().searches.entries())
         if (i >= MAX_RESULTS - 1 || deepEqual(entry.query, query)) remove(entry.id);
       for (const search of runningSearches.values()) if (runningSearches.size >= MAX_WORKERS) search.release();
       const id = ++lastId;
@@ -59,7 +59,7 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
     stop: (id) => runningSearches.get(id)?.stop(),
     resume: (id) => runningSearches.get(id)?.resume(),
     stopAll() {
-      const wasSearching = useModelCheckResults.getState().answers.some(({ phase }) => phase === 'searching');
+      const wasSearching = useModelCheckResults.getState().searches.some(({ phase }) => phase === 'searching');
       for (const search of runningSearches.values()) search.stop();
       return wasSearching;
     },

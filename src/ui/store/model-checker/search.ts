@@ -24,10 +24,9 @@ export interface RunningModelCheck {
 /** The real time per slice. The counters would be unreadable if they updated more often. */
 const SLICE_MS = 500;
 const NOT_STARTED: ModelCheckUpdate = {
-  progress: { states: 0, depth: 0, depthFraction: 0, result: null },
-  // The real time spent searching so far, in milliseconds.
-  took: 0,
-  found: null,
+  progress: { stateCount: 0, depth: 0, depthFraction: 0, result: null },
+  elapsedMs: 0,
+  foundRun: null,
 };
 
 /** `onChange` is called immediately, and again after every change. */

@@ -10,8 +10,8 @@ export interface NoticeActions {
 
 export interface Notices {
   readonly actions: NoticeActions;
-  /** Replaces the previous notice at the same place. A notice without a place replaces one with the same text. */
-  show(tone: Notice['tone'], text: string, place?: string, button?: Notice['button']): void;
+  /** Replaces the previous notice with the same topic. A notice without a topic replaces one with the same text. */
+  show(severity: Notice['severity'], text: string, topic?: string, button?: Notice['button']): void;
   dismissAll(matches: (notice: Notice) => boolean): void;
 }
 
@@ -20,11 +20,11 @@ const MAX_NOTICES = 4;
 export function createNotices({ getState, setState }: SliceStore<NoticeState>): Notices {
   let lastId = 0;
 
-  function show(tone: Notice['tone'], text: string, place = '', button?: Notice['button']): void {
+  function show(severity: Notice['severity'], text: string, topic = '', button?: Notice['button']): void {
     const remainingNotices = getState().notices.filter(
-      (notice) => notice.place !== place || (place === '' && notice.text !== text),
+      (notice) => notice.topic !== topic || (topic === '' && notice.text !== text),
     );
-    const notice = { id: ++lastId, tone, text, place, ...(button && { button }) };
+    const notice = { id: ++lastId, severity, text, topic, ...(button && { button }) };
     setState({ notices: [...remainingNotices, notice].slice(-MAX_NOTICES) });
   }
 

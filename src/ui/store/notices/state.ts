@@ -6,10 +6,10 @@ export interface NoticeState {
 /** A sentence for the user about something that could not be done or is worth knowing. */
 export interface Notice {
   readonly id: number;
-  readonly tone: 'info' | 'problem';
+  readonly severity: 'info' | 'problem';
   readonly text: string;
   /** The part of the UI that the notice is about, such as 'transport'; '' for a general notice. */
-  readonly place: string;
+  readonly topic: string;
   readonly button?: { readonly label: string; run(): void };
 }
 

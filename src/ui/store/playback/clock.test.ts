@@ -1,37 +1,37 @@
 import { describe, expect, test } from 'vitest';
 import { createLiveState } from '../run/live.ts';
 import { FakeEnvironment } from '../testing/environment.ts';
-import { frame } from '../testing/frames.ts';
+import { makeFrame } from '../testing/frames.ts';
 import { createPlaybackClock } from './clock.ts';
 
-// The test plays the role of the worker. `pending` has the requested times that have not been answered yet.
+// The test plays the role of the worker.
 function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false } = {}) {
   const environment = new FakeEnvironment();
   const live = createLiveState();
-  const requested: number[] = [];
-  const pending: number[] = [];
+  const requestedTimes: number[] = [];
+  const unansweredTimes: number[] = [];
   const requestFrame = (to: number) => {
-    requested.push(to);
-    pending.push(to);
+    requestedTimes.push(to);
+    unansweredTimes.push(to);
   };
   const clock = createPlaybackClock({
     environment,
     live,
     requestFrame,
-    speed: () => speed,
-    interval: () => interval,
+    getSpeed: () => speed,
+    getMinFrameInterval: () => interval,
     isDwelling,
     onTick: () => {},
   });
   /** Advances real time, and answers every request before the next animation frame. */
-  async function pass(milliseconds: number, nextEventAt = Infinity) {
+  async function advanceRealTime(milliseconds: number, nextEventAt = Infinity) {
     for (let elapsedMs = 0; elapsedMs < milliseconds; elapsedMs += 10) {
       await environment.nextFrame(10);
       // `true` marks the frame as the reply to the clock's own request.
-      for (const now of pending.splice(0)) clock.receiveFrame(frame({ now, nextAt: nextEventAt }), true);
+      for (const now of unansweredTimes.splice(0)) clock.receiveFrame(makeFrame({ now, nextEventAt }), true);
     }
   }
-  return { environment, live, clock, requested, pending, pass };
+  return { environment, live, clock, requested: requestedTimes, pending: unansweredTimes, pass: advanceRealTime };
 }
 
 describe('the playback clock', () => {
@@ -55,7 +55,7 @@ describe('the playback clock', () => {
     clock.start();
     for (let i = 0; i < 5; i++) await environment.nextFrame();
     expect(requested).toHaveLength(1);
-    clock.receiveFrame(frame({ now: pending[0]! }), true);
+    clock.receiveFrame(makeFrame({ now: pending[0]! }), true);
     await environment.nextFrame();
     expect(requested).toHaveLength(2);
   });
@@ -77,9 +77,9 @@ describe('the playback clock', () => {
     const { clock, environment, live, requested } = setUp();
     clock.start();
     await environment.nextFrame(10);
-    clock.receiveFrame(frame({ now: 0 }), true);
+    clock.receiveFrame(makeFrame({ now: 0 }), true);
     await environment.nextFrame(10);
-    clock.receiveFrame(frame({ now: 4_000 }), true);
+    clock.receiveFrame(makeFrame({ now: 4_000 }), true);
     expect(live.playhead).toBe(4_000);
     await environment.nextFrame(10);
     expect(requested.at(-1)).toBe(14_000);
@@ -95,7 +95,7 @@ describe('the playback clock', () => {
     environment.now += 60_000;
     expect(environment.hasPendingFrame).toBe(false);
     environment.setHidden(false);
-    clock.wake();
+    clock.resumeAfterHidden();
     await pass(100);
     expect(requested.length).toBeGreaterThan(requestCountBefore);
     expect(live.playhead).toBeLessThan(250_000);
@@ -129,9 +129,9 @@ describe('the playback clock', () => {
     clock.refresh();
     clock.refresh();
     expect(requested).toEqual([0]);
-    clock.receiveFrame(frame({ now: 0 }), true);
+    clock.receiveFrame(makeFrame({ now: 0 }), true);
     expect(requested).toEqual([0, 0]);
-    clock.receiveFrame(frame({ now: 0 }), true);
+    clock.receiveFrame(makeFrame({ now: 0 }), true);
     expect(requested).toEqual([0, 0]);
   });
 
@@ -139,7 +139,7 @@ describe('the playback clock', () => {
     const { clock, environment, requested } = setUp();
     clock.start();
     await environment.nextFrame();
-    clock.dropRequest();
+    clock.abandonRequest();
     await environment.nextFrame();
     expect(requested).toHaveLength(2);
   });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { EventMark } from '../../../sim/state/types.ts';
-import { createDwell, DWELL_MS } from './dwell.ts';
+import { createDwellTimer, DWELL_MS } from './dwell.ts';
 
 const SERVERS = 5;
 
 function setUp() {
   let realTime = 0;
-  const dwell = createDwell(
+  const dwell = createDwellTimer(
     () => realTime,
     () => DWELL_MS,
   );
@@ -15,14 +15,19 @@ function setUp() {
   const dwellTimeOf = (eventFlags: number, decidesQuestion = false): number => {
     realTime += 10_000;
     dwell.recordEvent(eventFlags, decidesQuestion, SERVERS);
-    return dwell.getRemaining(realTime);
+    return dwell.getRemainingMs(realTime);
   };
   return { dwell, dwellTimeOf, begin: () => dwell.begin(realTime) };
 }
 
 test('lingers for a second on important events, and not on routine ones', () => {
   const { dwellTimeOf } = setUp();
-  for (const eventFlags of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.userAction])
+  for (const eventFlags of [
+    EventMark.roleChange,
+    EventMark.fault,
+    EventMark.append,
+    EventMark.commit | EventMark.userAction,
+  ])
     expect(dwellTimeOf(eventFlags)).toBe(1000);
   for (const eventFlags of [0, EventMark.userAction, EventMark.apply, EventMark.queuedWhilePaused])
     expect(dwellTimeOf(eventFlags)).toBe(0);
@@ -31,7 +36,7 @@ test('lingers for a second on important events, and not on routine ones', () => 
 test('lingers on a repeated kind of event once per other server, and resets that count on `begin`', () => {
   const { dwellTimeOf, begin } = setUp();
   expect(Array.from({ length: 6 }, () => dwellTimeOf(EventMark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
-  expect(dwellTimeOf(EventMark.refusal), 'another kind').toBe(1000);
+  expect(dwellTimeOf(EventMark.ruleRejection), 'another kind').toBe(1000);
   begin();
   expect(dwellTimeOf(EventMark.vote)).toBe(1000);
 });

@@ -17,17 +17,17 @@ const INITIAL_DWELL_MS = 500;
 /** Playback dwells on a repeated kind of event at least this many times, even in a small cluster. */
 const MIN_REPEATS = 2;
 
-export interface Dwell {
+export interface DwellTimer {
   /** Call when the lesson starts playing toward a new target. */
   begin(realTime: number): void;
   /** `marks` are the event's `EventMark` flags. If the event decides a question, playback always dwells on it. */
   recordEvent(marks: number, decidesQuestion: boolean, clusterSize: number): void;
   /** Returns the remaining dwell time in real milliseconds. */
-  getRemaining(realTime: number): number;
+  getRemainingMs(realTime: number): number;
 }
 
 /** `now` returns the real time and `duration` the length of one dwell, both in milliseconds. */
-export function createDwell(now: () => number, duration: () => number): Dwell {
+export function createDwellTimer(now: () => number, duration: () => number): DwellTimer {
   let dwellEndsAt = -Infinity;
   let countByKind = new Map<number, number>();
   return {
@@ -42,6 +42,6 @@ export function createDwell(now: () => number, duration: () => number): Dwell {
       if (decidesQuestion || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
         dwellEndsAt = now() + duration();
     },
-    getRemaining: (realTime) => Math.max(0, dwellEndsAt - realTime),
+    getRemainingMs: (realTime) => Math.max(0, dwellEndsAt - realTime),
   };
 }

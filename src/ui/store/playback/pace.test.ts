@@ -8,50 +8,53 @@ import {
   MIN_KEY_MESSAGE_FLIGHT_MS,
   type AutoSpeedInput,
 } from './pace.ts';
-import { message } from '../testing/frames.ts';
+import { makeMessageInFlight } from '../testing/frames.ts';
 
 const FRAME_MS = 1000 / 60;
-/** `gap` is the simulated time between two events. `quietMs` is the real time since the last key event. */
 const idleInput: AutoSpeedInput = {
   messages: [],
-  gap: 175_000,
+  timeBetweenEvents: 175_000,
   timeToNextEvent: 175_000,
-  quietMs: 0,
-  elapsed: FRAME_MS,
-  speed: 0,
+  msSinceKeyEvent: 0,
+  elapsedMs: FRAME_MS,
+  previousSpeed: 0,
 };
 
 /** Plays at 60 frames a second until `done`. Returns the real milliseconds that took, and the final speed. */
 function playUntil(
   done: (simulatedTime: number) => boolean,
   inputAt: (simulatedTime: number, realTime: number) => Partial<AutoSpeedInput>,
-  speed = 0,
+  previousSpeed = 0,
 ) {
   let simulatedTime = 0;
   let realTime = 0;
   while (!done(simulatedTime) && realTime < 60_000) {
-    speed = getAutoSpeed({ ...idleInput, speed, ...inputAt(simulatedTime, realTime) });
-    simulatedTime += speed * FRAME_MS * 1000;
+    previousSpeed = getAutoSpeed({ ...idleInput, previousSpeed, ...inputAt(simulatedTime, realTime) });
+    simulatedTime += previousSpeed * FRAME_MS * 1000;
     realTime += FRAME_MS;
   }
-  return { realTime, speed };
+  return { realTime, speed: previousSpeed };
 }
 
 describe('Auto speed', () => {
   test('skips through the wait for the first election in about two seconds', () => {
     const { realTime } = playUntil(
       (simulatedTime) => simulatedTime >= 175_000,
-      (simulatedTime, quietMs) => ({ timeToNextEvent: 175_000 - simulatedTime, quietMs }),
+      (simulatedTime, msSinceKeyEvent) => ({ timeToNextEvent: 175_000 - simulatedTime, msSinceKeyEvent }),
     );
     expect(realTime).toBeGreaterThan(1200);
     expect(realTime).toBeLessThan(2600);
   });
 
   test('skips through a wait of any length in under four seconds', () => {
-    for (const gap of [1000, 50_000, 1_000_000, 10_000_000]) {
+    for (const timeBetweenEvents of [1000, 50_000, 1_000_000, 10_000_000]) {
       const { realTime } = playUntil(
-        (simulatedTime) => simulatedTime >= gap,
-        (simulatedTime, quietMs) => ({ gap, timeToNextEvent: gap - simulatedTime, quietMs }),
+        (simulatedTime) => simulatedTime >= timeBetweenEvents,
+        (simulatedTime, msSinceKeyEvent) => ({
+          timeBetweenEvents,
+          timeToNextEvent: timeBetweenEvents - simulatedTime,
+          msSinceKeyEvent,
+        }),
       );
       expect(realTime).toBeLessThan(4000);
     }
@@ -66,8 +69,8 @@ describe('Auto speed', () => {
           fc.double({ min: 0.001, max: 100, noNaN: true }),
           fc.array(fc.integer({ min: 1, max: 100_000 }), { maxLength: 4 }),
           (flightTime, speed, otherArrivalTimes) => {
-            const heartbeats = otherArrivalTimes.map((deliverAt) => message({ deliverAt }));
-            const messages = [message({ kind, deliverAt: flightTime }), ...heartbeats];
+            const heartbeats = otherArrivalTimes.map((deliverAt) => makeMessageInFlight({ deliverAt }));
+            const messages = [makeMessageInFlight({ kind, deliverAt: flightTime }), ...heartbeats];
             const { realTime } = playUntil(
               (simulatedTime) => simulatedTime >= flightTime,
               () => ({ messages }),
@@ -82,10 +85,10 @@ describe('Auto speed', () => {
 
   test('speeds up heartbeats the longer nothing else happens', () => {
     const flightDurationsMs = [0, 4000, 12_000].map(
-      (quietMs) =>
+      (msSinceKeyEvent) =>
         playUntil(
           (simulatedTime) => simulatedTime >= 5000,
-          () => ({ messages: [message()], quietMs }),
+          () => ({ messages: [makeMessageInFlight()], msSinceKeyEvent }),
           0.02,
         ).realTime,
     );
@@ -95,20 +98,29 @@ describe('Auto speed', () => {
 
   test('changes smoothly while no key message is in flight', () => {
     fc.assert(
-      fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quietMs) => {
-        const nextSpeed = getAutoSpeed({ ...idleInput, messages: [message()], speed, quietMs });
-        expect(Math.abs(Math.log(nextSpeed / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
-      }),
+      fc.property(
+        fc.double({ min: 0.001, max: 10, noNaN: true }),
+        fc.nat({ max: 60_000 }),
+        (previousSpeed, msSinceKeyEvent) => {
+          const nextSpeed = getAutoSpeed({
+            ...idleInput,
+            messages: [makeMessageInFlight()],
+            previousSpeed,
+            msSinceKeyEvent,
+          });
+          expect(Math.abs(Math.log(nextSpeed / previousSpeed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
+        },
+      ),
     );
   });
 
   test('stays positive and bounded with zero latency, held messages or an endless wait', () => {
     const inputs: Partial<AutoSpeedInput>[] = [
-      { messages: [message({ kind: 'append', deliverAt: 0 })] },
-      { messages: [message({ deliverAt: 0 })] },
-      { messages: [message({ deliverAt: Infinity, fate: 'held' })] },
-      { gap: Infinity, timeToNextEvent: Infinity },
-      { gap: 0, timeToNextEvent: 0 },
+      { messages: [makeMessageInFlight({ kind: 'append', deliverAt: 0 })] },
+      { messages: [makeMessageInFlight({ deliverAt: 0 })] },
+      { messages: [makeMessageInFlight({ deliverAt: Infinity, fate: 'held' })] },
+      { timeBetweenEvents: Infinity, timeToNextEvent: Infinity },
+      { timeBetweenEvents: 0, timeToNextEvent: 0 },
     ];
     for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeGreaterThan(0);
     for (const input of inputs) expect(getAutoSpeed({ ...idleInput, ...input })).toBeLessThanOrEqual(100);
@@ -116,46 +128,62 @@ describe('Auto speed', () => {
 });
 
 describe('playback with the manual clock', () => {
-  // `marks` are `EventMark` flags, and `pace` is a speed multiplier.
-  const step: ManualStep = { note: '', marks: 0, eventsBeforeNote: 0, pace: 1 };
+  const step: ManualStep = { note: '', eventMarks: 0, eventsBeforeNote: 0, speedMultiplier: 1 };
   const noteWithWords = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
   test('shows a note long enough to read it, whatever its length', () => {
     expect(getManualStepDuration({ ...step, note: noteWithWords(3) })).toBe(2500);
     // Two hundred words a minute.
     expect(getManualStepDuration({ ...step, note: noteWithWords(200) })).toBe(60_000);
-    expect(getManualStepDuration({ ...step, note: noteWithWords(30), marks: EventMark.userAction })).toBe(9000);
+    expect(getManualStepDuration({ ...step, note: noteWithWords(30), eventMarks: EventMark.userAction })).toBe(9000);
   });
 
   test('shows deliveries and votes briefly, and changes to the cluster for longer', () => {
-    for (const marks of [0, EventMark.userAction, EventMark.userAction | EventMark.vote, EventMark.append])
-      expect(getManualStepDuration({ ...step, marks })).toBe(120);
-    for (const marks of [EventMark.role, EventMark.commit, EventMark.fault | EventMark.userAction, EventMark.violation])
-      expect(getManualStepDuration({ ...step, marks })).toBe(700);
+    for (const eventMarks of [0, EventMark.userAction, EventMark.userAction | EventMark.vote, EventMark.append])
+      expect(getManualStepDuration({ ...step, eventMarks })).toBe(120);
+    for (const eventMarks of [
+      EventMark.roleChange,
+      EventMark.commit,
+      EventMark.fault | EventMark.userAction,
+      EventMark.violation,
+    ])
+      expect(getManualStepDuration({ ...step, eventMarks })).toBe(700);
   });
 
   test('reaches the first note within 2.5 seconds, however many events precede it', () => {
     for (const eventsBeforeNote of [1, 10, 60, 150]) {
-      const realTime = eventsBeforeNote * getManualStepDuration({ ...step, eventsBeforeNote, marks: EventMark.role });
+      const realTime =
+        eventsBeforeNote * getManualStepDuration({ ...step, eventsBeforeNote, eventMarks: EventMark.roleChange });
       expect(realTime).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
 
   test('divides every duration by the pace', () => {
-    for (const changes of [{ note: noteWithWords(20) }, { eventsBeforeNote: 40 }, { marks: EventMark.role }, {}])
-      for (const pace of [0.25, 0.5, 2, 4])
-        expect(getManualStepDuration({ ...step, ...changes, pace })).toBeCloseTo(
-          getManualStepDuration({ ...step, ...changes }) / pace,
+    for (const changes of [
+      { note: noteWithWords(20) },
+      { eventsBeforeNote: 40 },
+      { eventMarks: EventMark.roleChange },
+      {},
+    ])
+      for (const speedMultiplier of [0.25, 0.5, 2, 4])
+        expect(getManualStepDuration({ ...step, ...changes, speedMultiplier })).toBeCloseTo(
+          getManualStepDuration({ ...step, ...changes }) / speedMultiplier,
         );
   });
 });
 
 test('Auto speed treats a heartbeat that a read is waiting for as a key message', () => {
   const flightTime = { sentAt: 0, deliverAt: 8000 };
-  const quietInput = { gap: 8000, timeToNextEvent: 8000, quietMs: 9000, elapsed: 16, speed: 0 };
+  const quietInput = {
+    timeBetweenEvents: 8000,
+    timeToNextEvent: 8000,
+    msSinceKeyEvent: 9000,
+    elapsedMs: 16,
+    previousSpeed: 0,
+  };
   const readHeartbeatSpeed = getAutoSpeed({
     ...quietInput,
-    messages: [{ ...flightTime, kind: 'heartbeat', forRead: true }],
+    messages: [{ ...flightTime, kind: 'heartbeat', isAwaitedByRead: true }],
   });
   expect(readHeartbeatSpeed).toBe(getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'append' }] }));
   expect(readHeartbeatSpeed).toBeLessThan(

@@ -7,17 +7,17 @@ import { EventMark, type MessageKind, type Micros } from '../../../sim/state/typ
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
 export interface AutoSpeedInput {
-  readonly messages: readonly Pick<MessageInFlight, 'kind' | 'forRead' | 'sentAt' | 'deliverAt'>[];
+  readonly messages: readonly Pick<MessageInFlight, 'kind' | 'isAwaitedByRead' | 'sentAt' | 'deliverAt'>[];
   /** From the last event to the next one; Infinity when nothing is scheduled. */
-  readonly gap: Micros;
-  /** The part of `gap` that is still ahead. */
+  readonly timeBetweenEvents: Micros;
+  /** The part of `timeBetweenEvents` that is still ahead. */
   readonly timeToNextEvent: Micros;
   /** Real milliseconds since the last key event, or since a key message was last in flight. */
-  readonly quietMs: number;
+  readonly msSinceKeyEvent: number;
   /** Real milliseconds since the speed was last computed. */
-  readonly elapsed: number;
+  readonly elapsedMs: number;
   /** The previous speed. */
-  readonly speed: number;
+  readonly previousSpeed: number;
 }
 
 /** The minimum real time for which a key message is shown in flight. */
@@ -46,19 +46,19 @@ const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat
 /**
  * Every message is a key message except heartbeats and successful replies, which count only if a read waits for them.
  */
-export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'forRead'>): boolean {
-  return !ROUTINE_KINDS.has(message.kind) || message.forRead === true;
+export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'isAwaitedByRead'>): boolean {
+  return !ROUTINE_KINDS.has(message.kind) || message.isAwaitedByRead === true;
 }
 
 export interface ManualStep {
   /** The note to show for this event; '' if there is no new one. */
   readonly note: string;
   /** The event's `EventMark` flags; 0 for none. */
-  readonly marks: number;
+  readonly eventMarks: number;
   /** The number of events before the first note, or 0 once that note has been reached. */
   readonly eventsBeforeNote: number;
   /** One of `MANUAL_SPEEDS`. */
-  readonly pace: number;
+  readonly speedMultiplier: number;
 }
 
 /** A note stays for at least this long, or for the time that it takes to read at 200 words a minute. */
@@ -70,11 +70,16 @@ const ROUTINE_STEP_MS = 120;
 /** The maximum total time for the events before the first note. */
 const MAX_LEAD_IN_MS = 2500;
 const IMPORTANT_MARKS =
-  EventMark.role | EventMark.commit | EventMark.truncate | EventMark.fault | EventMark.client | EventMark.violation;
+  EventMark.roleChange |
+  EventMark.commit |
+  EventMark.truncate |
+  EventMark.fault |
+  EventMark.client |
+  EventMark.violation;
 
 /** Returns how many real milliseconds an event stays on screen with the manual clock. */
-export function getManualStepDuration({ note, marks, eventsBeforeNote, pace }: ManualStep): number {
-  return baseDuration(note, marks, eventsBeforeNote) / pace;
+export function getManualStepDuration({ note, eventMarks, eventsBeforeNote, speedMultiplier }: ManualStep): number {
+  return baseDuration(note, eventMarks, eventsBeforeNote) / speedMultiplier;
 }
 
 function baseDuration(note: string, marks: number, eventsBeforeNote: number): number {
@@ -85,25 +90,26 @@ function baseDuration(note: string, marks: number, eventsBeforeNote: number): nu
 
 /** Returns the Auto speed for the next frame. */
 export function getAutoSpeed(input: AutoSpeedInput): number {
-  const keyMessageSpeed = shortestFlight(input, true) / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
-  const routineSpeed = shortestFlight(input, false) / toMicros(ROUTINE_FLIGHT_MS);
-  const speedup = Math.min(1 + input.quietMs / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
+  const keyMessageSpeed = shortestTransitTime(input, true) / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
+  const routineSpeed = shortestTransitTime(input, false) / toMicros(ROUTINE_FLIGHT_MS);
+  const speedup = Math.min(1 + input.msSinceKeyEvent / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
   const isNetworkIdle = routineSpeed === Infinity && keyMessageSpeed === Infinity;
   const target = isNetworkIdle
     ? waitingSpeed(input, speedup)
     : Math.min(routineSpeed * speedup, Math.max(keyMessageSpeed, MIN_SPEED));
   // The speed changes smoothly, except that it drops immediately for a key message.
-  const easedSpeed = ease(input.speed, clamp(target), input.elapsed);
+  const easedSpeed = ease(input.previousSpeed, clamp(target), input.elapsedMs);
   return clamp(Math.min(easedSpeed, Math.max(keyMessageSpeed, MIN_SPEED)));
 }
 
 /** Skips through the wait, and slows down just before its end so that the next event isn't abrupt. */
-function waitingSpeed({ gap, timeToNextEvent }: AutoSpeedInput, speedup: number): number {
-  const waitSpeed = Math.max(MIN_WAIT_SPEED, gap === Infinity ? 0 : gap / toMicros(MAX_WAIT_MS)) * speedup;
+function waitingSpeed({ timeBetweenEvents, timeToNextEvent }: AutoSpeedInput, speedup: number): number {
+  const waitSpeed =
+    Math.max(MIN_WAIT_SPEED, timeBetweenEvents === Infinity ? 0 : timeBetweenEvents / toMicros(MAX_WAIT_MS)) * speedup;
   return Math.min(waitSpeed, Math.max(timeToNextEvent / toMicros(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
 }
 
-function shortestFlight({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {
+function shortestTransitTime({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {
   let shortest = Infinity;
   for (const message of messages)
     if (isKeyMessage(message) === ofKeyMessages) shortest = Math.min(shortest, message.deliverAt - message.sentAt);

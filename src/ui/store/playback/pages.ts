@@ -17,16 +17,15 @@ interface Dependencies {
 
 export function createPages({ store, player }: Dependencies): PageActions {
   /** Set if a page covered the run while it was playing. The run resumes only if it hasn't jumped since. */
-  let pausedAt: Pick<RunState, 'epoch' | 'jumps'> | null = null;
+  let pausedAt: Pick<RunState, 'historyVersion' | 'jumpCount'> | null = null;
 
   function setPage(page: ViewState['page']): void {
-    // `epoch` changes when another run or branch is shown, and `jumps` increases with every seek.
-    const { playing, epoch, jumps, page: previousPage } = store.getState();
+    const { playing, historyVersion, jumpCount, page: previousPage } = store.getState();
     if (page === 'run') {
-      if (pausedAt?.epoch === epoch && pausedAt.jumps === jumps) player.play();
+      if (pausedAt?.historyVersion === historyVersion && pausedAt.jumpCount === jumpCount) player.play();
       pausedAt = null;
     } else if (playing) {
-      pausedAt = { epoch, jumps };
+      pausedAt = { historyVersion, jumpCount };
       player.pause();
     } else if (previousPage === 'run') pausedAt = null;
     store.setState({ page, quizPreset: null });

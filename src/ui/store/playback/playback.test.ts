@@ -31,18 +31,18 @@ describe('seeking', () => {
   test('pauses and keeps the recorded future, which playback replays and then extends', async () => {
     const testStore = await startPaused();
     const { state, actions, environment } = testStore;
-    const { end, events } = state();
+    const { recordedEnd, eventCount } = state();
     actions.play();
     actions.seek(SECOND);
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: SECOND, end });
-    expect(state().events).toBeLessThan(events);
+    expect(state()).toMatchObject({ playing: false, clock: SECOND, recordedEnd });
+    expect(state().eventCount).toBeLessThan(eventCount);
     actions.play();
     await environment.advance(1000);
-    expect(state().clock).toBeLessThan(end.now);
-    expect(state().end).toEqual(end);
+    expect(state().clock).toBeLessThan(recordedEnd.now);
+    expect(state().recordedEnd).toEqual(recordedEnd);
     await environment.advance(2000);
-    expect(state().clock).toBeGreaterThan(end.now);
+    expect(state().clock).toBeGreaterThan(recordedEnd.now);
   });
 
   test('Play during a pending seek continues from the seek’s target', async () => {
@@ -56,33 +56,33 @@ describe('seeking', () => {
 
   test('goes to the start or the end, and nudges in either direction and past the end', async () => {
     const { state, actions } = await startPaused();
-    const { end } = state();
+    const { recordedEnd } = state();
     actions.goToStart();
     await flushPromises();
-    expect(state()).toMatchObject({ clock: 0, events: 0 });
-    actions.nudge(-5000);
+    expect(state()).toMatchObject({ clock: 0, eventCount: 0 });
+    actions.seekBy(-5000);
     await flushPromises();
     expect(state().clock).toBe(0);
-    actions.nudge(7000);
-    actions.nudge(7000);
+    actions.seekBy(7000);
+    actions.seekBy(7000);
     await flushPromises();
     expect(state().clock).toBe(14_000);
     actions.goToEnd();
     await flushPromises();
-    expect(state()).toMatchObject({ clock: end.now, events: end.events });
-    actions.nudge(100_000);
+    expect(state()).toMatchObject({ clock: recordedEnd.now, eventCount: recordedEnd.events });
+    actions.seekBy(100_000);
     await flushPromises();
-    expect(state()).toMatchObject({ clock: end.now + 100_000, playing: false });
+    expect(state()).toMatchObject({ clock: recordedEnd.now + 100_000, playing: false });
   });
 
   test('goes to just after or just before an event, and selects the event', async () => {
     const { state, actions } = await startPaused();
     actions.seekEvent(60);
     await flushPromises();
-    expect(state()).toMatchObject({ events: 61, selection: { kind: 'event', event: 60 } });
+    expect(state()).toMatchObject({ eventCount: 61, selection: { kind: 'event', event: 60 } });
     actions.seekEvent(60, 'before');
     await flushPromises();
-    expect(state().events).toBe(60);
+    expect(state().eventCount).toBe(60);
     expect((await actions.fetchEvent(60))?.id).toBe(60);
     expect((await actions.fetchEvent(1e9))?.id).toBeUndefined();
   });
@@ -100,10 +100,10 @@ describe('seeking', () => {
     actions.seekEvent(rows[30]!.id);
     await flushPromises();
     expect(state().eventList.rows).toEqual(rows.slice(30));
-    expect(state().eventList).toMatchObject({ total: state().events, waiting: 0 });
+    expect(state().eventList).toMatchObject({ totalCount: state().eventCount, pendingRowCount: 0 });
     actions.seek(SECOND);
     await flushPromises();
-    expect(state().eventList.rows[0]!.id).toBe(state().events - 1);
+    expect(state().eventList.rows[0]!.id).toBe(state().eventCount - 1);
     actions.freezeEventList(false);
     actions.goToEnd();
     await flushPromises();
@@ -116,16 +116,16 @@ describe('single steps', () => {
     const { state, actions } = await startPaused();
     actions.seekEvent(60);
     await flushPromises();
-    const { servers, messages, clock } = state();
+    const { servers, messagesInFlight, clock } = state();
     actions.stepBack();
     await flushPromises();
-    expect(state()).toMatchObject({ events: 60, selection: { kind: 'event', event: 59 } });
+    expect(state()).toMatchObject({ eventCount: 60, selection: { kind: 'event', event: 59 } });
     // The texts for the live region are loaded on first use.
     await vi.dynamicImportSettled();
     expect(state().announcements.polite).toMatch(/^Moved back to /);
     actions.step();
     await flushPromises();
-    expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
+    expect(state()).toMatchObject({ eventCount: 61, clock, selection: { kind: 'event', event: 60 }, messagesInFlight });
     const withoutRevisions = (serverStates: typeof servers) =>
       serverStates.slice(1).map((server) => ({ ...server, revision: 0 }));
     expect(withoutRevisions(state().servers)).toEqual(withoutRevisions(servers));
@@ -145,13 +145,13 @@ describe('single steps', () => {
 describe('searching', () => {
   test('finds the next and the previous key event of the chosen kinds', async () => {
     const { state, actions, store } = await startPaused();
-    // Interests are the kinds of event that count as key events.
-    actions.setInterests(['role']);
+    actions.setKeyEventKinds(['role']);
     actions.goToStart();
     await flushPromises();
     const stopEventCounts: number[] = [];
     store.subscribe((currentState, previousState) => {
-      if (currentState.search === null && previousState.search !== null) stopEventCounts.push(currentState.events);
+      if (currentState.timeSearch === null && previousState.timeSearch !== null)
+        stopEventCounts.push(currentState.eventCount);
     });
     for (const navigate of [actions.nextKeyEvent, actions.nextKeyEvent, actions.previousKeyEvent]) {
       navigate();
@@ -165,15 +165,15 @@ describe('searching', () => {
     actions.previousKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/no earlier key events/);
-    expect(state().events).toBe(stopEventCounts[0]);
+    expect(state().eventCount).toBe(stopEventCounts[0]);
   });
 
   test('finds the previous message, and keeps a selected server selected', async () => {
     const { state, actions } = await startPaused();
     actions.select({ kind: 'server', server: 3 });
-    actions.previousMessage();
+    actions.goToPreviousMessageArrival();
     await flushPromises();
-    expect((await actions.fetchEvent(state().events - 1))!.kind).toBe('deliver');
+    expect((await actions.fetchEvent(state().eventCount - 1))!.kind).toBe('deliver');
     expect(state().selection).toEqual({ kind: 'server', server: 3 });
   });
 
@@ -181,29 +181,29 @@ describe('searching', () => {
     const testStore = await startPaused((fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=1&servers=3'));
     const { state, actions, store } = testStore;
     const labels: string[] = [];
-    store.subscribe(({ search }) => search && labels.push(search.label));
+    store.subscribe(({ timeSearch }) => timeSearch && labels.push(timeSearch.label));
     actions.goToStart();
     await flushPromises();
     actions.runUntil('leaderElected', {});
     await vi.waitFor(() => expect(state().selection.kind).toBe('event'), { timeout: 10_000 });
     expect(labels[0]).toMatch(/^Run until .* is elected leader/);
-    const { events } = state();
-    expect(state()).toMatchObject({ playing: false, selection: { kind: 'event', event: events - 1 } });
+    const { eventCount } = state();
+    expect(state()).toMatchObject({ playing: false, selection: { kind: 'event', event: eventCount - 1 } });
     expect(state().servers.some((server) => server?.role === 'leader')).toBe(true);
     // The real limit is an hour of simulated time. Shorten it to keep the test fast.
     const serve = testStore.environment.worker.serve!;
     const limits: number[] = [];
     testStore.environment.worker.serve = (request) => {
       if (request.type !== 'runUntil') return serve(request);
-      limits.push(request.until);
-      return serve({ ...request, until: state().end.now + SECOND });
+      limits.push(request.giveUpAt);
+      return serve({ ...request, giveUpAt: state().recordedEnd.now + SECOND });
     };
-    const { end } = state();
+    const { recordedEnd } = state();
     actions.runUntil('twoLeaders', {});
     await vi.waitFor(() =>
       expect(state().notices.at(-1)?.text).toMatch(/^The condition .* was not met within 60 min of simulated time/),
     );
-    expect(limits[0]).toBe(end.now + 3600 * SECOND);
+    expect(limits[0]).toBe(recordedEnd.now + 3600 * SECOND);
     for (const [name, args] of [
       ['theCowsComeHome', {}],
       ['leaderElected', { server: 77 }],
@@ -211,7 +211,7 @@ describe('searching', () => {
       const noticesBefore = state().notices;
       actions.runUntil(name, args);
       await vi.waitFor(() => expect(state().notices).not.toBe(noticesBefore));
-      expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
+      expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' });
     }
   });
 
@@ -222,28 +222,28 @@ describe('searching', () => {
     let slices = 0;
     environment.worker.serve = (request) => {
       if (request.type !== 'findEvent') return serve(request);
-      if (++slices === 3) actions.cancelSearch();
+      if (++slices === 3) actions.cancelTimeSearch();
       return serve({ ...request, budgetMs: 0 });
     };
     const { clock } = state();
-    actions.setInterests(['violation']);
+    actions.setKeyEventKinds(['violation']);
     actions.nextKeyEvent();
     await flushPromises();
     await flushPromises();
     expect(slices).toBe(3);
-    expect(state()).toMatchObject({ search: null, playing: false });
+    expect(state()).toMatchObject({ timeSearch: null, playing: false });
     expect(state().clock).toBeGreaterThan(clock);
     expect(state().notices).toEqual([]);
   });
 
   test('a failed search shows a notice and changes nothing, so the next command creates no branch', async () => {
     const { state, actions, environment } = await startPaused();
-    const { clock, events, end } = state();
-    actions.setInterests(['violation']);
+    const { clock, eventCount, recordedEnd } = state();
+    actions.setKeyEventKinds(['violation']);
     actions.nextKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/^No key events occur in the next 60 s/);
-    expect(state()).toMatchObject({ search: null, clock, events, end, selection: { kind: 'none' } });
+    expect(state()).toMatchObject({ timeSearch: null, clock, eventCount, recordedEnd, selection: { kind: 'none' } });
     expect(await actions.command('crash', { server: 1 })).toBe('');
     expect(state()).toMatchObject({ branch: 1, clock });
     expect(state().branches).toHaveLength(1);
@@ -254,21 +254,21 @@ describe('searching', () => {
 
   test('runs to a time past the recorded end, even when starting from the past', async () => {
     const { state, actions } = await startPaused();
-    const to = state().end.now + 2 * SECOND;
+    const to = state().recordedEnd.now + 2 * SECOND;
     actions.goToStart();
     await flushPromises();
-    actions.runTo(to);
-    await vi.waitFor(() => expect(state()).toMatchObject({ clock: to, search: null, playing: false }));
-    expect(state().end).toMatchObject({ now: to, events: state().events });
+    actions.runToTime(to);
+    await vi.waitFor(() => expect(state()).toMatchObject({ clock: to, timeSearch: null, playing: false }));
+    expect(state().recordedEnd).toMatchObject({ now: to, events: state().eventCount });
   });
 
   test.each(['play', 'step', 'goToStart', 'undo'] as const)('%s cancels a search', async (action) => {
     const { state, actions, environment } = await startPaused();
     environment.worker.serve = null;
     actions.runUntil('leaderElected', {});
-    await vi.waitFor(() => expect(state().search).not.toBeNull());
+    await vi.waitFor(() => expect(state().timeSearch).not.toBeNull());
     actions[action]();
-    expect(state().search).toBeNull();
+    expect(state().timeSearch).toBeNull();
   });
 });
 
@@ -277,7 +277,7 @@ describe('the manual clock', () => {
     const { state, actions, environment } = await startPaused();
     expect(await actions.command('setClock', { clock: 'manual' })).toBe('');
     await flushPromises();
-    expect(state().manual).toBe(true);
+    expect(state().isManualClock).toBe(true);
     actions.play();
     expect(state().playing).toBe(false);
     expect(state().notices.at(-1)!.text).toMatch(/manual/);
@@ -285,20 +285,25 @@ describe('the manual clock', () => {
     await vi.waitFor(() => expect(state().run!.commands).toHaveLength(2));
     actions.seek(SECOND);
     await flushPromises();
-    expect(state().manual).toBe(false);
+    expect(state().isManualClock).toBe(false);
     actions.play();
     await environment.advance(200);
     expect(state().clock).toBeGreaterThan(SECOND);
-    const { end } = state();
+    const { recordedEnd } = state();
     await environment.advance(4000);
-    expect(state()).toMatchObject({ playing: false, manual: true, clock: end.now, events: end.events });
+    expect(state()).toMatchObject({
+      playing: false,
+      isManualClock: true,
+      clock: recordedEnd.now,
+      eventCount: recordedEnd.events,
+    });
   });
 
   test('makes a forward search report that the user must choose an event, even from the past', async () => {
     const { state, actions } = await startPaused();
     await actions.command('setClock', { clock: 'manual' });
-    actions.setInterests(['violation']);
-    const searches = [actions.nextKeyEvent, actions.nextMessage, () => actions.runUntil('twoLeaders', {})];
+    actions.setKeyEventKinds(['violation']);
+    const searches = [actions.nextKeyEvent, actions.goToNextMessageArrival, () => actions.runUntil('twoLeaders', {})];
     for (const search of [...searches, () => (actions.seek(SECOND), actions.nextKeyEvent())]) {
       const { notices } = state();
       search();
@@ -319,8 +324,7 @@ describe('the manual clock', () => {
     expect(secondChoices).toBe(firstChoices);
     expect(await actions.fetchNextEventChoices()).toBe(firstChoices);
     expect(requestsOfType(testStore, 'getNextEventChoices')).toHaveLength(requestCountBefore + 1);
-    // `acts` lists the commands that a choice offers.
-    await actions.command(firstChoices![0]!.acts[0]!.name, firstChoices![0]!.acts[0]!.args);
+    await actions.command(firstChoices![0]!.commands[0]!.name, firstChoices![0]!.commands[0]!.args);
     expect(await actions.fetchNextEventChoices()).not.toEqual(firstChoices);
     actions.stepBack();
     await flushPromises();
@@ -362,11 +366,11 @@ describe('the manual clock', () => {
 
 test('the key event kinds and the space-time view survive a reload', async () => {
   const storage = new FakeStorage();
-  const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
-  actions.setInterests(['commit', 'apply']);
-  actions.setDock('spaceTime');
-  const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
-  expect(state()).toMatchObject({ interests: ['commit', 'apply'], dock: 'spaceTime' });
+  const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
+  actions.setKeyEventKinds(['commit', 'apply']);
+  actions.setHistoryView('spaceTime');
+  const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
+  expect(state()).toMatchObject({ keyEventKinds: ['commit', 'apply'], historyView: 'spaceTime' });
 });
 
 test('opening a page pauses the run, and closing it resumes only a run that was playing', async () => {

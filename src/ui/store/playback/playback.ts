@@ -3,7 +3,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { Player } from './player.ts';
-import type { SearchActions } from './time-search.ts';
+import type { TimeSearchActions } from './time-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
 export interface PlaybackActions {
@@ -14,8 +14,8 @@ export interface PlaybackActions {
   setSpeed(speed: number): void;
   /** One of `MANUAL_SPEEDS`. */
   setManualSpeed(pace: number): void;
-  faster(): void;
-  slower(): void;
+  increaseSpeed(): void;
+  decreaseSpeed(): void;
 }
 
 type State = RunState & PlaybackState;
@@ -24,20 +24,20 @@ interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
   readonly player: Player;
-  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
 }
 
 export function createPlayback({ store, notices, player, search }: Dependencies): PlaybackActions {
   const { getState, setState } = store;
 
   function play(): void {
-    search.cancelSearch();
+    search.cancelTimeSearch();
     const reason = player.whyCannotAdvance();
     if (reason !== '') notices.show('info', reason, 'transport');
     else player.play();
   }
   function pause(): void {
-    search.cancelSearch();
+    search.cancelTimeSearch();
     player.pause();
   }
   const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });
@@ -48,8 +48,8 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
    * recent.
    */
   function changeSpeed(direction: 1 | -1): void {
-    const { speedMode, speed: currentSpeed, manual, manualSpeed } = getState();
-    if (manual)
+    const { speedMode, speed: currentSpeed, isManualClock, manualSpeed } = getState();
+    if (isManualClock)
       return setManualSpeed(
         MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((step) => step === manualSpeed) + direction] ?? manualSpeed,
       );
@@ -63,10 +63,10 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
     play,
     pause,
     togglePlay: () => (getState().playing ? pause() : play()),
-    setAutoSpeed: () => (getState().manual ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
+    setAutoSpeed: () => (getState().isManualClock ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
     setSpeed: (speed) => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
     setManualSpeed,
-    faster: () => changeSpeed(1),
-    slower: () => changeSpeed(-1),
+    increaseSpeed: () => changeSpeed(1),
+    decreaseSpeed: () => changeSpeed(-1),
   };
 }

@@ -9,16 +9,16 @@ import type { StoreEnvironment } from '../environment.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { WritableLiveState } from '../run/live.ts';
-import { hasReached, isHeld, isManualClockIdle } from '../run/position.ts';
+import { hasReached, isAtPlaybackLimit, isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
-import { getCurrentStep } from '../run/story.ts';
+import { getCurrentStoryStepIndex } from '../run/story.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { ViewSlice } from '../view/view.ts';
 import { createPlaybackClock } from './clock.ts';
-import { createDwell, DWELL_MS, DWELL_MARKS } from './dwell.ts';
+import { createDwellTimer, DWELL_MS, DWELL_MARKS } from './dwell.ts';
 import { getAutoSpeed, getManualStepDuration, isKeyMessage } from './pace.ts';
 import { createSpeedometer } from './speedometer.ts';
 import type { PlaybackState, SpeedMode } from './state.ts';
@@ -28,11 +28,11 @@ export interface Player {
   play(guided?: GuidedPlayback): void;
   pause(): void;
   setSpeedMode(mode: SpeedMode): void;
-  wake(): void;
+  resumeAfterHidden(): void;
   /** Pauses, and sends a request that changes the current moment. */
-  move(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
+  pauseAndRequest(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
   /** Removes this guidance if it is still the active one. */
-  endGuidance(guidance: GuidedPlayback): void;
+  endGuidedPlayback(guidance: GuidedPlayback): void;
   /** Pauses, and advances to this time. */
   advanceTo(to: Micros): void;
   /** Why time can't advance from the current moment; '' if it can. */
@@ -41,11 +41,11 @@ export interface Player {
   onTick(listener: (realTime: number) => void): void;
 }
 
-/** A lesson's limit on playback. It applies until `endGuidance`, even if the user pauses and resumes. */
+/** A lesson's limit on playback. It applies until `endGuidedPlayback`, even after a pause. */
 export interface GuidedPlayback {
-  readonly stop: Moment;
-  readonly slow: boolean;
-  /** Whether the event at `stop` decides a question. */
+  readonly stopAt: Moment;
+  readonly isSlow: boolean;
+  /** Whether the event at `stopAt` decides a question. */
   readonly decidesQuestion: boolean;
 }
 
@@ -69,13 +69,13 @@ interface Dependencies {
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
   readonly session: Pick<WorkerSession, 'request'>;
   readonly frames: FramePublisher;
-  readonly policy: Pick<LessonPolicy, 'whyHeld'>;
+  readonly policy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
 }
 
 export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies): Player {
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
-  const getViewport = () => view.getViewport(store.getState().size);
+  const getViewport = () => view.getViewport(store.getState().serverCount);
   let lastKeyEventAt = environment.realTime();
   let nextEventAt: Micros = Infinity;
   let gapStartTime: Micros = 0;
@@ -83,38 +83,37 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   let manualStepMs = 0;
   let previousStoryStep = -1;
   let previousEventCount = 0;
-  let guided: GuidedPlayback | null = null;
+  let guidedPlayback: GuidedPlayback | null = null;
   /** The Auto speed before any slowdown for dwelling on an event. */
   let autoSpeed = 0;
-  const dwell = createDwell(environment.realTime, () => DWELL_MS / stepSpeedFactor());
-  const remainingDwell = (realTime: number): number => (guided === null ? 0 : dwell.getRemaining(realTime));
+  const dwell = createDwellTimer(environment.realTime, () => DWELL_MS / stepSpeedFactor());
+  const remainingDwell = (realTime: number): number => (guidedPlayback === null ? 0 : dwell.getRemainingMs(realTime));
 
   const clock = createPlaybackClock({
     environment,
     live,
     requestFrame: (to) => {
       const { speedMode, reducedMotion } = store.getState();
-      // With `stopOnKey`, a frame ends early when a message other than a heartbeat or a successful reply is sent.
-      const stopOnKey = reducedMotion || speedMode.kind === 'auto';
+      const stopOnNonRoutineMessage = reducedMotion || speedMode.kind === 'auto';
       const singleEvent = live.playing && manualStepMs > 0;
       const request = {
         type: 'advance',
         to,
         budgetMs: FRAME_BUDGET_MS,
-        stopOnKey,
+        stopOnNonRoutineMessage,
         singleEvent,
         view: getViewport(),
       } as const;
-      const guidance = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
+      const guidance = guidedPlayback && { stopAt: guidedPlayback.stopAt, stopOnMarks: DWELL_MARKS };
       void session.request({ ...request, ...guidance }).then((reply) => {
-        if (!reply?.ok) clock.dropRequest();
+        if (!reply?.ok) clock.abandonRequest();
         else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.realTime()) === 0) pause();
       });
     },
-    speed(elapsed, realTime) {
+    getSpeed(elapsedMs, realTime) {
       const { speedMode, reducedMotion } = store.getState();
       if (reducedMotion || manualStepMs > 0) return STEP_SPEED;
-      const factor = guided?.slow === true ? SLOW_FACTOR : 1;
+      const factor = guidedPlayback?.isSlow === true ? SLOW_FACTOR : 1;
       const timeToNextEvent = nextEventAt - live.playhead;
       // While dwelling on an event, messages keep moving, but slowly enough that the next event doesn't come early.
       const maxSpeed = remainingDwell(realTime) === 0 ? Infinity : timeToNextEvent / 1000 / remainingDwell(realTime);
@@ -123,18 +122,18 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const { messages } = live;
       autoSpeed = getAutoSpeed({
         messages,
-        gap: nextEventAt - gapStartTime,
+        timeBetweenEvents: nextEventAt - gapStartTime,
         timeToNextEvent,
-        quietMs: realTime - lastKeyEventAt,
-        elapsed,
-        speed: autoSpeed,
+        msSinceKeyEvent: realTime - lastKeyEventAt,
+        elapsedMs,
+        previousSpeed: autoSpeed,
       });
       return Math.min(factor * autoSpeed, maxSpeed);
     },
     isDwelling: (realTime) =>
       remainingDwell(realTime) > 0 &&
       (manualStepMs > 0 || store.getState().reducedMotion || nextEventAt <= live.playhead),
-    interval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
+    getMinFrameInterval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
     onTick(realTime) {
       reportSpeed(realTime);
       frames.tick(realTime);
@@ -142,14 +141,14 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
   });
 
-  /** Whether the frame has reached the lesson's target or its hold. */
-  function hasReachedStop({ events, now, hold }: Frame): boolean {
-    return [hold, guided?.stop].some((end) => hasReached(end, events, now));
+  /** Whether the frame has reached the lesson's target or its playback limit. */
+  function hasReachedStop({ events, now, heldAt }: Frame): boolean {
+    return [heldAt, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
   }
-  const stepSpeedFactor = (): number => (guided?.slow === true ? SLOW_MANUAL_FACTOR : 1);
+  const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
 
   function reportSpeed(realTime: number): void {
-    const { speedMode, tooSlow, reducedMotion } = store.getState();
+    const { speedMode, isTooSlow: tooSlow, reducedMotion } = store.getState();
     const measuredSpeed = speedometer.read(live.playhead, realTime);
     const isStepwise = reducedMotion || manualStepMs > 0;
     const isTooSlow =
@@ -157,42 +156,42 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       speedMode.kind === 'fixed' &&
       measuredSpeed !== null &&
       measuredSpeed < MIN_SPEED_FRACTION * live.speed;
-    if (isTooSlow !== tooSlow) store.setState({ tooSlow: isTooSlow });
+    if (isTooSlow !== tooSlow) store.setState({ isTooSlow });
     live.reportedSpeed = isTooSlow || isStepwise ? (measuredSpeed ?? live.speed) : live.speed;
   }
 
-  function manualStepDuration({ events, now, recentEvents: newEventRows }: Frame): number {
+  function manualStepDuration({ events: eventCount, now, recentEvents: newEventRows }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
-    const storyStep = getCurrentStep({ ...state, events, clock: now });
+    const storyStep = getCurrentStoryStepIndex({ ...state, eventCount, clock: now });
     const { note = '', question = null } = (storyStep === previousStoryStep ? undefined : story[storyStep]) ?? {};
     previousStoryStep = storyStep;
     return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
-      marks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
+      eventMarks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
       eventsBeforeNote: storyStep < 0 ? (story[0]?.moment.events ?? 0) : 0,
-      pace: state.manualSpeed * stepSpeedFactor(),
+      speedMultiplier: state.manualSpeed * stepSpeedFactor(),
     });
   }
 
   function pause(): void {
     clock.stop();
-    store.setState({ playing: false, tooSlow: false });
-    frames.settle(environment.realTime());
+    store.setState({ playing: false, isTooSlow: false });
+    frames.publishNow(environment.realTime());
   }
 
   frames.onBeforeFrame((frame, isClockFrame) => {
     clock.receiveFrame(frame, isClockFrame);
     manualStepMs = frame.manual ? manualStepDuration(frame) : 0;
-    if (frame.nextAt !== nextEventAt) {
-      nextEventAt = frame.nextAt;
+    if (frame.nextEventAt !== nextEventAt) {
+      nextEventAt = frame.nextEventAt;
       gapStartTime = frame.now;
     }
-    if (isClockFrame && guided !== null && frame.events > previousEventCount) {
-      const decidesQuestion = guided.decidesQuestion && frame.events >= guided.stop.events;
+    if (isClockFrame && guidedPlayback !== null && frame.events > previousEventCount) {
+      const decidesQuestion = guidedPlayback.decidesQuestion && frame.events >= guidedPlayback.stopAt.events;
       // `stoppedOnMarks` has the `EventMark` flags of the event that ended the frame early, or 0.
       if (decidesQuestion || frame.stoppedOnMarks !== 0)
-        dwell.recordEvent(frame.stoppedOnMarks, decidesQuestion, store.getState().size);
+        dwell.recordEvent(frame.stoppedOnMarks, decidesQuestion, store.getState().serverCount);
     }
     previousEventCount = frame.events;
     if (frame.recentEvents.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
@@ -200,7 +199,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
 
   frames.onAfterFrame((frame) => {
     // A lesson decides for itself where playback stops.
-    if (!live.playing || guided !== null) return;
+    if (!live.playing || guidedPlayback !== null) return;
     // Pause at a safety violation, and at the last recorded event under the manual clock.
     if (frame.hasNewViolation || (frame.manual && isManualClockIdle(store.getState()))) pause();
   });
@@ -211,27 +210,27 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     play(guidance) {
       if (store.getState().phase !== 'ready') return;
       if (guidance) dwell.begin(environment.realTime());
-      guided = guidance ?? guided;
+      guidedPlayback = guidance ?? guidedPlayback;
       speedometer.reset();
       lastKeyEventAt = environment.realTime();
       store.setState({ playing: true });
       clock.start();
     },
     pause,
-    endGuidance(guidance) {
-      if (guided === guidance) guided = null;
+    endGuidedPlayback(guidance) {
+      if (guidedPlayback === guidance) guidedPlayback = null;
     },
     setSpeedMode(speedMode) {
       speedometer.reset();
       if (speedMode.kind === 'fixed') live.reportedSpeed = speedMode.speed;
-      store.setState({ speedMode, tooSlow: false, speed: live.reportedSpeed });
+      store.setState({ speedMode, isTooSlow: false, speed: live.reportedSpeed });
     },
-    wake: clock.wake,
-    async move(request) {
+    resumeAfterHidden: clock.resumeAfterHidden,
+    async pauseAndRequest(request) {
       if (live.playing) pause();
-      clock.hold();
+      clock.suspendRequests();
       const reply = await session.request({ ...request, view: getViewport() });
-      clock.release();
+      clock.resumeRequests();
       return reply;
     },
     advanceTo(to) {
@@ -240,7 +239,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
     whyCannotAdvance() {
       const state = store.getState();
-      if (isHeld(state)) return policy.whyHeld();
+      if (isAtPlaybackLimit(state)) return policy.whyPlaybackLimited();
       return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
     onTick: tick.subscribe,

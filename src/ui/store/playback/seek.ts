@@ -6,20 +6,20 @@ import type { Moment } from '../../../history/index.ts';
 import type { EventId, Micros } from '../../../sim/index.ts';
 import type { SeekTarget } from '../../../workers/simulation/protocol.ts';
 import type { Notices } from '../notices/notices.ts';
-import { isHeld } from '../run/position.ts';
+import { isAtPlaybackLimit } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
-import type { SearchActions } from './time-search.ts';
+import type { TimeSearchActions } from './time-search.ts';
 
 export interface SeekActions {
   /** Steps forward one event. */
   step(): void;
   stepBack(): void;
   /** Moves by this many simulated microseconds, backward if negative. */
-  nudge(offset: Micros): void;
+  seekBy(offset: Micros): void;
   goToStart(): void;
   goToEnd(): void;
   /** Goes to this time, clamped to the recorded run. */
@@ -34,8 +34,8 @@ type State = ViewState & RunState;
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move' | 'advanceTo' | 'whyCannotAdvance'>;
-  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly player: Pick<Player, 'pauseAndRequest' | 'advanceTo' | 'whyCannotAdvance'>;
+  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
 }
 
 export function createSeek({ store, notices, player, search }: Dependencies): SeekActions {
@@ -46,24 +46,24 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
   let queuedTarget: SeekTarget | null = null;
 
   async function seek(to: SeekTarget): Promise<void> {
-    search.cancelSearch();
+    search.cancelTimeSearch();
     queuedTarget = to;
     if (activeTarget !== null) return;
     while (queuedTarget !== null) {
       activeTarget = queuedTarget;
       queuedTarget = null;
-      await player.move({ type: 'seek', to: activeTarget });
+      await player.pauseAndRequest({ type: 'seek', to: activeTarget });
     }
     activeTarget = null;
   }
 
   async function stepOneEvent(type: 'step' | 'stepBack'): Promise<void> {
-    search.cancelSearch();
-    const reply = await player.move({ type });
-    if (!reply?.error) return followSelection(store);
-    if (reply.error.kind === 'nothingBefore') notices.show('info', storeText.nothingBefore, 'transport');
-    if (reply.error.kind !== 'nothingHappensNext') return;
-    notices.show('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
+    search.cancelTimeSearch();
+    const reply = await player.pauseAndRequest({ type });
+    if (!reply?.error) return selectLatestEventIfEventSelected(store);
+    if (reply.error.kind === 'noEarlierEvent') notices.show('info', storeText.alreadyAtStart, 'transport');
+    if (reply.error.kind !== 'noNextEvent') return;
+    notices.show('info', player.whyCannotAdvance() || storeText.noServerRunning, 'transport');
   }
 
   /** Returns the time that will be shown once the pending seeks have finished. */
@@ -75,20 +75,19 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
   return {
     step: () => void stepOneEvent('step'),
     stepBack: () => void stepOneEvent('stepBack'),
-    nudge(offset) {
-      // `end` is the end of the recorded run, and `hold` is the moment that a lesson keeps playback from passing.
-      const { end, hold } = getState();
+    seekBy(offset) {
+      const { recordedEnd, playbackLimit } = getState();
       const to = Math.max(0, Math.round(pendingTime() + offset));
-      if (to <= end.now) return void seek({ kind: 'time', at: to });
-      search.cancelSearch();
+      if (to <= recordedEnd.now) return void seek({ kind: 'time', at: to });
+      search.cancelTimeSearch();
       const reason = player.whyCannotAdvance();
       if (reason !== '') notices.show('info', reason, 'transport');
-      else if (hold === null) player.advanceTo(to);
+      else if (playbackLimit === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },
     goToStart: () => void seek({ kind: 'start' }),
     goToEnd() {
-      if (isHeld(getState())) notices.show('info', player.whyCannotAdvance(), 'transport');
+      if (isAtPlaybackLimit(getState())) notices.show('info', player.whyCannotAdvance(), 'transport');
       else void seek({ kind: 'end' });
     },
     seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),
@@ -101,7 +100,7 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
 }
 
 /** If an event is selected, moves the selection to the latest event. Any other selection stays. */
-function followSelection({ getState, setState }: SliceStore<State>): void {
-  const { selection, events } = getState();
-  if (selection.kind === 'event' && events > 0) setState({ selection: { kind: 'event', event: events - 1 } });
+function selectLatestEventIfEventSelected({ getState, setState }: SliceStore<State>): void {
+  const { selection, eventCount } = getState();
+  if (selection.kind === 'event' && eventCount > 0) setState({ selection: { kind: 'event', event: eventCount - 1 } });
 }

@@ -6,10 +6,10 @@ export interface PlaybackState {
   /** One of `MANUAL_SPEEDS`, used with the manual clock. */
   readonly manualSpeed: number;
   /** Whether the machine can't reach the chosen speed. */
-  readonly tooSlow: boolean;
+  readonly isTooSlow: boolean;
   /** The kinds of events that count as key events. */
-  readonly interests: readonly KeyEventKind[];
-  readonly search: TimeSearch | null;
+  readonly keyEventKinds: readonly KeyEventKind[];
+  readonly timeSearch: TimeSearch | null;
 }
 
 export type SpeedMode = { readonly kind: 'auto' } | { readonly kind: 'fixed'; readonly speed: number };
@@ -19,7 +19,7 @@ export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 
 /** The playback speeds with the manual clock, as multiples of the normal reading pace. */
 export const MANUAL_SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
-/** The kinds of events at which "Next key event" can stop. The user's choice is stored in `interests`. */
+/** The kinds of events at which "Next key event" can stop. The user's choice is stored in `keyEventKinds`. */
 export const KEY_EVENT_KINDS = ['role', 'vote', 'refusal', 'commit', 'apply', 'client', 'fault', 'violation'] as const;
 export type KeyEventKind = (typeof KEY_EVENT_KINDS)[number];
 
@@ -27,13 +27,13 @@ export type KeyEventKind = (typeof KEY_EVENT_KINDS)[number];
 export interface TimeSearch {
   /** Describes the goal, as in "Run until S3 applies index 4". */
   readonly label: string;
-  readonly from: Micros;
+  readonly startedAt: Micros;
 }
 
 export const initialPlaybackState: PlaybackState = {
   speedMode: { kind: 'auto' },
   manualSpeed: 1,
-  tooSlow: false,
-  interests: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
-  search: null,
+  isTooSlow: false,
+  keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
+  timeSearch: null,
 };

@@ -7,7 +7,7 @@ import type { CommandArgs } from '../../../sim/index.ts';
 import { EventMark, type Micros } from '../../../sim/state/types.ts';
 import type { EventSearchGoal, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { Notices } from '../notices/notices.ts';
-import { endsOnManualClock, isHeld } from '../run/position.ts';
+import { endsOnManualClock, isAtPlaybackLimit } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
@@ -15,25 +15,25 @@ import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
-export interface SearchActions {
-  /** Goes to the next event of one of the kinds in `interests`. */
+export interface TimeSearchActions {
+  /** Goes to the next event of one of the kinds in `keyEventKinds`. */
   nextKeyEvent(): void;
   previousKeyEvent(): void;
-  nextMessage(): void;
-  previousMessage(): void;
-  /** Advances until the named condition is met. The `search` state is set in the meantime. */
+  goToNextMessageArrival(): void;
+  goToPreviousMessageArrival(): void;
+  /** Advances until the named condition is met. The `timeSearch` state is set in the meantime. */
   runUntil(condition: string, args: CommandArgs): void;
-  /** Advances to a time past the recorded end. The `search` state is set in the meantime. */
-  runTo(at: Micros): void;
-  cancelSearch(): void;
-  setInterests(interests: readonly KeyEventKind[]): void;
+  /** Advances to a time past the recorded end. The `timeSearch` state is set in the meantime. */
+  runToTime(at: Micros): void;
+  cancelTimeSearch(): void;
+  setKeyEventKinds(interests: readonly KeyEventKind[]): void;
 }
 
-type SliceRequest = Extract<MoveRequest, { until: Micros }>;
+type SliceRequest = Extract<MoveRequest, { giveUpAt: Micros }>;
 /** A search request without the fields that `find` fills in. */
 type SearchRequest = SliceRequest extends infer S
   ? S extends SliceRequest
-    ? Omit<S, 'until' | 'budgetMs' | 'begins'>
+    ? Omit<S, 'giveUpAt' | 'budgetMs' | 'isFirstSlice'>
     : never
   : never;
 
@@ -50,48 +50,47 @@ type State = ViewState & RunState & PlaybackState;
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move' | 'whyCannotAdvance'>;
+  readonly player: Pick<Player, 'pauseAndRequest' | 'whyCannotAdvance'>;
 }
 
-export function createSearch({ store, notices, player }: Dependencies): SearchActions {
+export function createTimeSearch({ store, notices, player }: Dependencies): TimeSearchActions {
   const { getState, setState } = store;
-  let search: TimeSearch | null = null;
+  let timeSearch: TimeSearch | null = null;
 
   /** Resolves with whether the goal was met, or with null if the search was canceled or failed. */
   async function find(label: string, request: SearchRequest, range: Micros): Promise<boolean | null> {
-    const { clock, end } = getState();
-    const thisSearch: TimeSearch = { label, from: clock };
-    search = thisSearch;
-    setState({ search });
-    const until = Math.max(clock, end.now) + range;
+    const { clock, recordedEnd } = getState();
+    const thisSearch: TimeSearch = { label, startedAt: clock };
+    timeSearch = thisSearch;
+    setState({ timeSearch });
+    const giveUpAt = Math.max(clock, recordedEnd.now) + range;
     let isGoalMet: boolean | null = null;
     let isFirstSlice = true;
-    while (search === thisSearch && isGoalMet === null) {
-      const reply = await player.move({ ...request, begins: isFirstSlice, until, budgetMs: SLICE_MS });
+    while (timeSearch === thisSearch && isGoalMet === null) {
+      const reply = await player.pauseAndRequest({ ...request, isFirstSlice, giveUpAt, budgetMs: SLICE_MS });
       isFirstSlice = false;
-      if (search !== thisSearch) return null;
+      if (timeSearch !== thisSearch) return null;
       if (reply?.error && reply.error.message !== '') {
         notices.show('problem', reply.error.message, 'transport');
       }
       const result = reply?.value?.search ?? null;
       if (result === null) break;
-      // `over` means that the search has ended, so no further slice is needed.
-      if (result.found || result.over) isGoalMet = result.found;
+      if (result.found || result.isFinished) isGoalMet = result.found;
     }
-    if (search === thisSearch) cancelSearch();
+    if (timeSearch === thisSearch) cancelTimeSearch();
     return isGoalMet;
   }
-  function cancelSearch(): void {
-    if (search === null) return;
-    search = null;
-    setState({ search });
+  function cancelTimeSearch(): void {
+    if (timeSearch === null) return;
+    timeSearch = null;
+    setState({ timeSearch });
   }
 
-  /** Selects the event that was found. Unless `always` is set, a selected server, message or entry stays selected. */
-  function selectFound(always: boolean): void {
-    const { selection, events } = getState();
-    if (always || selection.kind === 'event' || selection.kind === 'none') {
-      setState({ selection: { kind: 'event', event: events - 1 } });
+  /** Selects the event that was found. A selected server, message or entry stays unless `replacesAnySelection`. */
+  function selectFound(replacesAnySelection: boolean): void {
+    const { selection, eventCount } = getState();
+    if (replacesAnySelection || selection.kind === 'event' || selection.kind === 'none') {
+      setState({ selection: { kind: 'event', event: eventCount - 1 } });
     }
   }
 
@@ -106,19 +105,21 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     if (isGoalMet === false)
       notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'transport');
   }
-  /** Explains a failed forward search. A lesson's hold or the manual clock takes precedence as the reason. */
+  /** Explains a failed forward search. A lesson's playback limit or the manual clock takes precedence as the reason. */
   function whyNotFound(notFoundText: string): string {
-    if (isHeld(getState())) return player.whyCannotAdvance();
+    if (isAtPlaybackLimit(getState())) return player.whyCannotAdvance();
     return endsOnManualClock(getState().run) ? storeText.manualClockIdle : notFoundText;
   }
-  const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
+  const keyEventGoal = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().keyEventKinds) });
 
   return {
-    nextKeyEvent: () => void findEvent(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
-    previousKeyEvent: () => void findEvent(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
-    nextMessage: () => void findEvent({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
-    previousMessage: () =>
-      void findEvent({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
+    nextKeyEvent: () => void findEvent(keyEventGoal(), 1, storeText.searchingForKeyEvent, storeText.noKeyEventAhead),
+    previousKeyEvent: () =>
+      void findEvent(keyEventGoal(), -1, storeText.searchingForKeyEvent, storeText.noKeyEventBefore),
+    goToNextMessageArrival: () =>
+      void findEvent({ kind: 'message' }, 1, storeText.searchingForMessage, storeText.noMessageAhead),
+    goToPreviousMessageArrival: () =>
+      void findEvent({ kind: 'message' }, -1, storeText.searchingForMessage, storeText.noMessageBefore),
     async runUntil(condition, rawArgs) {
       // This import is fast, because the "Run until" dialog has already loaded the module.
       const { conditionNotReachedText, parseCondition, runUntilText } =
@@ -131,26 +132,26 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
       if (isGoalMet === false)
         notices.show('info', whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)), 'transport');
     },
-    runTo(at) {
-      const { clock, end, manual } = getState();
-      if (manual) notices.show('info', storeText.manualClockIdle, 'transport');
+    runToTime(at) {
+      const { clock, recordedEnd, isManualClock } = getState();
+      if (isManualClock) notices.show('info', storeText.manualClockIdle, 'transport');
       else
         void find(
           storeText.runningUntil(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
-          at - Math.max(clock, end.now),
+          at - Math.max(clock, recordedEnd.now),
         ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'transport'));
     },
-    cancelSearch,
-    setInterests: (interests) => setState({ interests }),
+    cancelTimeSearch,
+    setKeyEventKinds: (keyEventKinds) => setState({ keyEventKinds }),
   };
 }
 
 /** The simulator's event marks for each kind of key event. */
 const MARKS_BY_KIND: Record<KeyEventKind, number> = {
-  role: EventMark.role,
+  role: EventMark.roleChange,
   vote: EventMark.vote,
-  refusal: EventMark.refusal,
+  refusal: EventMark.ruleRejection,
   // This kind covers both possible fates of an entry: it is committed or deleted.
   commit: EventMark.commit | EventMark.truncate,
   apply: EventMark.apply,
@@ -160,5 +161,5 @@ const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   violation: EventMark.violation,
 };
 
-const marksOf = (interests: readonly KeyEventKind[]): number =>
-  interests.reduce((marks, interest) => marks | MARKS_BY_KIND[interest], 0);
+const marksOf = (keyEventKinds: readonly KeyEventKind[]): number =>
+  keyEventKinds.reduce((marks, kind) => marks | MARKS_BY_KIND[kind], 0);

@@ -9,7 +9,7 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
   const record = (name: string) => () => void calls.push(name);
   const observation = { text: '', answers: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
   const lesson = phase && {
-    lesson: { steps: [{ id: 'a', text: '', question: { observation } }] },
+    lesson: { steps: [{ id: 'a', text: '', question: { observationQuestion: observation } }] },
     position: { step: 0, phase },
   };
   pressClicker(
@@ -17,7 +17,7 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
     {
       nextKeyEvent: record('nextKey'),
       previousKeyEvent: record('previousKey'),
-      backInLesson: record('back'),
+      goToPreviousLessonStep: record('back'),
       continueLesson: record('continue'),
       skipTask: record('skip'),
       revealAnswer: record('reveal'),
@@ -37,11 +37,10 @@ test('without a lesson, the clicker moves between key events', () => {
 
 test.each<[LessonPhase, string]>([
   ['reading', 'continue'],
-  ['doing', 'skip'],
+  ['doingTask', 'skip'],
   ['asking', 'reveal'],
   // A press on the way to a step jumps to that step, and no further.
-  // `going` means that the run is still playing toward the step.
-  ['going', 'step 0'],
+  ['movingToStep', 'step 0'],
   ['watching', ''],
   // The presenter describes the outcome, so the press submits the correct observation.
   ['observing', 'observe 1'],

@@ -1,11 +1,11 @@
 /** Handles a clicker press: goes to the next or previous lesson step, or key event if no lesson is open. */
 import type { LessonActions } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
-import type { SearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { RunState } from '../run/state.ts';
 
 export type ClickerLessonAction =
-  | 'backInLesson'
+  | 'goToPreviousLessonStep'
   | 'continueLesson'
   | 'goToLessonStep'
   | 'submitObservation'
@@ -13,7 +13,7 @@ export type ClickerLessonAction =
   | 'skipTask';
 
 type ClickerActions = Pick<LessonActions, ClickerLessonAction> &
-  Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'> & {
+  Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'> & {
     /** Opens the lesson that comes after `lesson`. */
     openNextLesson(lesson: OpenLesson): void;
   };
@@ -24,7 +24,7 @@ export function pressClicker(
   direction: 1 | -1,
 ): void {
   if (lesson === null) return direction === 1 ? actions.nextKeyEvent() : actions.previousKeyEvent();
-  if (direction === -1) return actions.backInLesson();
+  if (direction === -1) return actions.goToPreviousLessonStep();
   advanceLesson(lesson, playing, actions);
 }
 
@@ -34,17 +34,17 @@ function advanceLesson(openLesson: OpenLesson, playing: boolean, actions: Clicke
     case 'reading':
     case 'explaining':
       return actions.continueLesson();
-    case 'doing':
+    case 'doingTask':
       return actions.skipTask();
     case 'asking':
       return actions.revealAnswer();
     case 'observing': {
       // The presenter describes the outcome to the class, so submit the correct observation.
-      const options = lesson.steps[position.step]?.question?.observation?.answers ?? [];
+      const options = lesson.steps[position.step]?.question?.observationQuestion?.answers ?? [];
       return actions.submitObservation(options.findIndex(({ right }) => right === true));
     }
     // A press on the way to a step jumps to that step.
-    case 'going':
+    case 'movingToStep':
       return actions.goToLessonStep(position.step);
     case 'ended':
       return actions.openNextLesson(openLesson);

@@ -13,9 +13,9 @@ export interface PresentationEnvironment {
   takePosition(): string;
   savePosition(position: string): void;
   /** Returns 16 random letters and digits. */
-  token(): string;
+  randomToken(): string;
   /** Returns the device's clock time in milliseconds. */
-  time(): number;
+  wallClockTime(): number;
   /** Returns false if the browser blocks the window. */
   openWindow(url: string, name: string): boolean;
   /** `onHide` fires when the user closes or leaves the page, and `onShow` when the page is shown again. */
@@ -35,10 +35,10 @@ export const browserPresentationEnvironment: PresentationEnvironment = {
     if (cachedName !== '') return cachedName;
     try {
       const stored = sessionStorage.getItem(NAME_KEY) ?? '';
-      cachedName = isPresentationName(stored) ? stored : token();
+      cachedName = isPresentationName(stored) ? stored : randomToken();
       sessionStorage.setItem(NAME_KEY, cachedName);
     } catch {
-      cachedName = token();
+      cachedName = randomToken();
     }
     return cachedName;
   },
@@ -74,14 +74,14 @@ export const browserPresentationEnvironment: PresentationEnvironment = {
       // Without storage, a reload exits the presentation.
     }
   },
-  token,
-  time: () => Date.now(),
+  randomToken,
+  wallClockTime: () => Date.now(),
   openWindow: (url, name) => window.open(url, name, 'popup,width=1100,height=760') !== null,
   onHide: (callback) => window.addEventListener('pagehide', callback),
   onShow: (callback) => window.addEventListener('pageshow', callback),
 };
 
 /** Avoids `randomUUID`, which is unavailable over plain HTTP. */
-function token(): string {
+function randomToken(): string {
   return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => (byte % 36).toString(36)).join('');
 }

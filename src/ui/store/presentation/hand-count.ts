@@ -10,7 +10,7 @@ export interface HandCountActions {
   undoLastHand(): boolean;
   /** Sets an option's total. Its hands can then be undone one by one, like counted ones. */
   enterHandCount(option: number, count: number): void;
-  setTypingHands(typing: boolean): void;
+  setTypingHandCounts(typing: boolean): void;
   /** Call when the question changes. Forgets the order of the hands; the totals belong to the lesson. */
   resetHandCount(): void;
 }
@@ -39,7 +39,7 @@ export function createHandCount(
       const handsForOtherOptions = getState().countedHands.filter((countedOption) => countedOption !== option);
       setState({ countedHands: [...handsForOtherOptions, ...Array<number>(count).fill(option)] });
     },
-    setTypingHands: (typingHands) => setState({ typingHands }),
-    resetHandCount: () => setState({ countedHands: [], typingHands: false }),
+    setTypingHandCounts: (isTypingHandCounts) => setState({ isTypingHandCounts }),
+    resetHandCount: () => setState({ countedHands: [], isTypingHandCounts: false }),
   };
 }

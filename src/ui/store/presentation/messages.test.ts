@@ -10,19 +10,19 @@ import { createProjectorConnection } from './projector-connection.ts';
 const baseState: State = {
   ...initialState,
   clock: 1_288_000,
-  headline: { term: 4, text: 'S4 asks for votes', support: 'S1 still leads term 3.', broken: false },
+  headline: { term: 4, text: 'S4 asks for votes', detail: 'S1 still leads term 3.', isViolation: false },
 };
 /** A stopped timer. `since` is when it was last started, and `before` is the time that it had counted until then. */
 const talkTimer = { since: null, before: 0 };
 const lesson: Lesson = {
   id: 'a',
-  part: 'elections',
+  topic: 'elections',
   title: 'A vote',
   goal: '',
   misconception: '',
   minutes: 3,
   sections: [],
-  teacher: 'Ask twice.',
+  instructorNotes: 'Ask twice.',
   runs: {},
   steps: [
     {
@@ -38,25 +38,24 @@ const lesson: Lesson = {
             { text: 'Nobody', misconception: 'Votes are denied.', because: 'S3 grants it.' },
           ],
         },
-        // `until` is where the run reveals the answer, and `observation` is an optional "What did you see?" question.
-        until: 'end',
-        observation: null,
+        decidingMarker: 'end',
+        observationQuestion: null,
         because: 'It is free to.',
       },
     },
     { id: 'two', text: 'It leads.' },
   ],
-  quiz: [],
+  quizItemIds: [],
 };
 const stateWithLesson = (handCounts: readonly number[] = [0, 0]): State => ({
   ...baseState,
   presenting: true,
-  blank: false,
+  isScreenBlank: false,
   lesson: {
     lesson,
-    fromScenario: false,
-    position: { step: 0, phase: 'asking', jumped: false, answer: null, observed: [] },
-    draft: null,
+    isFromScenario: false,
+    position: { step: 0, phase: 'asking', enteredByJump: false, answer: null, observationAnswers: [] },
+    answerDraft: null,
     grade: null,
     handCounts,
   } as NonNullable<State['lesson']>,
@@ -97,8 +96,8 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
       },
     },
     environment: {
-      time: () => time,
-      after: (_, callback) => {
+      wallClockTime: () => time,
+      setTimer: (_, callback) => {
         timers.push(callback);
         return () => void timers.splice(timers.indexOf(callback), 1);
       },
@@ -113,8 +112,8 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
   return {
     ...connection,
     calls,
-    changed: () => listeners.forEach((listener) => listener()),
-    pass: (by: number) => (time += by),
+    notifyStateChange: () => listeners.forEach((listener) => listener()),
+    advanceTime: (by: number) => (time += by),
     fireTimers: () => timers.splice(0).forEach((callback) => callback()),
   };
 }
@@ -150,7 +149,7 @@ describe('the speaker notes', () => {
   });
 
   test('show the current headline and time if no lesson is open', () => {
-    const note = buildSpeakerNotes({ ...baseState, blank: false, lesson: null }, talkTimer, '');
+    const note = buildSpeakerNotes({ ...baseState, isScreenBlank: false, lesson: null }, talkTimer, '');
     expect(note).toMatchObject({
       title: '',
       of: 0,
@@ -204,10 +203,10 @@ describe('the connection between the projector and the notes window', () => {
     let hands = [0, 0];
     const presentation = startProjector(joinChannel(), 'w', () => stateWithLesson(hands));
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
-    expect(notesWindow.getState()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
+    expect(notesWindow.getState()).toMatchObject({ presentationStatus: 'open', speakerNotes: { title: 'A vote' } });
     hands = [4, 0];
-    presentation.changed();
-    expect(notesWindow.getState().note?.question?.hands).toEqual([4, 0]);
+    presentation.notifyStateChange();
+    expect(notesWindow.getState().speakerNotes?.question?.hands).toEqual([4, 0]);
   });
 
   test('does not resend unchanged notes', () => {
@@ -216,8 +215,8 @@ describe('the connection between the projector and the notes window', () => {
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
     const changed = vi.fn();
     notesWindow.onChange(changed);
-    presentation.changed();
-    presentation.changed();
+    presentation.notifyStateChange();
+    presentation.notifyStateChange();
     expect(changed).not.toHaveBeenCalled();
   });
 
@@ -235,10 +234,10 @@ describe('the connection between the projector and the notes window', () => {
     const firstProjector = startProjector(joinChannel(), 'first');
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
     const secondProjector = startProjector(joinChannel(), 'second', () => ({ ...stateWithLesson(), lesson: null }));
-    secondProjector.changed();
-    notesWindow.tick();
+    secondProjector.notifyStateChange();
+    notesWindow.poll();
     notesWindow.sendCommand('next');
-    expect(notesWindow.getState().note?.title).toBe('A vote');
+    expect(notesWindow.getState().speakerNotes?.title).toBe('A vote');
     expect(firstProjector.calls).toContain('next');
     expect(secondProjector.calls).not.toContain('next');
   });
@@ -248,10 +247,10 @@ describe('the connection between the projector and the notes window', () => {
     const presentation = startProjector(joinChannel(), 'w');
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
     presentation.close();
-    expect(notesWindow.getState()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
+    expect(notesWindow.getState()).toMatchObject({ presentationStatus: 'closed', speakerNotes: { title: 'A vote' } });
     startProjector(joinChannel(), 'another');
-    notesWindow.tick();
-    expect(notesWindow.getState().presentation).toBe('open');
+    notesWindow.poll();
+    expect(notesWindow.getState().presentationStatus).toBe('open');
   });
 
   test('closes when the projector stops replying', () => {
@@ -262,8 +261,8 @@ describe('the connection between the projector and the notes window', () => {
     const notesWindow = createNotesConnection(joinChannel(), () => time);
     endpoint.close();
     time = 10_000;
-    notesWindow.tick();
-    expect(notesWindow.getState().presentation).toBe('closed');
+    notesWindow.poll();
+    expect(notesWindow.getState().presentationStatus).toBe('closed');
   });
 
   test('notifies the projector when the notes window closes or stops polling', () => {
@@ -272,7 +271,7 @@ describe('the connection between the projector and the notes window', () => {
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
     notesWindow.leave();
     expect(presentation.calls.at(-1)).toBe('closed');
-    notesWindow.tick();
+    notesWindow.poll();
     expect(presentation.calls.at(-1)).toBe('opened');
     presentation.fireTimers();
     expect(presentation.calls.at(-1)).toBe('closed');
@@ -283,12 +282,12 @@ describe('the connection between the projector and the notes window', () => {
     const presentation = startProjector(joinChannel(), 'w');
     const notesWindow = createNotesConnection(joinChannel(), () => 0);
     notesWindow.sendCommand('start');
-    presentation.pass(60_000);
+    presentation.advanceTime(60_000);
     notesWindow.sendCommand('stop');
     notesWindow.leave();
     const reopenedWindow = createNotesConnection(joinChannel(), () => 0);
-    expect(reopenedWindow.getState().note?.talk).toEqual({ since: null, before: 60_000 });
+    expect(reopenedWindow.getState().speakerNotes?.talk).toEqual({ since: null, before: 60_000 });
     reopenedWindow.sendCommand('reset');
-    expect(reopenedWindow.getState().note?.talk).toEqual({ since: null, before: 0 });
+    expect(reopenedWindow.getState().speakerNotes?.talk).toEqual({ since: null, before: 0 });
   });
 });

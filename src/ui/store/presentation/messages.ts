@@ -22,7 +22,7 @@ const observation = v.object({
   options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
 });
 
-/** The phases of a lesson, plus `free` for when no lesson is open. */
+/** The phases of a lesson, plus `free` for no lesson. `going` is moving to a step, and `doing` is doing a task. */
 const PHASES = [
   ...(['free', 'going', 'reading', 'doing', 'asking', 'watching'] as const),
   ...(['observing', 'replaying', 'explaining', 'ended'] as const),

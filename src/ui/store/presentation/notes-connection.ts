@@ -10,9 +10,9 @@ const TIMEOUT_MS = 3500;
 
 export interface NotesConnectionState {
   /** `waiting` means that no presentation has replied yet. */
-  readonly presentation: 'waiting' | 'open' | 'closed';
+  readonly presentationStatus: 'waiting' | 'open' | 'closed';
   /** The most recently received notes. */
-  readonly note: SpeakerNotes | null;
+  readonly speakerNotes: SpeakerNotes | null;
 }
 
 export interface NotesConnection {
@@ -20,10 +20,10 @@ export interface NotesConnection {
   /** Subscribes to state changes, and returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
   /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
-  tick(): void;
+  poll(): void;
   sendCommand(command: NotesCommand): void;
   setHandCount(option: number, count: number): void;
-  /** Notifies the presentation that this window is closing. A later `tick` reconnects. */
+  /** Notifies the presentation that this window is closing. A later `poll` reconnects. */
   leave(): void;
 }
 
@@ -31,7 +31,7 @@ export interface NotesConnection {
 export function createNotesConnection(channel: PresentationChannel, time: () => number): NotesConnection {
   let presentationId = '';
   let lastReplyAt = time();
-  let state: NotesConnectionState = { presentation: 'waiting', note: null };
+  let state: NotesConnectionState = { presentationStatus: 'waiting', speakerNotes: null };
   const listeners = new Set<() => void>();
 
   const send = (message: NotesWindowMessage) => channel.send(message);
@@ -41,7 +41,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
   }
   function disconnect(): void {
     presentationId = '';
-    if (state.presentation === 'open') setState({ ...state, presentation: 'closed' });
+    if (state.presentationStatus === 'open') setState({ ...state, presentationStatus: 'closed' });
   }
   channel.listen((data) => {
     const message = parseProjectorMessage(data);
@@ -49,14 +49,14 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     if (message.kind === 'closed') return disconnect();
     presentationId = message.presentation;
     lastReplyAt = time();
-    setState({ presentation: 'open', note: message.note });
+    setState({ presentationStatus: 'open', speakerNotes: message.note });
   });
-  function tick(): void {
+  function poll(): void {
     if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
     // The projector replies to `ask` with the current notes.
     send({ kind: 'ask', presentation: presentationId });
   }
-  tick();
+  poll();
 
   return {
     getState: () => state,
@@ -64,7 +64,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
-    tick,
+    poll,
     sendCommand: (command) =>
       presentationId !== '' && send({ kind: 'act', presentation: presentationId, act: command }),
     setHandCount: (option, count) =>

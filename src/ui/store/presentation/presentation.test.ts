@@ -11,7 +11,7 @@ const LESSONS = [
   { id: 'b', title: 'B', steps: [{ id: 'first' }] },
   { id: 'c', title: 'C', steps: [{ id: 'start' }] },
 ];
-const SYLLABUS = { lessons: LESSONS, playlists: [{ id: 'plan', lessons: ['a', 'c'] }] } as unknown as Syllabus;
+const SYLLABUS = { lessons: LESSONS, plans: [{ id: 'plan', lessonIds: ['a', 'c'] }] } as unknown as Syllabus;
 
 /** Creates the presentation slice with a fake browser and mock actions. */
 function start(changes: Partial<State> = {}, allowsPopups = true) {
@@ -33,8 +33,8 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     saveTalkTimer: (talk) => (savedTimer = talk),
     takePosition: () => '',
     savePosition: () => {},
-    token: () => 'me',
-    time: () => 0,
+    randomToken: () => 'me',
+    wallClockTime: () => 0,
     openWindow: (address) => (openedUrls.push(address), allowsPopups),
     onHide: (callback) => (hide = callback),
     onShow: () => {},
@@ -43,7 +43,7 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     nextKeyEvent: vi.fn(),
     previousKeyEvent: vi.fn(),
     revealAnswer: vi.fn(),
-    backInLesson: vi.fn(),
+    goToPreviousLessonStep: vi.fn(),
     setHandCount: vi.fn(),
     leaveLesson: vi.fn(),
     openScenarioAsLesson: vi.fn(() => Promise.resolve()),
@@ -56,7 +56,7 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
   const presentation = createPresentation(
     {
       store,
-      environment: { after: (_, callback) => ((fireTimer = callback), () => {}) },
+      environment: { setTimer: (_, callback) => ((fireTimer = callback), () => {}) },
       notices: { show: () => {} },
       search: actions,
       capture: { getCurrent: () => null },
@@ -70,8 +70,8 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
     ...presentation.actions,
     store,
     actions,
-    sent: sentMessages,
-    opened: openedUrls,
+    sentMessages,
+    openedUrls,
     receive: (message: unknown) => receive(message),
     hide: () => hide(),
     fireTimer: () => fireTimer(),
@@ -80,11 +80,11 @@ function start(changes: Partial<State> = {}, allowsPopups = true) {
 
 test('a scenario with steps is presented as a lesson, which closes with the presentation', () => {
   const scenario = { title: 'A', story: [{ note: '' }] } as unknown as State['scenario'];
-  const { present, leavePresentation, actions, store } = start({ scenario });
-  present();
+  const { startPresentation, leavePresentation, actions, store } = start({ scenario });
+  startPresentation();
   expect(store.getState().presenting).toBe(true);
   expect(actions.openScenarioAsLesson).toHaveBeenCalledOnce();
-  store.setState({ lesson: { fromScenario: true, position: { phase: 'reading' } } as unknown as State['lesson'] });
+  store.setState({ lesson: { isFromScenario: true, position: { phase: 'reading' } } as unknown as State['lesson'] });
   leavePresentation();
   expect(store.getState().presenting).toBe(false);
   expect(actions.leaveLesson).toHaveBeenCalledOnce();
@@ -92,35 +92,40 @@ test('a scenario with steps is presented as a lesson, which closes with the pres
 
 test('a plain run is presented without opening or closing a lesson', () => {
   const plainRun = start();
-  plainRun.present();
+  plainRun.startPresentation();
   expect(plainRun.actions.openScenarioAsLesson).not.toHaveBeenCalled();
   plainRun.leavePresentation();
   expect(plainRun.actions.leaveLesson).not.toHaveBeenCalled();
 });
 
 test('leaving resets the blank screen, the pointer and the spotlight', () => {
-  const { present, setBlank, setPointer, setSpotlight, leavePresentation, store } = start();
-  present();
-  setBlank(true);
-  setPointer('held');
+  const { startPresentation, setScreenBlank, setPointerRing, setSpotlight, leavePresentation, store } = start();
+  startPresentation();
+  setScreenBlank(true);
+  setPointerRing('pinned');
   setSpotlight(true);
   leavePresentation();
-  expect(store.getState()).toMatchObject({ presenting: false, blank: false, pointer: null, spotlight: false });
+  expect(store.getState()).toMatchObject({
+    presenting: false,
+    isScreenBlank: false,
+    pointerRing: null,
+    isSpotlightOn: false,
+  });
 });
 
 test('opens the notes window with the name of the presentation, and reports a blocked pop-up', async () => {
-  const { present, openNotesWindow, opened: openedUrls } = start();
-  present();
+  const { startPresentation, openNotesWindow, openedUrls } = start();
+  startPresentation();
   expect(await openNotesWindow()).toBe('');
   expect(openedUrls).toEqual(['?speaker=mytalk']);
   const withPopupsBlocked = start({}, false);
-  withPopupsBlocked.present();
+  withPopupsBlocked.startPresentation();
   expect(await withPopupsBlocked.openNotesWindow()).toMatch(/blocked/);
 });
 
 test('the notes window controls the presentation, and is notified when the page closes', async () => {
-  const { present, receive, hide, sent: sentMessages, store, actions } = start();
-  present();
+  const { startPresentation, receive, hide, sentMessages, store, actions } = start();
+  startPresentation();
   await vi.dynamicImportSettled();
   const sendCommand = (name: string) => receive({ kind: 'act', presentation: 'me', act: name });
   sendCommand('next');
@@ -129,13 +134,13 @@ test('the notes window controls the presentation, and is notified when the page 
   sendCommand('code');
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   expect(actions.previousKeyEvent).toHaveBeenCalledOnce();
-  expect(store.getState()).toMatchObject({ blank: true, dialog: 'qrCode', notesWindowOpen: true });
+  expect(store.getState()).toMatchObject({ isScreenBlank: true, dialog: 'qrCode', notesWindowOpen: true });
   // On a blank screen, Next only brings the picture back.
   sendCommand('next');
-  expect(store.getState().blank).toBe(false);
+  expect(store.getState().isScreenBlank).toBe(false);
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   sendCommand('code');
-  expect(store.getState()).toMatchObject({ blank: false, dialog: 'none' });
+  expect(store.getState()).toMatchObject({ isScreenBlank: false, dialog: 'none' });
   receive({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
   expect(actions.setHandCount).toHaveBeenCalledWith(1, 9);
   // Messages for another presentation and invalid messages are ignored.
@@ -147,8 +152,8 @@ test('the notes window controls the presentation, and is notified when the page 
 });
 
 test('a presentation that ends while the connection is loading does not answer the notes window', async () => {
-  const { present, leavePresentation, receive, sent: sentMessages, store } = start();
-  present();
+  const { startPresentation, leavePresentation, receive, sentMessages, store } = start();
+  startPresentation();
   leavePresentation();
   await vi.dynamicImportSettled();
   receive({ kind: 'ask', presentation: '' });
@@ -157,11 +162,11 @@ test('a presentation that ends while the connection is loading does not answer t
 });
 
 test('at the end of a lesson, Next opens the next lesson in the plan or the syllabus, if there is one', async () => {
-  const { present, presentNext, store, actions } = start();
+  const { startPresentation, presentNext, store, actions } = start();
   const endLesson = (lesson: unknown) =>
     store.setState({ lesson: { lesson, position: { step: 0, phase: 'ended' } } as never });
   endLesson(LESSONS[0]);
-  present();
+  startPresentation();
   presentNext();
   await vi.waitFor(() => expect(actions.openLesson).toHaveBeenCalledWith('b', 'first'));
   store.setState(({ progress }) => ({ progress: { ...progress, plan: 'plan' } }));
@@ -175,12 +180,12 @@ test('at the end of a lesson, Next opens the next lesson in the plan or the syll
 });
 
 test('the talk timer keeps running when the presentation is left and restarted', async () => {
-  const { present, leavePresentation, receive, sent: sentMessages } = start();
-  present();
+  const { startPresentation, leavePresentation, receive, sentMessages } = start();
+  startPresentation();
   await vi.dynamicImportSettled();
   receive({ kind: 'act', presentation: 'me', act: 'start' });
   leavePresentation();
-  present();
+  startPresentation();
   await vi.dynamicImportSettled();
   receive({ kind: 'ask', presentation: 'me' });
   // `since` is when the timer was started, and `before` is the time that it had counted until then.
@@ -188,16 +193,16 @@ test('the talk timer keeps running when the presentation is left and restarted',
 });
 
 test('pressing Next just after a question opens does not reveal the answer', () => {
-  const { present, presentNext, presentPrevious, store, actions, fireTimer } = start();
+  const { startPresentation, presentNext, presentPrevious, store, actions, fireTimer } = start();
   const setPhase = (phase: string) =>
     store.setState({ lesson: { lesson: LESSONS[0], position: { step: 0, phase } } as never });
-  present();
-  setPhase('going');
+  startPresentation();
+  setPhase('movingToStep');
   setPhase('asking');
   presentNext();
   expect(actions.revealAnswer).not.toHaveBeenCalled();
   presentPrevious();
-  expect(actions.backInLesson).toHaveBeenCalledOnce();
+  expect(actions.goToPreviousLessonStep).toHaveBeenCalledOnce();
   fireTimer();
   presentNext();
   expect(actions.revealAnswer).toHaveBeenCalledOnce();

@@ -7,7 +7,7 @@ import type { Syllabus, SyllabusActions } from '../lessons/syllabus.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { SearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
@@ -22,15 +22,15 @@ import { presentationText } from './text.ts';
 
 export interface PresentationActions {
   /** Full screen where the browser allows it. A scenario with questions is presented as a lesson. */
-  present(): void;
+  startPresentation(): void;
   leavePresentation(): void;
   /** Handles the clicker: goes to the next lesson step, or to the next key event if no lesson is open. */
   presentNext(): void;
   presentPrevious(): void;
-  setBlank(blank: boolean): void;
-  setPointer(pointer: PresentationState['pointer']): void;
+  setScreenBlank(blank: boolean): void;
+  setPointerRing(pointer: PresentationState['pointerRing']): void;
   setSpotlight(on: boolean): void;
-  setProjectorWhy(shown: boolean): void;
+  setProjectorExplanationOpen(shown: boolean): void;
   setProjectorLogs(shown: boolean): void;
   /** Returns '' on success, and otherwise the reason why the window can't be opened. */
   openNotesWindow(): string;
@@ -45,13 +45,13 @@ export interface Presentation {
 /** A press this soon after a question opens was meant to skip ahead to it, and must not reveal the answer. */
 const QUESTION_GRACE_MS = 700;
 
-const NOT_PRESENTING = { presenting: false, blank: false, pointer: null, spotlight: false } as const;
+const NOT_PRESENTING = { presenting: false, isScreenBlank: false, pointerRing: null, isSpotlightOn: false } as const;
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
-  readonly environment: Pick<StoreEnvironment, 'after'>;
+  readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly notices: Pick<Notices, 'show'>;
-  readonly search: Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
+  readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
   readonly capture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load'>;
   readonly lessonActions: Pick<
@@ -66,8 +66,8 @@ export function createPresentation(
   browser: PresentationEnvironment = browserPresentationEnvironment,
 ): Presentation {
   const { getState, setState } = store;
-  const reload = createPresentationReload({ store, capture, runs }, browser, present);
-  const id = browser.token();
+  const reload = createPresentationReload({ store, capture, runs }, browser, startPresentation);
+  const id = browser.randomToken();
   let channel: PresentationChannel | null = null;
   /** Null until its code has loaded, even if the channel is open. */
   let connection: ProjectorConnection | null = null;
@@ -101,24 +101,23 @@ export function createPresentation(
   }
 
   store.subscribe(({ lesson, presenting }, previousState) => {
-    // A question opens when the run finishes moving to its step (`going`) and waits for an answer (`asking`).
-    const hasOpened = lesson?.position.phase === 'asking' && previousState.lesson?.position.phase === 'going';
+    const hasOpened = lesson?.position.phase === 'asking' && previousState.lesson?.position.phase === 'movingToStep';
     if (!presenting || !hasOpened) return;
     setState({ questionJustOpened: true });
-    environment.after(QUESTION_GRACE_MS, () => setState({ questionJustOpened: false }));
+    environment.setTimer(QUESTION_GRACE_MS, () => setState({ questionJustOpened: false }));
   });
 
   function runCommand(command: ProjectorCommand): void {
-    const { blank, dialog } = getState();
+    const { isScreenBlank, dialog } = getState();
     // On a blank screen a command only brings the picture back, as any key on the projector does.
-    if (blank && command !== 'code') return setState({ blank: false });
+    if (isScreenBlank && command !== 'code') return setState({ isScreenBlank: false });
     switch (command) {
       case 'next':
         return press(1);
       case 'previous':
         return press(-1);
       case 'blank':
-        return setState({ blank: true });
+        return setState({ isScreenBlank: true });
       case 'code':
         return setState({ dialog: dialog === 'qrCode' ? 'none' : 'qrCode' });
       case 'reveal':
@@ -139,7 +138,7 @@ export function createPresentation(
       channel,
       id,
       store,
-      environment: { ...browser, after: environment.after },
+      environment: { ...browser, setTimer: environment.setTimer },
       runCommand,
       setHandCount: lessonActions.setHandCount,
       setNotesWindowOpen: (open) => getState().notesWindowOpen !== open && setState({ notesWindowOpen: open }),
@@ -163,7 +162,7 @@ export function createPresentation(
     browser.onShow(() => getState().presenting && connect());
   }
 
-  function present(): void {
+  function startPresentation(): void {
     const { lesson, scenario, presenting } = getState();
     if (presenting) return;
     setState({ ...NOT_PRESENTING, presenting: true });
@@ -173,21 +172,21 @@ export function createPresentation(
   }
 
   const actions: PresentationActions = {
-    present,
+    startPresentation,
     leavePresentation() {
       disconnect();
       setState(NOT_PRESENTING);
       const { lesson } = getState();
       // Close a lesson that was built from the scenario, but keep a question that came from a shared link.
-      if (lesson?.fromScenario && lesson.link === undefined) lessonActions.leaveLesson();
+      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined) lessonActions.leaveLesson();
     },
     presentNext: () => press(1),
     presentPrevious: () => press(-1),
-    setBlank: (blank) => setState({ blank }),
-    setPointer: (pointer) => setState({ pointer }),
-    setSpotlight: (spotlight) => setState({ spotlight }),
-    setProjectorWhy: (projectorWhy) => setState({ projectorWhy }),
-    setProjectorLogs: (projectorLogs) => setState({ projectorLogs }),
+    setScreenBlank: (isScreenBlank) => setState({ isScreenBlank }),
+    setPointerRing: (pointerRing) => setState({ pointerRing }),
+    setSpotlight: (isSpotlightOn) => setState({ isSpotlightOn }),
+    setProjectorExplanationOpen: (isProjectorExplanationOpen) => setState({ isProjectorExplanationOpen }),
+    setProjectorLogs: (projectorLogsOverride) => setState({ projectorLogsOverride }),
     openNotesWindow() {
       const name = browser.presentationName();
       if (channel === null) return presentationText.unsupported;

@@ -32,8 +32,8 @@ interface Dependencies {
   /** Identifies this tab. A duplicated tab has the same channel name and a different id. */
   readonly id: string;
   readonly store: Pick<SliceStore<State>, 'getState' | 'subscribe'>;
-  readonly environment: Pick<StoreEnvironment, 'after'> &
-    Pick<PresentationEnvironment, 'time' | 'loadTalkTimer' | 'saveTalkTimer'>;
+  readonly environment: Pick<StoreEnvironment, 'setTimer'> &
+    Pick<PresentationEnvironment, 'wallClockTime' | 'loadTalkTimer' | 'saveTalkTimer'>;
   readonly runCommand: (command: ProjectorCommand) => void;
   readonly setHandCount: (option: number, count: number) => void;
   readonly setNotesWindowOpen: (open: boolean) => void;
@@ -70,7 +70,7 @@ export function createProjectorConnection({
   }
 
   function updateTimer(command: 'start' | 'stop' | 'reset'): void {
-    const now = environment.time();
+    const now = environment.wallClockTime();
     const { since: startedAt, before: earlierTotalMs } = timer;
     if (command === 'start') timer = { since: startedAt ?? now, before: earlierTotalMs };
     if (command === 'stop')
@@ -92,7 +92,7 @@ export function createProjectorConnection({
     // The notes window sends `gone` when it closes, `ask` to poll for the notes, and `hands` to set a vote count.
     if (message.kind === 'gone') return markNotesWindowClosed();
     cancelTimeout();
-    cancelTimeout = environment.after(TIMEOUT_MS, () => setNotesWindowOpen(false));
+    cancelTimeout = environment.setTimer(TIMEOUT_MS, () => setNotesWindowOpen(false));
     setNotesWindowOpen(true);
     if (message.kind === 'ask') return sendNotes(true);
     if (message.kind === 'hands') return setHandCount(message.option, message.count);

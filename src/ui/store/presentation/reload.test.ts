@@ -9,16 +9,16 @@ const run = defaultRun(7);
 const storedRun = { ...toStoredRun(run), at: 1234 };
 
 /** Simulates one page load. Pages that share `session` are successive loads in the same tab. */
-function loadPage(session: { place: string }, changes: Partial<State> = {}) {
+function loadPage(session: { savedPosition: string }, changes: Partial<State> = {}) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
   const load = vi.fn(() => Promise.resolve(''));
   const present = vi.fn();
   const dependencies = { store, runs: { load }, capture: { getCurrent: () => storedRun } };
   const browser = {
-    savePosition: (position: string) => void (session.place = position),
+    savePosition: (position: string) => void (session.savedPosition = position),
     takePosition: () => {
-      const { place: position } = session;
-      session.place = '';
+      const { savedPosition: position } = session;
+      session.savedPosition = '';
       return position;
     },
   };
@@ -26,7 +26,7 @@ function loadPage(session: { place: string }, changes: Partial<State> = {}) {
 }
 
 test('after a reload, the presentation resumes at the same time once the run is ready', async () => {
-  const session = { place: '' };
+  const session = { savedPosition: '' };
   loadPage(session, { presenting: true }).save();
   const reloadedPage = loadPage(session);
   reloadedPage.restore();
@@ -42,9 +42,9 @@ test('after a reload, the presentation resumes at the same time once the run is 
 });
 
 test('saves nothing outside a presentation, and leaves restoring a lesson to the URL', async () => {
-  const session = { place: '' };
+  const session = { savedPosition: '' };
   loadPage(session).save();
-  expect(session.place).toBe('');
+  expect(session.savedPosition).toBe('');
   const lesson = {} as unknown as State['lesson'];
   loadPage(session, { presenting: true, lesson }).save();
   const reloadedPage = loadPage(session);
@@ -55,7 +55,7 @@ test('saves nothing outside a presentation, and leaves restoring a lesson to the
 });
 
 test('resumes the presentation even if the saved position is unreadable', async () => {
-  const reloadedPage = loadPage({ place: '{' });
+  const reloadedPage = loadPage({ savedPosition: '{' });
   reloadedPage.restore();
   reloadedPage.store.setState({ phase: 'ready', run });
   await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());

@@ -5,7 +5,7 @@ import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
-import { getCurrentStep } from '../run/story.ts';
+import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { ViewState } from '../view/state.ts';
 import type { SpeakerNotes, TalkTimer } from './messages.ts';
 import type { PresentationState } from './state.ts';
@@ -24,13 +24,13 @@ type StepNotes = Pick<
 
 /** `nextLessonTitle` is '' if there is no next lesson. */
 export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLessonTitle: string): SpeakerNotes {
-  const { lesson, headline, clock, blank, theme } = state;
+  const { lesson, headline, clock, isScreenBlank, theme } = state;
   return {
-    ...(lesson ? lessonNotes(lesson, state.size, nextLessonTitle) : scenarioNotes(state)),
+    ...(lesson ? lessonNotes(lesson, state.serverCount, nextLessonTitle) : scenarioNotes(state)),
     headline: headline.text,
-    support: headline.support,
+    support: headline.detail,
     clock: `${formatClock(clock)} s`,
-    blank,
+    blank: isScreenBlank,
     theme,
     talk: talkTimer,
   };
@@ -47,9 +47,10 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
     step: stepIndex + 1,
     of: lesson.steps.length,
     text: textOf(step, phase === 'explaining'),
-    phase,
+    // The messages have fixed names for these two phases.
+    phase: phase === 'movingToStep' ? 'going' : phase === 'doingTask' ? 'doing' : phase,
     own: step?.speakerNotes ?? '',
-    teacher: lesson.teacher,
+    teacher: lesson.instructorNotes,
     next: nextStep
       ? nextStep.text
       : phase === 'ended'
@@ -57,8 +58,8 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
         : presentationText.lastStep(nextLessonTitle),
     nextAsks: nextStep?.question?.text ?? '',
     question: question ? questionNotes(question, openLesson, serverCount) : null,
-    seen: question?.observation
-      ? { ask: question.observation.text, options: optionNotes(question.observation.answers) }
+    seen: question?.observationQuestion
+      ? { ask: question.observationQuestion.text, options: optionNotes(question.observationQuestion.answers) }
       : null,
   };
 }
@@ -80,7 +81,7 @@ const optionNotes = (answers: readonly AnswerOption[]) => answers.map(({ text, r
 function scenarioNotes(state: State): StepNotes {
   const { scenario } = state;
   const story = scenario?.story ?? [];
-  const stepIndex = getCurrentStep(state);
+  const stepIndex = getCurrentStoryStepIndex(state);
   return {
     title: scenario?.title ?? '',
     step: stepIndex + 1,

@@ -1,10 +1,10 @@
 /** The state of the projector view's overlays and controls. */
 export interface PresentationState {
-  readonly blank: boolean;
-  /** The pointer ring: it follows the mouse, is pinned in place (`held`), or is hidden (null). */
-  readonly pointer: 'follows' | 'held' | null;
+  readonly isScreenBlank: boolean;
+  /** The ring that highlights the mouse pointer; null if it is hidden. */
+  readonly pointerRing: 'followsMouse' | 'pinned' | null;
   /** Whether everything except the selection is dimmed. */
-  readonly spotlight: boolean;
+  readonly isSpotlightOn: boolean;
   /**
    * True just after a question opens, when a clicker press was probably meant to skip ahead and must not reveal the
    * answer.
@@ -12,23 +12,23 @@ export interface PresentationState {
   readonly questionJustOpened: boolean;
   readonly notesWindowOpen: boolean;
   /** The "Why?" explanation covers the projector view. */
-  readonly projectorWhy: boolean;
+  readonly isProjectorExplanationOpen: boolean;
   /** Whether the presenter has turned the logs on or off; null lets the projector view decide. */
-  readonly projectorLogs: boolean | null;
+  readonly projectorLogsOverride: boolean | null;
   /** The presenter is typing the hand counts as numbers. */
-  readonly typingHands: boolean;
+  readonly isTypingHandCounts: boolean;
   /** The option of each hand, in the order counted. */
   readonly countedHands: readonly number[];
 }
 
 export const initialPresentationState: PresentationState = {
-  blank: false,
-  pointer: null,
-  spotlight: false,
+  isScreenBlank: false,
+  pointerRing: null,
+  isSpotlightOn: false,
   questionJustOpened: false,
   notesWindowOpen: false,
-  projectorWhy: false,
-  projectorLogs: null,
-  typingHands: false,
+  isProjectorExplanationOpen: false,
+  projectorLogsOverride: null,
+  isTypingHandCounts: false,
   countedHands: [],
 };

@@ -23,15 +23,15 @@ const GRACE_PERIOD_MS = 5000;
 
 /** Starts a worker. `onCrash` is called at most once, after the connection has closed. */
 export function connectSimulation(
-  environment: Pick<StoreEnvironment, 'startWorker' | 'after'>,
+  environment: Pick<StoreEnvironment, 'startWorker' | 'setTimer'>,
   onCrash: () => void,
 ): SimulationConnection {
   const client = connectWorker<SimulationApi, SimulationErrorKind>(environment.startWorker(), onCrash);
 
   return {
     request(request) {
-      let cancel = environment.after(REPLAY_REQUESTS.has(request.type) ? REPLAY_TIMEOUT_MS : TIMEOUT_MS, () => {
-        cancel = environment.after(GRACE_PERIOD_MS, client.crash);
+      let cancel = environment.setTimer(REPLAY_REQUESTS.has(request.type) ? REPLAY_TIMEOUT_MS : TIMEOUT_MS, () => {
+        cancel = environment.setTimer(GRACE_PERIOD_MS, client.crash);
       });
       const reply = client.request(request);
       void reply.then(() => cancel());
@@ -43,4 +43,4 @@ export function connectSimulation(
 
 /** Whether the value of a reply is a frame. */
 export const isFrame = (value: unknown): value is Frame =>
-  typeof value === 'object' && value !== null && 'keyframe' in value;
+  typeof value === 'object' && value !== null && 'isFullState' in value;

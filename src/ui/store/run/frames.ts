@@ -21,7 +21,7 @@ export interface FramePublisher {
   /** Called on each animation frame: publishes whatever is due. */
   tick(realTime: number): void;
   /** Publishes everything now, regardless of the rate limits. */
-  settle(realTime: number): void;
+  publishNow(realTime: number): void;
   /** A frame has arrived, and the state doesn't reflect it yet. */
   onBeforeFrame(listener: FrameListener): void;
   /** A frame has been merged. While playing, the state may reflect it only later. */
@@ -60,21 +60,20 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 
   session.onFrame((frame, isClockFrame) => {
     const realTime = environment.realTime();
-    // The epoch changes whenever another run or branch is shown.
-    if (frame.epoch !== getState().epoch) deselectEventsFrom(frame.events);
+    if (frame.historyVersion !== getState().historyVersion) deselectEventsFrom(frame.events);
     beforeFrame.emit(frame, isClockFrame);
     show(frame, realTime);
     afterFrame.emit(frame);
-    if (frame.verdict?.kind === 'checking') void fetchVerdict();
+    if (frame.clientVerdict?.kind === 'checking') void fetchVerdict();
   });
 
   /** Makes the worker load the linearizability checker. Later verdicts arrive with the frames. */
   async function fetchVerdict(): Promise<void> {
     const reply = await session.request({ type: 'startLinearizabilityCheck' });
-    if (reply?.error) notices.show('problem', storeText.noChecker);
+    if (reply?.error) notices.show('problem', storeText.linearizabilityCheckFailed);
     if (!reply?.value) return;
     verdictArrival.emit(reply.value);
-    mergedFrame = { ...mergedFrame, verdict: reply.value };
+    mergedFrame = { ...mergedFrame, clientVerdict: reply.value };
     publish(environment.realTime());
   }
 
@@ -86,10 +85,10 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 
   function show(frame: Frame, realTime: number): void {
     mergedFrame = mergeFrame(mergedFrame, frame);
-    live.messages = mergedFrame.messages;
-    // A keyframe carries the whole state, and follows a jump such as a seek or an undo.
-    if (frame.keyframe) jumpCount++;
-    if (frame.keyframe || !live.playing) publish(realTime);
+    live.messages = mergedFrame.messagesInFlight;
+    // A frame with the full state follows a jump such as a seek or an undo.
+    if (frame.isFullState) jumpCount++;
+    if (frame.isFullState || !live.playing) publish(realTime);
     else tick(realTime);
     if (getState().phase !== 'ready') setState({ phase: 'ready' });
   }
@@ -99,17 +98,17 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (mergedFrame === emptyMergedFrame) return;
     publishedAt = realTime;
     publishedFrame = mergedFrame;
-    const { now: _, nextAt: __, undoLabel: ___, ...fields } = mergedFrame;
+    const { now: _, nextEventAt: __, undoLabel: ___, ...fields } = mergedFrame;
     const state = getState();
-    const size = mergedFrame.servers.length - 1;
+    const serverCount = mergedFrame.servers.length - 1;
     const changes = {
       ...fields,
-      ...deselectMissingServers(state, size),
-      jumps: jumpCount,
-      size,
+      ...deselectMissingServers(state, serverCount),
+      jumpCount,
+      serverCount,
       network: mergedFrame.network ?? state.network,
       logs: mergedFrame.logs ?? state.logs,
-      ...clock(realTime),
+      ...takeClockUpdate(realTime),
     };
     setState({
       ...changes,
@@ -118,7 +117,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     publication.emit(mergedFrame);
   }
 
-  function clock(realTime: number): Pick<RunState, 'clock' | 'speed'> {
+  function takeClockUpdate(realTime: number): Pick<RunState, 'clock' | 'speed'> {
     clockPublishedAt = realTime;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
     return { clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now, speed: live.reportedSpeed };
@@ -128,19 +127,19 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     const isUrgent =
       !live.playing ||
       mergedFrame.violations !== publishedFrame?.violations ||
-      mergedFrame.verdict !== publishedFrame.verdict;
+      mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
     if (
       mergedFrame !== publishedFrame &&
       (isUrgent || realTime - publishedAt >= PUBLISH_INTERVAL_MS) &&
       differs(mergedFrame, publishedFrame)
     )
       publish(realTime);
-    else if (realTime - clockPublishedAt >= CLOCK_INTERVAL_MS) setState(clock(realTime));
+    else if (realTime - clockPublishedAt >= CLOCK_INTERVAL_MS) setState(takeClockUpdate(realTime));
   }
 
   return {
     tick,
-    settle: publish,
+    publishNow: publish,
     onBeforeFrame: beforeFrame.subscribe,
     onAfterFrame: afterFrame.subscribe,
     onVerdict: verdictArrival.subscribe,
@@ -149,24 +148,24 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 }
 
 /** Clears a selection or "View as" that refers to a server that hasn't been added yet. */
-function deselectMissingServers({ selection, viewAs }: State, size: number): Partial<State> {
+function deselectMissingServers({ selection, viewAsServer }: State, size: number): Partial<State> {
   const isMissing =
     (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
     ('server' in selection && selection.server > size);
-  return { ...(isMissing && { selection: { kind: 'none' } }), ...(viewAs > size && { viewAs: 0 }) };
+  return { ...(isMissing && { selection: { kind: 'none' } }), ...(viewAsServer > size && { viewAsServer: 0 }) };
 }
 
 /** Whether anything other than the time has changed. */
 function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   return (
     b === null ||
-    (Object.keys(a) as (keyof MergedFrame)[]).some((key) => key !== 'now' && key !== 'nextAt' && a[key] !== b[key])
+    (Object.keys(a) as (keyof MergedFrame)[]).some((key) => key !== 'now' && key !== 'nextEventAt' && a[key] !== b[key])
   );
 }
 
 function reuseIfEqual(previousHeadline: HeadlineText, nextHeadline: HeadlineText): HeadlineText {
   return previousHeadline.text === nextHeadline.text &&
-    previousHeadline.support === nextHeadline.support &&
+    previousHeadline.detail === nextHeadline.detail &&
     previousHeadline.term === nextHeadline.term
     ? previousHeadline
     : nextHeadline;

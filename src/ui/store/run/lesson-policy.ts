@@ -7,11 +7,11 @@ import type { OpenScenario } from './state.ts';
 export interface LessonPolicy {
   isLessonOpen(): boolean;
   /** Why commands are rejected right now; '' if they are allowed. */
-  whyNoCommand(): string;
+  whyCommandsBlocked(): string;
   /** Why Undo is rejected right now; '' if it is allowed. */
-  whyNoUndo(): string;
-  /** Why the run can't advance past its hold. */
-  whyHeld(): string;
+  whyUndoBlocked(): string;
+  /** Why the run can't advance past the lesson's playback limit. */
+  whyPlaybackLimited(): string;
   /** The scenario that is being presented as a lesson. It is saved in place of the lesson's copy, which has no story. */
   getPresentedScenario(): OpenScenario | undefined;
 }

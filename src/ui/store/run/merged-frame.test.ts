@@ -6,25 +6,24 @@ import { createSimulationService } from '../../../workers/simulation/service.ts'
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { FrameRequest } from '../../../workers/simulation/testing/test-client.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
-import { cases } from '../../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 
-// Tests that merging delta frames gives the same state as one keyframe, after any sequence of actions.
+// Tests that merging delta frames gives the same state as one full frame, after any sequence of actions.
 
-const VIEW = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 1000 };
+const VIEW = { logEnd: 0, logColumns: 12, messageFilterServer: 0, inspectedServer: 0, maxMessages: 1000 };
 
-/** A `wait` lasts `for` simulated microseconds. */
+/** `duration` is in simulated microseconds. */
 type Action =
-  | { readonly do: 'wait'; readonly for: number }
+  | { readonly do: 'wait'; readonly duration: number }
   | { readonly do: 'step' | 'stepBack' | 'undo' | 'redo' }
-  /** `share` is the position in the recorded run, in thousandths. */
-  | { readonly do: 'seek'; readonly share: number }
+  | { readonly do: 'seek'; readonly permilleOfRun: number }
   | { readonly do: 'command'; readonly name: string; readonly args: CommandArgs };
 
 const server = fc.integer({ min: 1, max: 5 });
 const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
-  { weight: 4, arbitrary: fc.record({ do: fc.constant('wait' as const), for: fc.nat({ max: 400_000 }) }) },
+  { weight: 4, arbitrary: fc.record({ do: fc.constant('wait' as const), duration: fc.nat({ max: 400_000 }) }) },
   fc.record({ do: fc.constantFrom('step' as const, 'stepBack' as const, 'undo' as const, 'redo' as const) }),
-  fc.record({ do: fc.constant('seek' as const), share: fc.nat({ max: 1000 }) }),
+  fc.record({ do: fc.constant('seek' as const), permilleOfRun: fc.nat({ max: 1000 }) }),
   fc.record({
     do: fc.constant('command' as const),
     name: fc.constantFrom('crash', 'restart', 'pause', 'resume', 'timeout'),
@@ -85,15 +84,18 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   }),
 );
 
-function requestOf(action: Action, { now, end }: MergedFrame): FrameRequest {
+function requestOf(action: Action, { now, recordedEnd }: MergedFrame): FrameRequest {
   switch (action.do) {
     case 'wait':
-      // `stopOnKey` would stop early at the first important message.
-      return { type: 'advance', to: now + action.for, budgetMs: 1, stopOnKey: false, view: VIEW };
+      return { type: 'advance', to: now + action.duration, budgetMs: 1, stopOnNonRoutineMessage: false, view: VIEW };
     case 'command':
       return { type: 'runCommand', name: action.name, args: action.args, view: VIEW };
     case 'seek':
-      return { type: 'seek', to: { kind: 'time', at: Math.floor((end.now * action.share) / 1000) }, view: VIEW };
+      return {
+        type: 'seek',
+        to: { kind: 'time', at: Math.floor((recordedEnd.now * action.permilleOfRun) / 1000) },
+        view: VIEW,
+      };
     default:
       return { type: action.do, view: VIEW };
   }
@@ -106,8 +108,8 @@ async function frameOf(handle: SimulationCall, request: FrameRequest): Promise<F
 
 /** Removes the fields that depend on how the state was reached. */
 function comparable({ servers, network, logs, run, ...rest }: MergedFrame) {
-  const { epoch, redoLabel, branch, branches, ...state } = rest;
-  void [epoch, redoLabel, branch, branches];
+  const { historyVersion, redoLabel, branch, branches, ...state } = rest;
+  void [historyVersion, redoLabel, branch, branches];
   return {
     ...state,
     run,
@@ -118,7 +120,7 @@ function comparable({ servers, network, logs, run, ...rest }: MergedFrame) {
 }
 
 describe('merging frames', () => {
-  test('gives the same state as a single keyframe', async () => {
+  test('gives the same state as a single full frame', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(arbitraryAction, { minLength: 1, maxLength: 25 }), async (actionList) => {
         const handle = createSimulationService(() => 0);
@@ -126,21 +128,21 @@ describe('merging frames', () => {
           emptyMergedFrame,
           (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
         );
-        for (const action of [...actionList, { do: 'wait' as const, for: 1 }]) {
+        for (const action of [...actionList, { do: 'wait' as const, duration: 1 }]) {
           const frame = await frameOf(handle, requestOf(action, mergedFrame));
           if (frame) mergedFrame = mergeFrame(mergedFrame, frame);
         }
-        const { run, now, events, end } = mergedFrame;
+        const { run, now, eventCount, recordedEnd } = mergedFrame;
         const freshService = createSimulationService(() => 0);
         // `known` is how far to replay the run.
-        const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, known: end }))!;
-        const to = { kind: 'moment', moment: { events, now } } as const;
+        const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, known: recordedEnd }))!;
+        const to = { kind: 'moment', moment: { events: eventCount, now } } as const;
         const seekFrame = (await frameOf(freshService, { type: 'seek', to, view: VIEW }))!;
         expect(comparable(mergedFrame)).toEqual(
           comparable(mergeFrame(mergeFrame(emptyMergedFrame, openingFrame), seekFrame)),
         );
       }),
-      { numRuns: cases(60) },
+      { numRuns: scaledCaseCount(60) },
     );
   });
 
@@ -150,7 +152,7 @@ describe('merging frames', () => {
       type: 'advance',
       to,
       budgetMs: 1,
-      stopOnKey: false,
+      stopOnNonRoutineMessage: false,
       view: VIEW,
     });
     let mergedFrame = mergeFrame(
@@ -160,7 +162,15 @@ describe('merging frames', () => {
     for (let to = 0; to < 1_000_000; to += 1000)
       mergedFrame = mergeFrame(mergedFrame, (await frameOf(handle, wait(to)))!);
     const remergedFrame = mergeFrame(mergedFrame, (await frameOf(handle, wait(mergedFrame.now)))!);
-    for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)
+    for (const key of [
+      'servers',
+      'messagesInFlight',
+      'network',
+      'logs',
+      'clientOperations',
+      'violations',
+      'run',
+    ] as const)
       expect(remergedFrame[key]).toBe(mergedFrame[key]);
     const afterCrash = mergeFrame(
       remergedFrame,

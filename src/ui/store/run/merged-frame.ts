@@ -19,19 +19,19 @@ import { initialRunState, type RunState } from './state.ts';
 export interface MergedFrame extends Omit<
   RunState,
   | 'phase'
-  | 'jumps'
+  | 'jumpCount'
   | 'clock'
   | 'playing'
   | 'speed'
   | 'headline'
-  | 'size'
+  | 'serverCount'
   | 'network'
   | 'logs'
   | 'bookmarks'
   | 'scenario'
 > {
   readonly now: Micros;
-  readonly nextAt: Micros;
+  readonly nextEventAt: Micros;
   readonly network: NetworkState | null;
   readonly logs: LogWindow | null;
   /** The label for undoing the last command; '' if there is none. */
@@ -41,42 +41,44 @@ export interface MergedFrame extends Omit<
 export const emptyMergedFrame: MergedFrame = {
   ...initialRunState,
   now: 0,
-  nextAt: Infinity,
+  nextEventAt: Infinity,
   network: null,
   logs: null,
   undoLabel: '',
 };
 
 export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
-  // A keyframe carries the whole state, as after a seek, so it is merged into an empty frame.
-  const baseFrame = frame.keyframe ? emptyMergedFrame : previous;
+  // A frame with the full state, as after a seek, is merged into an empty frame.
+  const baseFrame = frame.isFullState ? emptyMergedFrame : previous;
   return {
-    // The epoch changes whenever another run or branch is shown.
-    epoch: frame.epoch,
+    historyVersion: frame.historyVersion,
     now: frame.now,
-    nextAt: frame.nextAt,
-    events: frame.events,
-    manual: frame.manual,
-    // The number of events that have happened at exactly `now`.
+    nextEventAt: frame.nextEventAt,
+    eventCount: frame.events,
+    isManualClock: frame.manual,
     eventsAtNow: frame.eventsAtNow,
-    end: sameMoment(previous.end, frame.end) ? previous.end : frame.end,
-    // The moment that a lesson keeps playback from passing.
-    hold: previous.hold && frame.hold && sameMoment(previous.hold, frame.hold) ? previous.hold : frame.hold,
-    conditionMet: frame.conditionMet,
+    recordedEnd: sameMoment(previous.recordedEnd, frame.end) ? previous.recordedEnd : frame.end,
+    playbackLimit:
+      previous.playbackLimit && frame.heldAt && sameMoment(previous.playbackLimit, frame.heldAt)
+        ? previous.playbackLimit
+        : frame.heldAt,
+    isConditionMet: frame.conditionMet,
     branch: frame.branch,
     branches: frame.branches ?? previous.branches,
     run: mergeRun(previous.run, frame),
     servers: mergeServers(baseFrame.servers, frame.servers),
-    messages: mergeMessages(baseFrame.messages, frame.messages),
-    messagesLeftOut: frame.messagesLeftOut,
+    messagesInFlight: mergeMessages(baseFrame.messagesInFlight, frame.messages),
+    omittedMessageCount: frame.omittedMessageCount,
     network: frame.network ?? baseFrame.network,
-    members: frame.members ?? baseFrame.members,
+    membership: frame.membership ?? baseFrame.membership,
     logs: frame.logs ?? baseFrame.logs,
-    clients: frame.clients ?? baseFrame.clients,
+    clientOperations: frame.clientOperations ?? baseFrame.clientOperations,
     violations: frame.violations ?? baseFrame.violations,
-    verdict: frame.verdict === null || deepEqual(frame.verdict, previous.verdict) ? previous.verdict : frame.verdict,
-    // The Raft rules that are turned off.
-    unsafe: frame.unsafe ?? previous.unsafe,
+    clientVerdict:
+      frame.clientVerdict === null || deepEqual(frame.clientVerdict, previous.clientVerdict)
+        ? previous.clientVerdict
+        : frame.clientVerdict,
+    disabledRules: frame.disabledRules ?? previous.disabledRules,
     undoLabel: undoText('Undo', frame.canUndo),
     redoLabel: undoText('Redo', frame.canRedo),
   };
@@ -87,7 +89,7 @@ const sameMoment = (a: Moment, b: Moment) => a.events === b.events && a.now === 
 /** A frame can carry only the changed commands, so that a long run isn't sent again after each command. */
 function mergeRun(previous: Run | null, { run, commands }: Frame): Run | null {
   if (run !== null || commands === null || previous === null) return run ?? previous;
-  return { ...previous, commands: [...previous.commands.slice(0, commands.keep), ...commands.added] };
+  return { ...previous, commands: [...previous.commands.slice(0, commands.keptCount), ...commands.added] };
 }
 
 function mergeServers(
@@ -108,12 +110,12 @@ function mergeMessages(
   const previousById = new Map(previous.map((message) => [message.id, message]));
   const messages = currentMessages.map((message) => {
     const previousMessage = previousById.get(message.id);
-    return previousMessage && sameFlight(previousMessage, message) ? previousMessage : message;
+    return previousMessage && hasSameDelivery(previousMessage, message) ? previousMessage : message;
   });
   const isUnchanged = messages.length === previous.length && messages.every((message, i) => message === previous[i]);
   return isUnchanged ? previous : messages;
 }
 
 /** The other fields of a message never change after it is sent. */
-const sameFlight = (a: MessageInFlight, b: MessageInFlight) =>
-  a.deliverAt === b.deliverAt && a.fate === b.fate && a.forRead === b.forRead;
+const hasSameDelivery = (a: MessageInFlight, b: MessageInFlight) =>
+  a.deliverAt === b.deliverAt && a.fate === b.fate && a.isAwaitedByRead === b.isAwaitedByRead;

@@ -7,12 +7,13 @@ import type { RunState } from './state.ts';
 export const hasReached = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
   moment != null && events >= moment.events && now >= moment.now;
 
-/** Whether the run has reached the moment where a lesson holds it. */
-export const isHeld = ({ hold, events, clock }: RunState): boolean => hasReached(hold, events, clock);
+/** Whether the run has reached the moment past which a lesson allows no playback. */
+export const isAtPlaybackLimit = ({ playbackLimit, eventCount, clock }: RunState): boolean =>
+  hasReached(playbackLimit, eventCount, clock);
 
 /** Whether the clock is manual and every recorded event has been played, so that nothing more happens by itself. */
-export function isManualClockIdle({ manual, events, end, run, clock }: RunState): boolean {
-  return manual && events >= end.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
+export function isManualClockIdle({ isManualClock, eventCount, recordedEnd, run, clock }: RunState): boolean {
+  return isManualClock && eventCount >= recordedEnd.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
 }
 
 /** Whether the clock is manual after the run's last command. */

@@ -53,8 +53,8 @@ export interface QueryActions {
   ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
   fetchLinearization(): Promise<LinearizationTail | null>;
   fetchLinearizabilityResult(range: CheckedTimeRange): Promise<LinearizabilityResult | null>;
-  /** Replays the run with each read mode. `compared` is null if the run is too long for that. */
-  fetchReadModeComparison(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
+  /** Replays the run with each read mode. `comparison` is null if the run is too long for that. */
+  fetchReadModeComparison(): Promise<{ readonly comparison: ReadModeComparison | null } | null>;
   /** Returns the client history in the format that `raftarium history` reads. */
   fetchHistoryFile(): Promise<string | null>;
   /** Returns the timeline for a time range, or an empty timeline if the request fails. */
@@ -70,15 +70,15 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   const { getState } = store;
 
   /**
-   * Resolves with null if the worker is gone, the request failed, or the `epoch` changed because another run or branch
-   * was shown in the meantime.
+   * Resolves with null if the worker is gone, the request failed, or another run or branch was shown in the
+   * meantime.
    */
   async function query<Type extends keyof SimulationApi>(
     request: { readonly type: Type } & SimulationParams<Type>,
   ): Promise<RpcValue<SimulationApi, Type> | null> {
-    const { epoch } = getState();
+    const { historyVersion } = getState();
     const reply = await session.request<Type>(request);
-    return reply?.ok && getState().epoch === epoch ? reply.value : null;
+    return reply?.ok && getState().historyVersion === historyVersion ? reply.value : null;
   }
 
   /** Caches the choices for one moment, because several views request them. */
@@ -117,12 +117,15 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     fetchReadModeComparison: () => query({ type: 'compareReadModes' }),
     fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
     fetchTimeline: createTimelineCache({ store, session }),
-    fetchBranchComparison: (branch) => query({ type: 'compareBranches', with: branch }),
+    fetchBranchComparison: (branch) => query({ type: 'compareBranches', otherBranch: branch }),
   };
 }
 
 const isSameMoment = (a: RunState, b: RunState): boolean =>
-  a.run === b.run && a.epoch === b.epoch && a.events === b.events && a.end.events === b.end.events;
+  a.run === b.run &&
+  a.historyVersion === b.historyVersion &&
+  a.eventCount === b.eventCount &&
+  a.recordedEnd.events === b.recordedEnd.events;
 
 const MAX_CACHED_TIMELINES = 12;
 /** The result of a failed timeline request. */
@@ -148,8 +151,8 @@ function createTimelineCache({ store, session }: Dependencies): QueryActions['fe
   }
 
   return (from, to, maxMessages, maxEvents = 0) => {
-    const { epoch, end } = store.getState();
-    const key = [epoch, end.events, from, to, maxMessages, maxEvents].join(' ');
+    const { historyVersion, recordedEnd } = store.getState();
+    const key = [historyVersion, recordedEnd.events, from, to, maxMessages, maxEvents].join(' ');
     const cachedTimeline = cache.get(key);
     if (cachedTimeline) return cachedTimeline;
     const timeline = fetch(from, to, maxMessages, maxEvents);

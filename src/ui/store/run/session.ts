@@ -71,7 +71,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     }
     return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
-  function reportLosses({ now, lost: branchProblems }: Frame, at: Micros): void {
+  function reportLosses({ now, restoreProblems: branchProblems }: Frame, at: Micros): void {
     if (now < at) notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
     if (branchProblems.length > 0) notices.show('problem', storeText.branchesLost(branchProblems));
   }

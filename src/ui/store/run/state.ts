@@ -23,9 +23,9 @@ export interface RunState {
   readonly phase: 'loading' | 'ready' | 'stopped';
   readonly run: Run | null;
   /** Changes whenever another run or branch is shown, so that replies about the old one can be ignored. */
-  readonly epoch: number;
+  readonly historyVersion: number;
   /** Increases with every jump to another moment, branch or run. */
-  readonly jumps: number;
+  readonly jumpCount: number;
   /** Simulated time of the current frame: updated a few times a second while playing, and exact while paused. */
   readonly clock: Micros;
   readonly playing: boolean;
@@ -34,31 +34,30 @@ export interface RunState {
   readonly headline: HeadlineText;
   /** Indexed by server id, so index 0 is unused. A server keeps its identity until its revision changes. */
   readonly servers: readonly ServerState[];
-  /** The number of servers. */
-  readonly size: number;
-  readonly messages: readonly MessageInFlight[];
-  readonly messagesLeftOut: number;
+  readonly serverCount: number;
+  readonly messagesInFlight: readonly MessageInFlight[];
+  readonly omittedMessageCount: number;
   readonly network: NetworkState;
-  readonly members: MembershipState;
+  readonly membership: MembershipState;
   readonly logs: LogWindow;
-  readonly clients: readonly ClientOperationState[];
+  readonly clientOperations: readonly ClientOperationState[];
   readonly violations: readonly Violation[];
   /** Whether the client history up to the current moment is linearizable. */
-  readonly verdict: ClientVerdict;
-  /** The rules that are currently broken; empty for correct Raft. */
-  readonly unsafe: readonly MutantId[];
+  readonly clientVerdict: ClientVerdict;
+  /** Empty for correct Raft. */
+  readonly disabledRules: readonly MutantId[];
   /** The number of events up to the current moment. */
-  readonly events: number;
-  /** The moment at which a lesson holds the run. Later events can't be seen or reached. Null if there is no hold. */
-  readonly hold: Moment | null;
+  readonly eventCount: number;
+  /** The last moment that an open lesson lets the user see or reach; null if there is no limit. */
+  readonly playbackLimit: Moment | null;
   /** Whether the condition that a lesson's task is waiting for has been met. */
-  readonly conditionMet: boolean;
+  readonly isConditionMet: boolean;
   /** The end of the recorded part of this branch. */
-  readonly end: Moment;
+  readonly recordedEnd: Moment;
   /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
   readonly eventsAtNow: number;
   /** Whether the clock is manual, so that the user chooses each event. */
-  readonly manual: boolean;
+  readonly isManualClock: boolean;
   /** The current branch. `branches` lists all branches, including this one. */
   readonly branch: BranchId;
   readonly branches: readonly BranchInfo[];
@@ -95,54 +94,52 @@ export interface OpenScenario {
 export interface HeadlineText {
   readonly term: Term;
   readonly text: string;
-  readonly support: string;
+  readonly detail: string;
   /** Whether the headline reports a violation. */
-  readonly broken: boolean;
+  readonly isViolation: boolean;
 }
 
 export const initialRunState: RunState = {
   phase: 'loading',
   run: null,
-  epoch: 0,
-  jumps: 0,
+  historyVersion: 0,
+  jumpCount: 0,
   clock: 0,
   playing: false,
   speed: 0,
-  headline: { term: 0, text: '', support: '', broken: false },
+  headline: { term: 0, text: '', detail: '', isViolation: false },
   servers: [],
-  size: 0,
-  messages: [],
-  messagesLeftOut: 0,
+  serverCount: 0,
+  messagesInFlight: [],
+  omittedMessageCount: 0,
   network: {
     revision: 0,
     cuts: [],
     sides: [],
     degradedLinks: [],
-    // The settings, such as latency and timeouts.
-    dials: DEFAULT_SETTINGS,
+    settings: DEFAULT_SETTINGS,
     options: DEFAULT_OPTIONS,
-    reads: DEFAULT_READ_MODE,
+    defaultReadMode: DEFAULT_READ_MODE,
     clients: [{}],
   },
-  members: {
-    // The newest leader's configuration. `known` lists the configurations that the servers use.
-    now: { voters: [], outgoing: [], learners: [] },
+  membership: {
+    current: { voters: [], outgoing: [], learners: [] },
     configurationByServer: [],
-    known: [],
+    configurationsInUse: [],
     change: null,
     step: null,
   },
-  logs: { revision: 0, first: 1, last: 0, longest: 0, entries: [], rows: [] },
-  clients: [],
+  logs: { revision: 0, first: 1, last: 0, longestLogLength: 0, entries: [], rows: [] },
+  clientOperations: [],
   violations: [],
-  verdict: { kind: 'unchecked', clients: 0 },
-  unsafe: [],
-  events: 0,
-  hold: null,
-  conditionMet: false,
-  end: { events: 0, now: 0 },
+  clientVerdict: { kind: 'unchecked', clientCount: 0 },
+  disabledRules: [],
+  eventCount: 0,
+  playbackLimit: null,
+  isConditionMet: false,
+  recordedEnd: { events: 0, now: 0 },
   eventsAtNow: 0,
-  manual: false,
+  isManualClock: false,
   branch: 0,
   branches: [],
   bookmarks: [],

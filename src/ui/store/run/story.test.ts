@@ -9,7 +9,7 @@ import {
   isStepOnBranch,
   countUserCommands,
   findDivergence,
-  getCurrentStep,
+  getCurrentStoryStepIndex,
   countSharedEvents,
   getScenarioBranch,
 } from './story.ts';
@@ -27,7 +27,7 @@ const branch = (id: number, parent: number, events: number): BranchInfo => ({
   fork: { events, now: events * 10 },
   firstCommand: null,
   end: { events: 100, now: 1000 },
-  leader: null,
+  firstLeader: null,
 });
 /** `at` is the simulated time, and `after` is the number of events at that time that precede the command. */
 const crash = (at: number, server: number): RunCommand => ({ at, after: 0, name: 'crash', args: { server } });
@@ -38,27 +38,27 @@ const story = [step(0, 0, 0), step(2, 5, 50), step(3, 5, 80), step(4, 9, 90)];
 const scenarioCommands = [crash(40, 1), crash(85, 2)];
 
 /** Returns the state at a moment of a branch that has these commands. */
-function at(events: number, clock: number, commands = scenarioCommands, changes: Partial<State> = {}): State {
+function stateAt(eventCount: number, clock: number, commands = scenarioCommands, changes: Partial<State> = {}): State {
   const scenario = { name: '', title: '', text: '', story, acts: scenarioCommands };
-  return { ...initialState, scenario, run: { ...defaultRun(1), commands }, events, clock, ...changes };
+  return { ...initialState, scenario, run: { ...defaultRun(1), commands }, eventCount, clock, ...changes };
 }
 
 describe('the current step', () => {
   test('is the last step at or before the current moment', () => {
-    expect(getCurrentStep(at(0, 0))).toBe(0);
-    expect(getCurrentStep(at(7, 85))).toBe(2);
-    expect(getCurrentStep(at(20, 200))).toBe(3);
+    expect(getCurrentStoryStepIndex(stateAt(0, 0))).toBe(0);
+    expect(getCurrentStoryStepIndex(stateAt(7, 85))).toBe(2);
+    expect(getCurrentStoryStepIndex(stateAt(20, 200))).toBe(3);
   });
 
   test('is chosen by time if two steps follow the same event', () => {
-    expect(getCurrentStep(at(5, 60))).toBe(1);
-    expect(getCurrentStep(at(5, 80))).toBe(2);
+    expect(getCurrentStoryStepIndex(stateAt(5, 60))).toBe(1);
+    expect(getCurrentStoryStepIndex(stateAt(5, 80))).toBe(2);
   });
 
   test('is -1 before the first step and without a scenario', () => {
     const scenario = { name: '', title: '', text: '', story: story.slice(1), acts: scenarioCommands };
-    expect(getCurrentStep(at(4, 45, scenarioCommands, { scenario }))).toBe(-1);
-    expect(getCurrentStep(at(4, 45, scenarioCommands, { scenario: null }))).toBe(-1);
+    expect(getCurrentStoryStepIndex(stateAt(4, 45, scenarioCommands, { scenario }))).toBe(-1);
+    expect(getCurrentStoryStepIndex(stateAt(4, 45, scenarioCommands, { scenario: null }))).toBe(-1);
   });
 });
 
@@ -70,43 +70,43 @@ describe('the story of a scenario', () => {
     ];
     const branches = [branch(1, 0, 0), branch(2, 1, 0)];
     // The `setRule` command shifts the event numbers on this branch.
-    const onBranch = at(6, 50, replayedCommands, { branches, branch: 2 });
-    expect(getCurrentStep(onBranch)).toBe(1);
+    const onBranch = stateAt(6, 50, replayedCommands, { branches, branch: 2 });
+    expect(getCurrentStoryStepIndex(onBranch)).toBe(1);
     expect(story.map((storyStep) => isStepOnBranch(onBranch, storyStep))).toEqual([true, true, true, true]);
-    expect(hasLeftScenario(at(11, 95, replayedCommands, { branches, branch: 2 }))).toBe(false);
+    expect(hasLeftScenario(stateAt(11, 95, replayedCommands, { branches, branch: 2 }))).toBe(false);
   });
 
   test('stops applying at the user’s first command', () => {
     const userCommands = [crash(40, 1), crash(60, 3)];
     const branches = [branch(1, 0, 0), branch(2, 1, 5)];
     const onBranch = (events: number, clock: number, eventsAtCurrentTime = 0) =>
-      at(events, clock, userCommands, { branches, branch: 2, eventsAtNow: eventsAtCurrentTime });
+      stateAt(events, clock, userCommands, { branches, branch: 2, eventsAtNow: eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
       hasLeftScenario(onBranch(5, 60)),
       hasLeftScenario(onBranch(6, 60, 1)),
       hasLeftScenario(onBranch(20, 200)),
     ]).toEqual([false, true, true]);
-    expect(getCurrentStep(onBranch(20, 200))).toBe(1);
+    expect(getCurrentStoryStepIndex(onBranch(20, 200))).toBe(1);
   });
 
   test('stops applying where one of the scenario’s commands is missing', () => {
     const withoutSecondCrash = [crash(40, 1)];
-    expect(story.map((storyStep) => isStepOnBranch(at(20, 200, withoutSecondCrash), storyStep))).toEqual([
+    expect(story.map((storyStep) => isStepOnBranch(stateAt(20, 200, withoutSecondCrash), storyStep))).toEqual([
       true,
       true,
       true,
       false,
     ]);
-    expect([hasLeftScenario(at(5, 80, withoutSecondCrash)), hasLeftScenario(at(5, 85, withoutSecondCrash))]).toEqual([
-      false,
-      true,
-    ]);
+    expect([
+      hasLeftScenario(stateAt(5, 80, withoutSecondCrash)),
+      hasLeftScenario(stateAt(5, 85, withoutSecondCrash)),
+    ]).toEqual([false, true]);
   });
 
   test('is unaffected by a command after its last step', () => {
-    const withExtraCommand = at(20, 200, [...scenarioCommands, crash(150, 3)]);
-    expect([hasLeftScenario(withExtraCommand), getCurrentStep(withExtraCommand)]).toEqual([false, 3]);
+    const withExtraCommand = stateAt(20, 200, [...scenarioCommands, crash(150, 3)]);
+    expect([hasLeftScenario(withExtraCommand), getCurrentStoryStepIndex(withExtraCommand)]).toEqual([false, 3]);
   });
 
   test('diverges from a branch at the first command that differs', () => {

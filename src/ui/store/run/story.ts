@@ -16,7 +16,7 @@ interface Divergence {
 }
 const NO_DIVERGENCE: Divergence = { inScenario: undefined, inBranch: undefined };
 
-const isNotRuleSwitch = ({ name }: RunCommand): boolean => name !== 'setRule';
+const isNotRuleChange = ({ name }: RunCommand): boolean => name !== 'setRule';
 const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
@@ -26,7 +26,7 @@ const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =
  */
 export function findDivergence(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): Divergence {
   if (inScenario === inBranch) return NO_DIVERGENCE;
-  const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleSwitch), inBranch.filter(isNotRuleSwitch)];
+  const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleChange), inBranch.filter(isNotRuleChange)];
   const firstDifference = Array.from({ length: Math.max(scenarioCommands.length, branchCommands.length) }).findIndex(
     (_, i) => !isSame(scenarioCommands[i], branchCommands[i]),
   );
@@ -54,20 +54,20 @@ function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): D
   return cachedDivergence;
 }
 
-const isBefore = ({ moment: { now } }: StoryStep, { inScenario, inBranch }: Divergence): boolean =>
+const isBeforeDivergence = ({ moment: { now } }: StoryStep, { inScenario, inBranch }: Divergence): boolean =>
   now < (inScenario?.at ?? Infinity) && now <= (inBranch?.at ?? Infinity);
 
 /** Whether the step comes before the current branch diverges from the scenario. */
 export const isStepOnBranch = (state: Pick<RunState, 'scenario' | 'run'>, step: StoryStep): boolean =>
-  isBefore(step, getDivergence(state));
+  isBeforeDivergence(step, getDivergence(state));
 
 /** Whether the current branch has exactly the scenario's commands, with no user commands or rule changes. */
 export const isScenarioUnchanged = (state: Pick<RunState, 'scenario' | 'run'>): boolean =>
   state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
 
 /** Returns the steps that are in the recorded part of the current branch, with the same event numbers. */
-export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'end'>): readonly StoryStep[] {
-  const maxEvents = Math.min(state.end.events, countEventsSharedWithScenario(state));
+export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'recordedEnd'>): readonly StoryStep[] {
+  const maxEvents = Math.min(state.recordedEnd.events, countEventsSharedWithScenario(state));
   return (state.scenario?.story ?? []).filter((step) => step.moment.events <= maxEvents && isStepOnBranch(state, step));
 }
 
@@ -105,17 +105,17 @@ export function getScenarioBranch({ scenario, branches, branch }: BranchState): 
 export const countEventsSharedWithScenario = (state: BranchState): number =>
   countSharedEvents(state.branches, state.branch, getScenarioBranch(state));
 
-type PositionState = BranchState & Pick<RunState, 'run' | 'events' | 'clock'>;
+type PositionState = BranchState & Pick<RunState, 'run' | 'eventCount' | 'clock'>;
 
 /** Returns the index of the current step, or -1 if there is none. */
-export function getCurrentStep(state: PositionState): number {
-  const { scenario, events, clock } = state;
+export function getCurrentStoryStepIndex(state: PositionState): number {
+  const { scenario, eventCount, clock } = state;
   if (scenario === null) return -1;
   const divergence = getDivergence(state);
   // After a fork, event numbers can differ because a rule change is an event too, so compare only times there.
-  const maxEvents = events <= countEventsSharedWithScenario(state) ? events : Infinity;
+  const maxEvents = eventCount <= countEventsSharedWithScenario(state) ? eventCount : Infinity;
   return scenario.story.findLastIndex(
-    (step) => step.moment.events <= maxEvents && step.moment.now <= clock && isBefore(step, divergence),
+    (step) => step.moment.events <= maxEvents && step.moment.now <= clock && isBeforeDivergence(step, divergence),
   );
 }
 
@@ -130,6 +130,6 @@ export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtN
   const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= clock;
   return (
     (hasRunUserCommand || hasMissedScenarioCommand) &&
-    scenario.story.some((step) => !isBefore(step, { inScenario, inBranch }))
+    scenario.story.some((step) => !isBeforeDivergence(step, { inScenario, inBranch }))
   );
 }

@@ -21,16 +21,16 @@ export function trackCompletion(
   getResult: (text: string) => ScenarioResult | undefined,
 ): void {
   const { getState, setState, subscribe } = store;
-  subscribe(({ scenario, events, branch, branches, run, completedScenarios }, previousState) => {
+  subscribe(({ scenario, eventCount, branch, branches, run, completedScenarios }, previousState) => {
     if (
-      events === previousState.events ||
+      eventCount === previousState.eventCount ||
       scenario === null ||
       scenario.name === '' ||
       completedScenarios.includes(scenario.name)
     )
       return;
     const result = getResult(scenario.text);
-    if (result === undefined || events < result.end.events) return;
+    if (result === undefined || eventCount < result.end.events) return;
     // Only reaching the end on the scenario's own branch counts.
     const isOnScenarioBranch = branch === branches[0]?.id && (run?.commands.length ?? 0) >= result.run.commands.length;
     if (!isOnScenarioBranch) return;

@@ -17,7 +17,7 @@ export async function loadLibrary(): Promise<ScenarioLibrary> {
     import('../../../raft/catalog/index.ts'),
   ]);
   const rules = Object.keys(RULES) as RuleId[];
-  return { packs: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
+  return { topics: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
 }
 
 /** The fields of a scenario file that a card shows. */
@@ -35,7 +35,7 @@ function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly 
   return {
     name,
     number,
-    pack: group,
+    topicId: group,
     ...readMetadata(file),
     rules: rules.filter((id) => mentionedRuleIds.has(id)),
     servers: file.cluster?.servers ?? DEFAULT_SERVERS,

@@ -5,15 +5,17 @@ import { FakeStorage, flushPromises } from '../testing/environment.ts';
 // Tests opening scenarios from the library, from text and from a random seed.
 
 const WAIT_OPTIONS = { timeout: 20_000 };
-const until = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
+const eventually = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
 
 /** Plays to the recorded end, and returns the real milliseconds that took. */
-async function playOut({ actions, state, until }: TestStore): Promise<number> {
+async function playToEnd({ actions, state, advanceUntil }: TestStore): Promise<number> {
   let realTime = 0;
-  while (state().events < state().end.events) {
+  while (state().eventCount < state().recordedEnd.events) {
     // A safety violation pauses playback, so keep resuming.
     actions.play();
-    realTime += await until(({ playing, events, end }) => !playing || events >= end.events);
+    realTime += await advanceUntil(
+      ({ playing, eventCount, recordedEnd }) => !playing || eventCount >= recordedEnd.events,
+    );
   }
   return realTime;
 }
@@ -26,33 +28,33 @@ describe('a library scenario', () => {
     await actions.openScenario('figure-8', { playing: false });
     expect(state()).toMatchObject({ page: 'run', clock: 0, playing: false, scenario: { name: 'figure-8' } });
     expect(state().scenario!.story.length).toBeGreaterThan(0);
-    expect(state().end.events).toBeGreaterThan(state().events);
-    await until(() => expect(environment.hash).toBe('figure-8'));
-    expect(environment.entries).toHaveLength(1);
+    expect(state().recordedEnd.events).toBeGreaterThan(state().eventCount);
+    await eventually(() => expect(environment.hash).toBe('figure-8'));
+    expect(environment.historyEntries).toHaveLength(1);
     expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
-    await until(() => expect(state()).toMatchObject({ run: run!, scenario: null }));
+    await eventually(() => expect(state()).toMatchObject({ run: run!, scenario: null }));
   });
 
   test('with the manual clock plays event by event, and is marked as completed at its end', async () => {
     const storage = new FakeStorage();
-    const testStore = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    const testStore = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     const { actions, state, environment, store } = testStore;
     await actions.openScenario('figure-8', { playing: false });
-    await until(() => expect(environment.hash).toBe('figure-8'));
-    const { events, end } = state();
+    await eventually(() => expect(environment.hash).toBe('figure-8'));
+    const { eventCount, recordedEnd } = state();
     const eventCounts: number[] = [];
     store.subscribe(
       (currentState, previousState) =>
-        void (currentState.events !== previousState.events && eventCounts.push(currentState.events)),
+        void (currentState.eventCount !== previousState.eventCount && eventCounts.push(currentState.eventCount)),
     );
-    const realTime = await playOut(testStore);
-    expect(eventCounts.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => events + n));
-    expect(realTime / (end.events - events)).toBeGreaterThan(200);
-    expect(realTime / (end.events - events)).toBeLessThan(1000);
+    const realTime = await playToEnd(testStore);
+    expect(eventCounts.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => eventCount + n));
+    expect(realTime / (recordedEnd.events - eventCount)).toBeGreaterThan(200);
+    expect(realTime / (recordedEnd.events - eventCount)).toBeLessThan(1000);
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: end.now, completedScenarios: ['figure-8'] });
-    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.store = storage));
+    expect(state()).toMatchObject({ playing: false, clock: recordedEnd.now, completedScenarios: ['figure-8'] });
+    const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await secondVisit.actions.fetchLibrary();
     expect(secondVisit.state().completedScenarios).toEqual(['figure-8']);
   });
@@ -61,14 +63,14 @@ describe('a library scenario', () => {
     const { actions, state, environment } = await startTestStore();
     await actions.openScenario('figure-8', { playing: false });
     actions.seek(12_000);
-    await until(() => expect(state().clock).toBe(12_000));
+    await eventually(() => expect(state().clock).toBe(12_000));
     await environment.advance(600);
-    await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
+    await eventually(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
     const receiver = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = environment.hash));
-    const { clock, events, eventsAtNow } = state();
+    const { clock, eventCount, eventsAtNow } = state();
     expect(receiver.state()).toMatchObject({
       clock,
-      events,
+      eventCount,
       eventsAtNow,
       scenario: { name: 'figure-8' },
       playing: false,
@@ -76,19 +78,19 @@ describe('a library scenario', () => {
     expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
     await environment.advance(600);
-    await until(() => expect(environment.hash).toMatch(/^1/));
+    await eventually(() => expect(environment.hash).toMatch(/^1/));
   });
 
   test('has a card with its metadata, and a preview of its final state', async () => {
     const { actions, state } = await startTestStore();
     const runBefore = state().run;
-    const { packs, cards } = await actions.fetchLibrary();
-    expect(new Set(cards.map(({ pack }) => pack))).toEqual(new Set(packs.map(({ id }) => id)));
+    const { topics, cards } = await actions.fetchLibrary();
+    expect(new Set(cards.map(({ topicId }) => topicId))).toEqual(new Set(topics.map(({ id }) => id)));
     const card = cards.find(({ name }) => name === 'figure-8')!;
     expect(card).toMatchObject({ servers: 5, number: 8 });
     expect(card.goal).not.toBe('');
     const preview = (await actions.fetchPreview('figure-8'))!;
-    expect(preview.size).toBe(5);
+    expect(preview.serverCount).toBe(5);
     expect(preview.servers[1]!.id).toBe(1);
     expect(preview.timeline.to).toBe(preview.end);
     expect(preview.logs.entries.length).toBeGreaterThan(0);
@@ -100,7 +102,7 @@ describe('a library scenario', () => {
     const { actions, state } = await startTestStore();
     const { run } = state();
     await actions.openScenario('figure-99', { playing: true });
-    expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
+    expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' });
     expect(state().run).toBe(run);
   });
 });
@@ -128,13 +130,13 @@ describe('scenario text', () => {
     actions.goToEnd();
     await flushPromises();
     actions.addBookmark('the end');
-    const [digest, { end }] = [await actions.fetchStateHash(), state()];
+    const [digest, { recordedEnd }] = [await actions.fetchStateHash(), state()];
     const text = await actions.fetchScenarioText('By hand');
     expect(await actions.openScenarioText(text)).toEqual([]);
-    expect(state()).toMatchObject({ end, clock: 0, scenario: { title: 'By hand', name: '', text } });
-    expect(state().scenario!.story).toMatchObject([{ note: 'the end', moment: end }]);
+    expect(state()).toMatchObject({ recordedEnd, clock: 0, scenario: { title: 'By hand', name: '', text } });
+    expect(state().scenario!.story).toMatchObject([{ note: 'the end', moment: recordedEnd }]);
     actions.goToEnd();
-    await until(() => expect(state().events).toBe(end.events));
+    await eventually(() => expect(state().eventCount).toBe(recordedEnd.events));
     expect(await actions.fetchStateHash()).toBe(digest);
   });
 
@@ -161,19 +163,17 @@ test('a random scenario depends only on its seed, starts playing, and offers ano
   firstStore.actions.openRandomScenario();
   secondStore.actions.openRandomScenario();
   for (const { state } of [firstStore, secondStore])
-    await until(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
-  const { run, end } = firstStore.state();
-  expect(secondStore.state()).toMatchObject({ run: run!, end });
+    await eventually(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
+  const { run, recordedEnd } = firstStore.state();
+  expect(secondStore.state()).toMatchObject({ run: run!, recordedEnd });
   expect(run!.commands.length).toBeGreaterThan(5);
   expect(firstStore.state().playing).toBe(true);
-  // Notices about a random scenario have the place 'surprise'.
-  const scenarioNotices = () => firstStore.state().notices.filter(({ place }) => place === 'surprise');
+  const scenarioNotices = () => firstStore.state().notices.filter(({ topic }) => topic === 'surprise');
   expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
-  // `jumps` counts the jumps to another moment, branch or run.
-  const { jumps } = firstStore.state();
+  const { jumpCount } = firstStore.state();
   scenarioNotices()[0]!.button!.run();
-  await until(() => expect(firstStore.state().jumps).toBeGreaterThan(jumps));
-  await until(() => expect(scenarioNotices()).toHaveLength(1));
+  await eventually(() => expect(firstStore.state().jumpCount).toBeGreaterThan(jumpCount));
+  await eventually(() => expect(scenarioNotices()).toHaveLength(1));
 });

@@ -155,7 +155,7 @@ export function createScenarios({
     },
     async testScenario(text) {
       const outcome = await runner.play(text);
-      return 'problems' in outcome ? outcome.problems : outcome.unmet;
+      return 'problems' in outcome ? outcome.problems : outcome.failedExpectations;
     },
   };
 

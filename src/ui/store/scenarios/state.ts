@@ -15,13 +15,13 @@ export interface LibraryCard extends ScenarioMetadata {
   /** The scenario's number in the library. Variants of a scenario share a number. */
   readonly number: number;
   /** The id of the group that the library lists the scenario under. */
-  readonly pack: string;
+  readonly topicId: string;
   readonly rules: readonly RuleId[];
   readonly servers: number;
 }
 
 export interface ScenarioLibrary {
-  readonly packs: readonly { readonly id: string; readonly title: string }[];
-  /** In teaching order within their packs. */
+  readonly topics: readonly { readonly id: string; readonly title: string }[];
+  /** In teaching order within their topics. */
   readonly cards: readonly LibraryCard[];
 }

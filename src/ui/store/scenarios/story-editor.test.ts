@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { readStoredRun } from '../run/stored-run.ts';
 import { startTestStore } from '../testing/test-store.ts';
-import { getCurrentStep, countEventsSharedWithScenario } from '../run/story.ts';
+import { getCurrentStoryStepIndex, countEventsSharedWithScenario } from '../run/story.ts';
 import { toCompleteQuestion, whyQuestionIncomplete } from './story-editor.ts';
 
 test('notes and questions are sorted by time, and a removed one can be restored', async () => {
-  const { actions, state, until } = await startTestStore();
+  const { actions, state, advanceUntil } = await startTestStore();
   const storySummary = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
-  const startMoment = { events: state().events, now: state().clock };
+  const startMoment = { events: state().eventCount, now: state().clock };
   actions.step();
-  await until(({ events }) => events > startMoment.events);
+  await advanceUntil(({ eventCount }) => eventCount > startMoment.events);
   await actions.addStoryStep('question');
   actions.updateStoryStep(0, { note: 'later' });
   actions.seekMoment(startMoment);
-  await until(({ events }) => events === startMoment.events);
+  await advanceUntil(({ eventCount }) => eventCount === startMoment.events);
   await actions.addStoryStep('note');
   actions.updateStoryStep(0, { note: 'first' });
   expect(storySummary()).toEqual([
@@ -39,14 +39,14 @@ test('notes and questions are sorted by time, and a removed one can be restored'
 /** Adds a question, then steps back and crashes a server, which creates a branch without that question. */
 async function branchBeforeQuestion() {
   const testStore = await startTestStore();
-  const { actions, state, until } = testStore;
-  const { events } = state();
+  const { actions, state, advanceUntil } = testStore;
+  const { eventCount } = state();
   actions.step();
-  await until((currentState) => currentState.events > events);
+  await advanceUntil((currentState) => currentState.eventCount > eventCount);
   await actions.addStoryStep('question');
   const scenarioWithQuestion = state().scenario;
   actions.stepBack();
-  await until((currentState) => currentState.events === events);
+  await advanceUntil((currentState) => currentState.eventCount === eventCount);
   await actions.command('crash', { server: 1 });
   return { ...testStore, scenarioWithQuestion };
 }
@@ -65,16 +65,19 @@ test('a note belongs to the branch where it was written, and is included in save
   const { actions, state, environment, storage } = await branchBeforeQuestion();
   await actions.addStoryStep('note');
   for (const note of ['S', 'S1', 'S1 is down']) actions.updateStoryStep(0, { note });
-  const { branch, events } = state();
-  expect(state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down', moment: { events } }] });
-  expect([getCurrentStep(state()), countEventsSharedWithScenario(state())]).toEqual([0, Infinity]);
-  environment.leave();
+  const { branch, eventCount } = state();
+  expect(state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down', moment: { events: eventCount } }] });
+  expect([getCurrentStoryStepIndex(state()), countEventsSharedWithScenario(state())]).toEqual([0, Infinity]);
+  environment.closePage();
   expect(storage.load('run', readStoredRun)!.scenario).toEqual(state().scenario);
 
   const { hash } = (await actions.fetchLink('moment'))!;
   const receiver = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
   expect(receiver.state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down' }] });
-  expect([getCurrentStep(receiver.state()), countEventsSharedWithScenario(receiver.state())]).toEqual([0, Infinity]);
+  expect([getCurrentStoryStepIndex(receiver.state()), countEventsSharedWithScenario(receiver.state())]).toEqual([
+    0,
+    Infinity,
+  ]);
 });
 
 const answers = (...correctFlags: readonly boolean[]) =>

@@ -11,9 +11,8 @@ import { scenarioText } from './text.ts';
 export interface StoryEditorActions {
   /** Adds a note or a question at the current moment. An existing step at that moment keeps its content. */
   addStoryStep(kind: 'note' | 'question'): Promise<void>;
-  /** `at` is the step's index in the story. */
-  updateStoryStep(at: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
-  removeStoryStep(at: number): void;
+  updateStoryStep(index: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
+  removeStoryStep(index: number): void;
   setScenarioTitle(title: string): void;
 }
 
@@ -76,21 +75,21 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
   return {
     async addStoryStep(kind) {
       await pauseAndWait();
-      const { events, clock } = getState();
+      const { eventCount, clock } = getState();
       const question = kind === 'question' ? EMPTY_QUESTION : null;
       editStory((story) => {
-        const existingStep = story.find(({ moment }) => moment.events === events);
-        const newStep = { index: 0, moment: { events, now: clock }, note: '', question };
+        const existingStep = story.find(({ moment }) => moment.events === eventCount);
+        const newStep = { index: 0, moment: { events: eventCount, now: clock }, note: '', question };
         if (existingStep === undefined) return [...story, newStep];
         return story.map((step) => (step === existingStep ? { ...step, question: step.question ?? question } : step));
       });
     },
-    updateStoryStep: (at, changes) =>
-      editStory((story) => story.map((step, i) => (i === at ? { ...step, ...changes } : step))),
-    removeStoryStep(at) {
+    updateStoryStep: (index, changes) =>
+      editStory((story) => story.map((step, i) => (i === index ? { ...step, ...changes } : step))),
+    removeStoryStep(index) {
       const { scenario } = getState();
-      const kind = scenario?.story[at]?.question ? 'question' : 'note';
-      editStory((story) => story.filter((_, i) => i !== at));
+      const kind = scenario?.story[index]?.question ? 'question' : 'note';
+      editStory((story) => story.filter((_, i) => i !== index));
       offerRestore(scenarioText.removed[kind], scenario);
     },
     setScenarioTitle: (title) => editStory((story) => story, title),

@@ -22,7 +22,7 @@ export async function fetchEventTable(session: Pick<WorkerSession, 'request'>): 
 }
 
 function lineOf(row: EventRow): string {
-  const { at, id, kind, server, message, fired: firedRules } = row;
+  const { at, id, kind, server, message, firedRules } = row;
   const rules = [...new Set(firedRules.map(({ rule }) => rule))].join(' ');
   const time = `${Math.floor(at / SECOND)}.${String(at % SECOND).padStart(6, '0')}`;
   const actor = server === CLIENT ? 'client' : `S${server}`;

@@ -12,18 +12,18 @@ import type { ViewState } from '../view/state.ts';
 
 export interface ShareLink {
   /** The full URL. */
-  readonly link: string;
+  readonly url: string;
   /** The URL's hash, including the `#`. */
   readonly hash: string;
   /** The number of commands in the link. */
-  readonly commands: number;
-  readonly servers: number;
+  readonly commandCount: number;
+  readonly serverCount: number;
   /** The number of branches in the link besides the current one. */
-  readonly branches: number;
+  readonly otherBranchCount: number;
   /** Whether the link is too long for some chat apps, so that a file is the better choice. */
-  readonly tooLong: boolean;
+  readonly isTooLong: boolean;
   /** Whether the link points to this machine or to a file, so that other people can't open it. */
-  readonly local: boolean;
+  readonly isLocal: boolean;
 }
 
 export interface SharingActions {
@@ -89,16 +89,16 @@ export function createSharing({
       const { run, branches } = state;
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
-      const link = getShareBaseUrl() + hash;
-      const omitsCommands = opensAt === 'blank' || opensAt === 'step';
+      const url = getShareBaseUrl() + hash;
+      const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep';
       return {
-        link,
+        url,
         hash,
-        commands: omitsCommands ? 0 : run.commands.length,
-        servers: run.options.servers,
-        branches: omitsCommands ? 0 : branches.length - 1,
-        tooLong: link.length > MAX_LINK_LENGTH,
-        local: isLocalUrl(link),
+        commandCount: omitsCommands ? 0 : run.commands.length,
+        serverCount: run.options.servers,
+        otherBranchCount: omitsCommands ? 0 : branches.length - 1,
+        isTooLong: url.length > MAX_LINK_LENGTH,
+        isLocal: isLocalUrl(url),
       };
     },
     async fetchTrace(from) {

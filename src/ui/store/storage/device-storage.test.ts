@@ -11,7 +11,7 @@ function setUp() {
     environment,
     notices: { show: (_, text) => notices.push(text) },
   });
-  return { environment, storage: environment.store as FakeStorage, notices, device };
+  return { environment, storage: environment.localStorage as FakeStorage, notices, device };
 }
 
 describe('device storage', () => {
@@ -48,7 +48,7 @@ describe('device storage', () => {
 
   test('reports blocked or full storage once, and does not throw', () => {
     const { device, environment, notices } = setUp();
-    environment.store = null;
+    environment.localStorage = null;
     expect(device.load('a', isText)).toBeNull();
     expect(device.save('a', 1)).toBe(false);
     device.remove('a');

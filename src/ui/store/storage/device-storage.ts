@@ -15,7 +15,7 @@ const PREFIX = 'raftarium.';
 export const UNREADABLE_SUFFIX = '.unreadable';
 
 interface Dependencies {
-  readonly environment: Pick<StoreEnvironment, 'embedded' | 'storage'>;
+  readonly environment: Pick<StoreEnvironment, 'isEmbeddedPage' | 'storage'>;
   readonly notices: Pick<Notices, 'show'>;
 }
 
@@ -25,7 +25,7 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
   function tryStorage<T>(operation: (storage: StorageLike) => T, fallback: T): T {
     try {
       // An embed doesn't use storage.
-      if (environment.embedded()) return fallback;
+      if (environment.isEmbeddedPage()) return fallback;
       return operation(environment.storage());
     } catch {
       if (!hasReported) showProblem(storeText.storageFails);
@@ -43,7 +43,7 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
         if (value === null) {
           storage.setItem(PREFIX + key + UNREADABLE_SUFFIX, text);
           storage.removeItem(PREFIX + key);
-          showProblem(storeText.storedStateBroken(PREFIX + key + UNREADABLE_SUFFIX));
+          showProblem(storeText.storedDataUnreadable(PREFIX + key + UNREADABLE_SUFFIX));
         }
         return value;
       }, null),

@@ -25,12 +25,12 @@ export class FakeEnvironment implements StoreEnvironment {
   isEmbedded = false;
   canCopy = true;
   /** The last text that was copied to the clipboard. */
-  copied = '';
+  clipboardText = '';
   /** The fake `localStorage`. Null simulates blocked storage. */
-  store: StorageLike | null = new FakeStorage();
+  localStorage: StorageLike | null = new FakeStorage();
   readonly workers: FakeWorker<SimulationApi>[] = [];
   /** Creates the request handler for each new worker. With a null handler, the test replies by hand. */
-  serveWith: () => FakeWorker<SimulationApi>['serve'] = () => null;
+  createRequestHandler: () => FakeWorker<SimulationApi>['serve'] = () => null;
   private frameCallbacks: ((realTime: number) => void)[] = [];
   private timers: { readonly at: number; readonly callback: () => void }[] = [];
   private visibilityListeners: (() => void)[] = [];
@@ -39,24 +39,24 @@ export class FakeEnvironment implements StoreEnvironment {
 
   startWorker = (): FakeWorker<SimulationApi> => {
     const worker = new FakeWorker<SimulationApi>();
-    worker.serve = this.serveWith();
+    worker.serve = this.createRequestHandler();
     this.workers.push(worker);
     return worker;
   };
   storage = (): StorageLike => {
-    if (this.store === null) throw new Error('forbidden');
-    return this.store;
+    if (this.localStorage === null) throw new Error('forbidden');
+    return this.localStorage;
   };
   onAnimationFrame = (callback: (realTime: number) => void): void => void this.frameCallbacks.push(callback);
-  after = (milliseconds: number, callback: () => void): (() => void) => {
+  setTimer = (milliseconds: number, callback: () => void): (() => void) => {
     const timer = { at: this.now + milliseconds, callback };
     this.timers.push(timer);
     return () => void (this.timers = this.timers.filter((other) => other !== timer));
   };
   realTime = (): number => this.now;
-  hidden = (): boolean => this.isHidden;
+  isPageHidden = (): boolean => this.isHidden;
   onVisibilityChange = (callback: () => void): void => void this.visibilityListeners.push(callback);
-  onLeave = (callback: () => void): void => void this.leaveListeners.push(callback);
+  onPageHide = (callback: () => void): void => void this.leaveListeners.push(callback);
   prefersReducedMotion = (): boolean => this.reducedMotion;
   randomSeed = (): number => 4242;
   getHash = (): string => this.hash;
@@ -86,28 +86,28 @@ export class FakeEnvironment implements StoreEnvironment {
     this.isHidden = hidden;
     for (const callback of this.visibilityListeners) callback();
   }
-  leave(): void {
+  closePage(): void {
     for (const callback of this.leaveListeners) callback();
   }
   /** The browser history entries before the current one. */
-  readonly entries: string[] = [];
+  readonly historyEntries: string[] = [];
   setHash = (hash: string, entry: 'replace' | 'push'): void => {
-    if (entry === 'push') this.entries.push(this.hash);
+    if (entry === 'push') this.historyEntries.push(this.hash);
     this.hash = hash;
   };
   getPageUrl = (): string => this.pageUrl;
   getFullUrl = (): string => `${this.pageUrl}#${this.hash}`;
   getDefaultBaseUrl = (): string => '';
-  embedded = (): boolean => this.isEmbedded;
-  copy = (text: string): Promise<boolean> => {
-    this.copied = text;
+  isEmbeddedPage = (): boolean => this.isEmbedded;
+  copyToClipboard = (text: string): Promise<boolean> => {
+    this.clipboardText = text;
     return Promise.resolve(this.canCopy);
   };
-  back(): void {
-    this.goTo(this.entries.pop()!);
+  goBack(): void {
+    this.goTo(this.historyEntries.pop()!);
   }
-  visit(hash: string): void {
-    this.entries.push(this.hash);
+  navigateToHash(hash: string): void {
+    this.historyEntries.push(this.hash);
     this.goTo(hash);
   }
   private goTo(hash: string): void {

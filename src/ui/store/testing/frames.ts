@@ -1,44 +1,37 @@
 /** Builders for test frames and messages. */
 import type { Frame, MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
-export function frame(changes: Partial<Frame> = {}): Frame {
+export function makeFrame(changes: Partial<Frame> = {}): Frame {
   return {
     now: 0,
     events: 0,
     manual: false,
-    // The time of the next scheduled event.
-    nextAt: Infinity,
-    // The number of events that have happened at exactly `now`.
+    nextEventAt: Infinity,
     eventsAtNow: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
     // The moment that a lesson keeps playback from passing.
-    hold: null,
+    heldAt: null,
     conditionMet: false,
-    // Whether the frame carries the whole state, as after a seek.
-    keyframe: false,
-    // The epoch changes whenever another run or branch is shown.
-    epoch: 1,
+    isFullState: false,
+    historyVersion: 1,
     branch: 1,
     branches: null,
     search: null,
     run: null,
-    // Error messages for saved branches that could not be restored.
-    lost: [],
+    restoreProblems: [],
     commands: null,
     servers: [],
     timers: new Float64Array(0),
     messages: [],
-    messagesLeftOut: 0,
+    omittedMessageCount: 0,
     network: null,
-    members: null,
+    membership: null,
     logs: null,
-    clients: null,
+    clientOperations: null,
     violations: null,
-    verdict: null,
-    // The Raft rules that are turned off.
-    unsafe: null,
+    clientVerdict: null,
+    disabledRules: null,
     hasNewViolation: false,
-    // The new events to announce, and how many more were left out.
     recentEvents: [],
     skippedEventCount: 0,
     // The `EventMark` flags of the event that ended the frame early.
@@ -50,7 +43,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
   };
 }
 
-export function message(changes: Partial<MessageInFlight> = {}): MessageInFlight {
+export function makeMessageInFlight(changes: Partial<MessageInFlight> = {}): MessageInFlight {
   return {
     id: 1,
     from: 1,
@@ -59,7 +52,6 @@ export function message(changes: Partial<MessageInFlight> = {}): MessageInFlight
     term: 1,
     sentAt: 0,
     deliverAt: 5000,
-    // The number of log entries in the message.
     count: 0,
     fate: 'arrive',
     duplicate: false,

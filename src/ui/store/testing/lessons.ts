@@ -3,15 +3,16 @@ import { vi } from 'vitest';
 import { type Lesson, LESSONS, type LessonQuestion, type LessonPosition } from '../../../content/lessons/index.ts';
 import { type TestStore, startTestStore } from './test-store.ts';
 
-export const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
+export const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 
 /** A lesson that has several questions and a single run. */
-export const LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-term')!;
-export const LESSON_ID = LESSON.id;
-export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({ id }) => id === step)!.question!;
+export const TEST_LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-term')!;
+export const TEST_LESSON_ID = TEST_LESSON.id;
+export const questionAt = (step: string): LessonQuestion => TEST_LESSON.steps.find(({ id }) => id === step)!.question!;
 
 export const currentLessonPosition = ({ state }: TestStore): LessonPosition => state().lesson!.position;
-export const stepOf = (testStore: TestStore): string => LESSON.steps[currentLessonPosition(testStore).step]!.id;
+export const currentStepId = (testStore: TestStore): string =>
+  TEST_LESSON.steps[currentLessonPosition(testStore).step]!.id;
 
 /** Runs animation frames until the lesson is in one of these phases. */
 export async function advanceToPhase(testStore: TestStore, ...phases: readonly string[]): Promise<void> {
@@ -26,7 +27,7 @@ export async function advanceToPhase(testStore: TestStore, ...phases: readonly s
 
 export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {
   const testStore = await startTestStore(prepare);
-  await testStore.actions.openLesson(LESSON_ID, step);
+  await testStore.actions.openLesson(TEST_LESSON_ID, step);
   await advanceToPhase(testStore, 'reading', 'asking');
   return testStore;
 }

@@ -14,5 +14,5 @@ export function createFakeModelCheckerWorkers() {
     workers.push(worker);
     return worker;
   }
-  return { start, alive: () => workers.filter(({ terminated }) => !terminated) };
+  return { start, runningWorkers: () => workers.filter(({ terminated }) => !terminated) };
 }

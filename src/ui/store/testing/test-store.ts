@@ -12,14 +12,14 @@ export interface TestStore extends AppStore {
   readonly environment: FakeEnvironment;
   readonly state: () => State;
   /** Runs animation frames until `done`, for at most a minute on the fake clock. Returns the elapsed milliseconds. */
-  readonly until: (done: (state: State) => boolean) => Promise<number>;
+  readonly advanceUntil: (done: (state: State) => boolean) => Promise<number>;
 }
 
 /** `prepare` can change the environment before the store is created. */
 export async function startTestStore(prepare: (environment: FakeEnvironment) => void = () => {}): Promise<TestStore> {
   const environment = new FakeEnvironment();
   // Each worker gets its own service, because real workers share no memory.
-  environment.serveWith = () => createSimulationService(() => environment.now);
+  environment.createRequestHandler = () => createSimulationService(() => environment.now);
   prepare(environment);
   const appStore = createAppStore(environment);
   appStore.start();
@@ -36,7 +36,7 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
     ...appStore,
     environment,
     state,
-    async until(done) {
+    async advanceUntil(done) {
       const startTime = environment.now;
       while (!done(state()) && environment.now - startTime < 60_000) await environment.nextFrame();
       return environment.now - startTime;

@@ -25,5 +25,5 @@ test('opening the options again counts as a new request even if they are expande
   const { actions, store } = create();
   actions.openOptions();
   actions.openOptions();
-  expect(store.getState()).toMatchObject({ panelTab: 'rules', optionsExpanded: true, optionsRequests: 2 });
+  expect(store.getState()).toMatchObject({ panelTab: 'rules', optionsExpanded: true, showOptionsRequestCount: 2 });
 });

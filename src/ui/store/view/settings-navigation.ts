@@ -21,7 +21,7 @@ export function createSettingsNavigation(
   { select, openPanel }: Pick<ViewActions, 'select' | 'openPanel'>,
 ): SettingsNavigationActions {
   function setOptionsExpanded(optionsExpanded: boolean): void {
-    setState({ optionsExpanded, optionsRequests: getState().optionsRequests + 1 });
+    setState({ optionsExpanded, showOptionsRequestCount: getState().showOptionsRequestCount + 1 });
   }
 
   function openClientSettings(): void {
@@ -38,8 +38,8 @@ export function createSettingsNavigation(
     openClientSettings,
     openSetting(requestedSetting) {
       setState({ requestedSetting });
-      // Only the settings that belong to clients have an `of` field.
-      if (catalog.settings.find(({ id }) => id === requestedSetting)?.of) openClientSettings();
+      // Only the settings that belong to clients have a `scope`.
+      if (catalog.settings.find(({ id }) => id === requestedSetting)?.scope) openClientSettings();
       else openPanel('network');
     },
     clearRequestedSetting: () => setState({ requestedSetting: null }),

@@ -21,7 +21,7 @@ export interface ViewState {
   /** The query that the model checker opens with. */
   readonly modelCheckPreset: ModelCheckPreset;
   /** The item and variant that the quiz opens with; null for the items that are due. */
-  readonly quizPreset: { readonly item: string; readonly form: number } | null;
+  readonly quizPreset: { readonly item: string; readonly variantIndex: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
   /** Whether the app is embedded in another page. */
@@ -29,15 +29,15 @@ export interface ViewState {
   /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
   readonly logEditorSize: number;
   readonly selection: Selection;
-  readonly tool: StageTool;
+  readonly pointerTool: StageTool;
   /** The server whose knowledge "View as" shows; 0 for none. */
-  readonly viewAs: ServerId;
+  readonly viewAsServer: ServerId;
   /** The branch that the current branch is compared with; 0 for none. */
   readonly comparedBranch: BranchId;
   /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
-  readonly dock: 'timeline' | 'spaceTime';
+  readonly historyView: 'timeline' | 'spaceTime';
   /** In a short window the timeline is a single strip of leaders until the user unfolds it. */
-  readonly timelineUnfolded: boolean;
+  readonly isTimelineExpanded: boolean;
   /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
   readonly firstServerRow: number;
   /**
@@ -52,7 +52,7 @@ export interface ViewState {
   /** Whether the Rules panel shows the run's options. */
   readonly optionsExpanded: boolean;
   /** Increases with each request to show the options, so that the panel scrolls to them even if they are expanded. */
-  readonly optionsRequests: number;
+  readonly showOptionsRequestCount: number;
   /** A setting that its panel should scroll to and focus. */
   readonly requestedSetting: SettingId | null;
   /** An explicit question for the Why? panel, such as "Why is there no leader?"; null to explain the selection. */
@@ -62,26 +62,26 @@ export interface ViewState {
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;
   /** Whether shortcuts that consist of a single character key are enabled. */
-  readonly singleKeys: boolean;
+  readonly characterShortcutsEnabled: boolean;
   /** Which events are announced to screen readers. */
-  readonly verbosity: 'all' | 'key' | 'off';
+  readonly announcementLevel: 'all' | 'key' | 'off';
   readonly dialog:
     | 'none'
     | 'search'
-    | 'keys'
+    | 'shortcuts'
     | 'newRun'
     | 'write'
     | 'read'
-    | 'goTo'
+    | 'goToTime'
     | 'runUntil'
     | 'keyEvents'
     | 'bookmarks'
     | 'branches'
     | 'share'
     | 'qrCode'
-    | 'members'
+    | 'membershipChange'
     | 'readModes'
-    | 'history'
+    | 'historyFile'
     | 'intervalCheck';
 }
 
@@ -112,24 +112,24 @@ export const initialViewState: ViewState = {
   embedded: false,
   logEditorSize: 5,
   selection: { kind: 'none' },
-  tool: 'select',
-  viewAs: 0,
+  pointerTool: 'select',
+  viewAsServer: 0,
   comparedBranch: 0,
-  dock: 'timeline',
-  timelineUnfolded: false,
+  historyView: 'timeline',
+  isTimelineExpanded: false,
   firstServerRow: 0,
   pinnedClient: { client: 0, conflictEvent: -1 },
   panelTab: 'why',
   panelOpen: true,
   selectedRule: '',
   optionsExpanded: false,
-  optionsRequests: 0,
+  showOptionsRequestCount: 0,
   requestedSetting: null,
   explanationQuery: null,
   phoneView: 'stage',
   theme: 'system',
   reducedMotion: false,
-  singleKeys: true,
-  verbosity: 'key',
+  characterShortcutsEnabled: true,
+  announcementLevel: 'key',
   dialog: 'none',
 };

@@ -9,17 +9,16 @@ import type { PanelTab, Selection, StageTool, ViewState } from './state.ts';
 export interface ViewActions {
   setLogEditorSize(servers: number): void;
   select(selection: Selection): void;
-  setTool(tool: StageTool): void;
+  setPointerTool(tool: StageTool): void;
   setPanelTab(tab: PanelTab): void;
   /** Like `setPanelTab`, but also switches a phone to the view that contains the panel. */
   openPanel(tab: PanelTab): void;
   setPanelOpen(open: boolean): void;
-  setDock(dock: ViewState['dock']): void;
-  setTimelineUnfolded(unfolded: boolean): void;
-  /** `hidden` is the number of rows that don't fit, and so the furthest that they can scroll. */
-  scrollServerRows(by: number, hidden: number): void;
+  setHistoryView(dock: ViewState['historyView']): void;
+  setTimelineExpanded(unfolded: boolean): void;
+  scrollServerRows(rowDelta: number, hiddenRowCount: number): void;
   pinClient(client: number, conflictEvent: number): void;
-  setViewAs(server: ServerId): void;
+  setViewAsServer(server: ServerId): void;
   /** Opens the Rules panel at this rule; '' closes the rule. */
   openRule(rule: RuleId | ''): void;
   /** Opens Why? with this question; null returns to the selection. */
@@ -27,11 +26,11 @@ export interface ViewActions {
   setPhoneView(view: ViewState['phoneView']): void;
   setTheme(theme: ViewState['theme']): void;
   setReducedMotion(on: boolean): void;
-  setSingleKeys(on: boolean): void;
-  setVerbosity(verbosity: ViewState['verbosity']): void;
+  setCharacterShortcutsEnabled(on: boolean): void;
+  setAnnouncementLevel(verbosity: ViewState['announcementLevel']): void;
   openDialog(dialog: ViewState['dialog']): void;
   /** Sets the last log index that is shown; 0 follows the end of the longest log. */
-  setLogEnd(index: number): void;
+  setLastVisibleLogIndex(index: number): void;
 }
 
 export interface ViewSlice {
@@ -58,8 +57,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     return {
       logEnd,
       logColumns: LOG_COLUMNS,
-      selected: messageFilterServer,
-      inspected: inspectedServer,
+      messageFilterServer,
+      inspectedServer,
       maxMessages: MAX_MESSAGES,
     };
   }
@@ -71,17 +70,17 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       setState({ selection, explanationQuery: null });
       if (selection.kind === 'server') viewportChange.emit();
     },
-    setTool: (tool) => setState({ tool }),
+    setPointerTool: (pointerTool) => setState({ pointerTool }),
     setPanelTab: (panelTab) => setState({ panelTab, panelOpen: true }),
     openPanel: (panelTab) =>
       setState({ panelTab, panelOpen: true, phoneView: panelTab === 'events' ? 'events' : 'more' }),
     setPanelOpen: (panelOpen) => setState({ panelOpen }),
-    setDock: (dock) => setState({ dock }),
-    setTimelineUnfolded: (timelineUnfolded) => setState({ timelineUnfolded }),
-    scrollServerRows: (by, hidden) =>
-      setState({ firstServerRow: Math.max(0, Math.min(hidden, getState().firstServerRow + by)) }),
+    setHistoryView: (historyView) => setState({ historyView }),
+    setTimelineExpanded: (isTimelineExpanded) => setState({ isTimelineExpanded }),
+    scrollServerRows: (rowDelta, hiddenRowCount) =>
+      setState({ firstServerRow: Math.max(0, Math.min(hiddenRowCount, getState().firstServerRow + rowDelta)) }),
     pinClient: (client, conflictEvent) => setState({ pinnedClient: { client, conflictEvent } }),
-    setViewAs: (viewAs) => setState({ viewAs }),
+    setViewAsServer: (viewAsServer) => setState({ viewAsServer }),
     openRule: (selectedRule) =>
       setState(
         selectedRule === ''
@@ -97,10 +96,10 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     setPhoneView: (phoneView) => setState({ phoneView }),
     setTheme: (theme) => setState({ theme }),
     setReducedMotion: (reducedMotion) => setState({ reducedMotion }),
-    setSingleKeys: (singleKeys) => setState({ singleKeys }),
-    setVerbosity: (verbosity) => setState({ verbosity }),
+    setCharacterShortcutsEnabled: (characterShortcutsEnabled) => setState({ characterShortcutsEnabled }),
+    setAnnouncementLevel: (announcementLevel) => setState({ announcementLevel }),
     openDialog: (dialog) => setState({ dialog }),
-    setLogEnd(index) {
+    setLastVisibleLogIndex(index) {
       logEnd = Math.max(0, Math.floor(index));
       viewportChange.emit();
     },

@@ -12,7 +12,7 @@ interface DiagramViewport {
   readonly window: DiagramWindow | null;
   /** The visible duration while following the playhead; null to derive it from the speed. */
   readonly span: Micros | null;
-  readonly collapsed: boolean;
+  readonly areHeartbeatsCollapsed: boolean;
 }
 
 /** About three message latencies, which is as much as a user can read at a time. */
@@ -22,7 +22,11 @@ const DEFAULT_SPAN = 50_000;
 const MAX_SPAN_FACTOR = 1.6;
 const MIN_RUN_LENGTH = 200_000;
 
-export const useDiagramViewport = create<DiagramViewport>()(() => ({ window: null, span: null, collapsed: false }));
+export const useDiagramViewport = create<DiagramViewport>()(() => ({
+  window: null,
+  span: null,
+  areHeartbeatsCollapsed: false,
+}));
 let automaticSpan = DEFAULT_SPAN;
 
 /** Sets the span to use until the user chooses one. */
@@ -30,43 +34,46 @@ export const setAutomaticSpan = (span: Micros): void => {
   automaticSpan = span;
 };
 
-export function visibleWindow(): DiagramWindow {
+export function getVisibleDiagramWindow(): DiagramWindow {
   const { window, span } = useDiagramViewport.getState();
   return window ?? { origin: live.playhead, span: span ?? automaticSpan };
 }
 
-export const panBy = (offset: Micros): void =>
-  useDiagramViewport.setState({ window: panWindow(visibleWindow(), offset) });
+export const panDiagramBy = (offset: Micros): void =>
+  useDiagramViewport.setState({ window: panWindow(getVisibleDiagramWindow(), offset) });
 
 /** Zooms around the time `at`. If the diagram is following the playhead, it keeps following. */
-export function zoomBy(factor: number, at: Micros = live.playhead): void {
+export function zoomDiagramBy(factor: number, at: Micros = live.playhead): void {
   const { window } = useDiagramViewport.getState();
-  const currentWindow = visibleWindow();
+  const currentWindow = getVisibleDiagramWindow();
   // There is nothing to see far beyond the ends of the run.
-  const maxSpan = Math.max(currentWindow.span, MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().end.now));
+  const maxSpan = Math.max(
+    currentWindow.span,
+    MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().recordedEnd.now),
+  );
   const zoomedWindow = zoomWindow(currentWindow, at, Math.min(factor, maxSpan / currentWindow.span));
   useDiagramViewport.setState(
     window === null ? { span: zoomedWindow.span } : { window: zoomedWindow, span: zoomedWindow.span },
   );
 }
 
-export function fitTo(from: Micros, to: Micros): void {
+export function fitDiagramTo(from: Micros, to: Micros): void {
   const window = fitWindow(from, to);
   useDiagramViewport.setState({ window, span: window.span });
 }
 
 /** Stops following the playhead, and keeps the current time range. */
-export const holdWindow = (): void => useDiagramViewport.setState({ window: visibleWindow() });
-export const followNow = (): void => useDiagramViewport.setState({ window: null });
+export const freezeDiagramWindow = (): void => useDiagramViewport.setState({ window: getVisibleDiagramWindow() });
+export const followPlayheadInDiagram = (): void => useDiagramViewport.setState({ window: null });
 
 /** Pans as little as possible to bring a time into view. */
 export function bringIntoView(at: Micros): void {
-  const window = visibleWindow();
+  const window = getVisibleDiagramWindow();
   const { from, to } = windowRange(window);
   const margin = window.span * 0.1;
-  if (at < from + margin) panBy(at - margin - from);
-  else if (at > to - margin) panBy(at + margin - to);
+  if (at < from + margin) panDiagramBy(at - margin - from);
+  else if (at > to - margin) panDiagramBy(at + margin - to);
 }
 
 export const toggleHeartbeatsCollapsed = (): void =>
-  useDiagramViewport.setState(({ collapsed }) => ({ collapsed: !collapsed }));
+  useDiagramViewport.setState(({ areHeartbeatsCollapsed }) => ({ areHeartbeatsCollapsed: !areHeartbeatsCollapsed }));

@@ -15,14 +15,18 @@ import { live, useStore } from '../index.ts';
 
 interface TimelineViewport {
   /** The number of zoom steps from the default scale for the current speed. */
-  readonly zoom: number;
+  readonly zoomLevel: number;
   /** Whether the user has scrolled the timeline away from the playhead. */
   readonly isScrolledAway: boolean;
   /** Increases when the user pans or zooms, so that subscribers can redraw. */
-  readonly moves: number;
+  readonly panZoomCount: number;
 }
-export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, isScrolledAway: false, moves: 0 }));
-export const selectZoom = ({ zoom }: TimelineViewport) => zoom;
+export const useTimelineViewport = create<TimelineViewport>()(() => ({
+  zoomLevel: 0,
+  isScrolledAway: false,
+  panZoomCount: 0,
+}));
+export const selectZoom = ({ zoomLevel }: TimelineViewport) => zoomLevel;
 export const selectIsScrolledAway = ({ isScrolledAway }: TimelineViewport) => isScrolledAway;
 
 /** This changes on every animation frame, so it is kept out of the store. */
@@ -30,9 +34,9 @@ let origin: Micros = 0;
 
 /** Returns the playhead's time and the end of the recorded run. */
 export function getTimelineRunExtent(): RunExtent {
-  const { events, end } = useStore.getState();
+  const { eventCount, recordedEnd } = useStore.getState();
   const now = live.playhead;
-  return { now, end: events >= end.events ? now : Math.max(now, end.now) };
+  return { now, end: eventCount >= recordedEnd.events ? now : Math.max(now, recordedEnd.now) };
 }
 
 /** Returns the time at the playhead's default x position. It is safe to call several times per animation frame. */
@@ -48,29 +52,29 @@ export function getTimelineOrigin(timeScale: TimelineScale): Micros {
 
 const isPlayheadInView = (now: Micros, timeScale: TimelineScale): boolean => {
   const x = xOfTime(now, origin, timeScale);
-  return x >= 0 && x <= timeScale.nowX + 0.5;
+  return x >= 0 && x <= timeScale.originX + 0.5;
 };
 
-function recordMove(timeScale: TimelineScale, zoom: number): void {
-  useTimelineViewport.setState(({ moves: moveCount }) => ({
-    zoom,
+function recordMove(timeScale: TimelineScale, zoomLevel: number): void {
+  useTimelineViewport.setState(({ panZoomCount: moveCount }) => ({
+    zoomLevel,
     isScrolledAway: !isPlayheadInView(live.playhead, timeScale),
-    moves: moveCount + 1,
+    panZoomCount: moveCount + 1,
   }));
 }
 
 export function panTimeline(pixels: number, timeScale: TimelineScale): void {
   origin = panOrigin(origin, pixels / timeScale.scale, timelineLimits(getTimelineRunExtent().end, timeScale));
-  recordMove(timeScale, useTimelineViewport.getState().zoom);
+  recordMove(timeScale, useTimelineViewport.getState().zoomLevel);
 }
 
 /** Zooms around `x`, or around the playhead while the timeline is following it. */
 export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, newScale: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, oldScale);
-  const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.nowX - 0.5;
+  const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.originX - 0.5;
   origin = zoomOrigin(
     origin,
-    isFollowingPlayhead ? oldScale.nowX : x,
+    isFollowingPlayhead ? oldScale.originX : x,
     oldScale,
     newScale,
     timelineLimits(getTimelineRunExtent().end, newScale),
@@ -80,7 +84,10 @@ export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, n
 
 /** Scrolls back to the playhead and follows it. */
 export function followPlayhead(): void {
-  useTimelineViewport.setState(({ moves: moveCount }) => ({ isScrolledAway: false, moves: moveCount + 1 }));
+  useTimelineViewport.setState(({ panZoomCount: moveCount }) => ({
+    isScrolledAway: false,
+    panZoomCount: moveCount + 1,
+  }));
 }
 
 /** Returns the time at `x` pixels from the left edge of the plot, clamped to the recorded run. */

@@ -16,11 +16,10 @@ import styles from './Branches.module.css';
 
 interface Props {
   readonly branches: readonly BranchInfo[];
-  /** The id of the current branch. */
-  readonly shown: BranchId;
-  readonly time: TimelineScale;
+  readonly currentBranchId: BranchId;
+  readonly axis: TimelineScale;
   /** The width of the margin to the left of the timeline's plot, in pixels. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
 }
 
 /** The lines are drawn for this many timeline widths, and redrawn when the view scrolls out of that range. */
@@ -30,24 +29,31 @@ const DRAWN_WIDTHS = 4;
  * Draws a line for each branch that scrolls with the timeline below. The current branch's line is thick, and ends at
  * the latest simulated time.
  */
-export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gutter }: Props) {
-  const { known, knownStrip, strip, now, baseTime } = useLaneMoves(time);
+export const BranchLanes = memo(function BranchLanes({ branches, currentBranchId, axis, gutterWidth }: Props) {
+  const { recordedClip, recordedStrip, strip, now, originTime } = useLaneAnimation(axis);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
-    const drawnRange = { base: baseTime, scale: time.scale, minX: -time.width, maxX: (DRAWN_WIDTHS + 1) * time.width };
-    return layOutBranchLanes(branches.map(extendIfShown(shown)), BRANCH_HEIGHT, drawnRange);
-  }, [branches, shown, baseTime, time]);
-  const shownLane = lanes.find(({ id }) => id === shown);
+    const drawnRange = {
+      originTime,
+      scale: axis.scale,
+      minX: -axis.width,
+      maxX: (DRAWN_WIDTHS + 1) * axis.width,
+    };
+    return layOutBranchLanes(branches.map(extendIfCurrent(currentBranchId)), BRANCH_HEIGHT, drawnRange);
+  }, [branches, currentBranchId, originTime, axis]);
+  const currentLane = lanes.find(({ id }) => id === currentBranchId);
   return (
-    <div className={styles.plot} style={{ left: gutter, width: time.width, height }} aria-hidden="true">
-      <SlidingStrip moving={strip}>
-        {lanes.map(({ id, line }) => id !== shown && <path key={id} className={styles.line} d={line} />)}
+    <div className={styles.plot} style={{ left: gutterWidth, width: axis.width, height }} aria-hidden="true">
+      <SlidingStrip stripRef={strip}>
+        {lanes.map(
+          ({ id, linePath }) => id !== currentBranchId && <path key={id} className={styles.line} d={linePath} />,
+        )}
       </SlidingStrip>
-      <div ref={known} className={styles.known} style={{ width: time.width, height }}>
-        <SlidingStrip moving={knownStrip}>
-          {shownLane && <path className={styles.line} data-shown d={shownLane.line} />}
+      <div ref={recordedClip} className={styles.known} style={{ width: axis.width, height }}>
+        <SlidingStrip stripRef={recordedStrip}>
+          {currentLane && <path className={styles.line} data-shown d={currentLane.linePath} />}
           {lanes.map((lane, i) => (
-            <BranchMarkers key={lane.id} lane={lane} branch={branches[i]!} shown={lane.id === shown} />
+            <BranchMarkers key={lane.id} lane={lane} branch={branches[i]!} isCurrent={lane.id === currentBranchId} />
           ))}
         </SlidingStrip>
       </div>
@@ -57,15 +63,15 @@ export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gu
 });
 
 /** The current branch grows during playback, so its line has no end and is clipped by its container instead. */
-const extendIfShown = (shown: BranchId) => (branch: BranchInfo) =>
-  branch.id === shown ? { ...branch, end: { ...branch.end, now: Infinity } } : branch;
+const extendIfCurrent = (currentBranchId: BranchId) => (branch: BranchInfo) =>
+  branch.id === currentBranchId ? { ...branch, end: { ...branch.end, now: Infinity } } : branch;
 
 /** Marks a branch's fork point, its first command, its first elected leader and its end. */
-function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; shown: boolean }) {
-  const { y, fork, commandX, leaderX, endX } = lane;
+function BranchMarkers({ lane, branch, isCurrent }: { lane: BranchLane; branch: BranchInfo; isCurrent: boolean }) {
+  const { y, forkPoint, commandX, leaderX, endX } = lane;
   return (
-    <g data-shown={shown || undefined}>
-      {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(fork)} />}
+    <g data-shown={isCurrent || undefined}>
+      {forkPoint && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(forkPoint)} />}
       {commandX !== null && branch.firstCommand && (
         <g
           className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.neutral}
@@ -74,11 +80,15 @@ function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: Bran
           <FaultShape kind="lost" unit={6} />
         </g>
       )}
-      {leaderX !== null && branch.leader && (
+      {leaderX !== null && branch.firstLeader && (
         <g transform={translateTo({ x: leaderX, y })}>
-          <path data-term={termColorSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
+          <path
+            data-term={termColorSlot(branch.firstLeader.term)}
+            className={styles.crown}
+            d={outlinePath('crown', 6)}
+          />
           <text className={styles.leaderName} x="11" y="-3">
-            {timelineText.elected(branch.leader.server)}
+            {timelineText.elected(branch.firstLeader.server)}
           </text>
         </g>
       )}
@@ -89,24 +99,24 @@ function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: Bran
 
 const translateTo = ({ x, y }: { readonly x: number; readonly y: number }) => `translate(${x} ${y})`;
 
-const MOVING_ELEMENTS = ['strip', 'known', 'knownStrip', 'now'] as const;
+const MOVING_ELEMENTS = ['strip', 'recordedClip', 'recordedStrip', 'now'] as const;
 
 /**
- * Moves the lines and the playhead with the timeline. `baseTime` is the time at x = 0, and changes only every
- * `DRAWN_WIDTHS` timeline widths. The `known` element clips `knownStrip` to the time that has been simulated, and `now`
+ * Moves the lines and the playhead with the timeline. `originTime` is the time at x = 0, and changes only every
+ * `DRAWN_WIDTHS` timeline widths. `recordedClip` clips `recordedStrip` to the time that has been simulated, and `now`
  * is the playhead.
  */
-function useLaneMoves(time: TimelineScale) {
-  const drawnDuration = DRAWN_WIDTHS * (time.width / time.scale);
-  const [baseTime, setBaseTime] = useState(0);
+function useLaneAnimation(axis: TimelineScale) {
+  const drawnDuration = DRAWN_WIDTHS * (axis.width / axis.scale);
+  const [originTime, setBaseTime] = useState(0);
   const getOffsets = useCallback(() => {
-    const origin = getTimelineOrigin(time);
-    const nextBaseTime = Math.max(0, Math.floor(leftEdge(origin, time) / drawnDuration)) * drawnDuration;
-    if (nextBaseTime !== baseTime) setBaseTime(nextBaseTime);
+    const origin = getTimelineOrigin(axis);
+    const nextBaseTime = Math.max(0, Math.floor(leftEdge(origin, axis) / drawnDuration)) * drawnDuration;
+    if (nextBaseTime !== originTime) setBaseTime(nextBaseTime);
     const { now, end } = getTimelineRunExtent();
-    const x = (at: Micros) => Math.round(xOfTime(at, origin, time));
-    const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(baseTime), time.width);
-    return { strip: x(baseTime), known, knownStrip, now: x(now) };
-  }, [time, baseTime, drawnDuration]);
-  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), baseTime };
+    const x = (at: Micros) => Math.round(xOfTime(at, origin, axis));
+    const [recordedClip, recordedStrip] = showLeftOf(Math.min(x(end), axis.width), x(originTime), axis.width);
+    return { strip: x(originTime), recordedClip, recordedStrip, now: x(now) };
+  }, [axis, originTime, drawnDuration]);
+  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), originTime };
 }

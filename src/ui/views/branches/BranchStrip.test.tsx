@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
-import { branchesHeight, rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
+import { branchListHeight, rowLayout } from '../../geometry/row-layout.ts';
+import { DEFAULT_ZOOM_LEVEL } from '../../geometry/time-axis/zoom-steps.ts';
 import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { BranchInfo, State } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
@@ -16,7 +16,7 @@ const originalBranch: BranchInfo = {
   fork: moment(0),
   firstCommand: null,
   end: moment(1400 * MS),
-  leader: { server: 4, term: 4, at: 1307 * MS },
+  firstLeader: { server: 4, term: 4, at: 1307 * MS },
 };
 const crashBranch: BranchInfo = {
   id: 2,
@@ -26,11 +26,11 @@ const crashBranch: BranchInfo = {
   // `after` is the number of events that precede the command at the same time.
   firstCommand: { at: 1270 * MS, after: 0, name: 'crash', args: { server: 5 } },
   end: moment(1318 * MS),
-  leader: null,
+  firstLeader: null,
 };
 
 const renderStrip = (changes: Partial<State> = {}): HTMLElement =>
-  renderView(<BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
+  renderView(<BranchStrip layout={rowLayout(5, 'desktop')} axis={timelineScale(DEFAULT_ZOOM_LEVEL, 904)} />, {
     branch: 1,
     branches: [originalBranch, crashBranch],
     ...changes,
@@ -56,6 +56,6 @@ describe('the branch strip', () => {
 });
 
 test('the strip grows to at most four rows, and is hidden on phones or with a single branch', () => {
-  expect([1, 2, 3, 4, 9].map((count) => branchesHeight(count, 'desktop'))).toEqual([0, 64, 92, 120, 120]);
-  expect(branchesHeight(3, 'phone')).toBe(0);
+  expect([1, 2, 3, 4, 9].map((count) => branchListHeight(count, 'desktop'))).toEqual([0, 64, 92, 120, 120]);
+  expect(branchListHeight(3, 'phone')).toBe(0);
 });

@@ -2,7 +2,7 @@ import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.ts';
-import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
+import { BRANCH_HEIGHT, branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { branchSummary, branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
 import { actions, type BranchInfo, useStore } from '../../store/index.ts';
@@ -14,9 +14,9 @@ import styles from './Branches.module.css';
 
 export const branchStripText = {
   strip: 'Branches of this run',
-  show: (id: number, name: string, summary: string, shown: boolean) =>
-    `Branch ${id}, ${name}, ${summary}${shown ? ', current branch' : ''}.`,
-  shown: 'current branch',
+  branchLabel: (id: number, name: string, summary: string, isCurrent: boolean) =>
+    `Branch ${id}, ${name}, ${summary}${isCurrent ? ', current branch' : ''}.`,
+  currentBranch: 'current branch',
   compare: 'Compare',
   compareWith: (id: number) => `Compare with branch ${id}`,
   more: (id: number) => `More actions for branch ${id}`,
@@ -29,27 +29,32 @@ export const branchStripText = {
 const COLUMNS = 3;
 
 /** Shows the run's branches as thin parallel lines above the timeline. */
-export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimelineScale }) {
+export const BranchStrip = memo(function BranchStrip({ layout, axis }: { layout: RowLayout; axis: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const currentBranchId = useStore((state) => state.branch);
   const comparedBranch = useStore((state) => state.comparedBranch);
   const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
   const remove = useBranchRemoval(gridProps.ref);
-  const height = branchesHeight(branches.length, layout.screen);
+  const height = branchListHeight(branches.length, layout.screen);
   return (
     <section className={styles.strip} style={{ height }} aria-label={branchStripText.strip}>
       <div className={styles.scroll} style={{ height: branches.length * BRANCH_HEIGHT }}>
-        <BranchLanes branches={branches} shown={currentBranchId} time={time} gutter={layout.gutterWidth} />
+        <BranchLanes
+          branches={branches}
+          currentBranchId={currentBranchId}
+          axis={axis}
+          gutterWidth={layout.gutterWidth}
+        />
         <div {...gridProps} role="grid" aria-label={branchStripText.strip}>
           {branches.map((branch, i) => (
             <BranchRow
               key={branch.id}
               branch={branch}
-              shown={branch.id === currentBranchId}
-              compared={branch.id === comparedBranch}
+              isCurrent={branch.id === currentBranchId}
+              isCompared={branch.id === comparedBranch}
               removalBlocker={branchRemovalBlocker(branch, branches.length)}
               onRemove={() => remove(branch.id)}
-              cell={(column) => cellProps(i, column)}
+              getCellProps={(column) => cellProps(i, column)}
             />
           ))}
         </div>
@@ -60,40 +65,40 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
 
 interface Props {
   readonly branch: BranchInfo;
-  readonly shown: boolean;
-  readonly compared: boolean;
+  readonly isCurrent: boolean;
+  readonly isCompared: boolean;
   /** The reason that the branch cannot be deleted, or '' if it can. */
   readonly removalBlocker: string;
   readonly onRemove: () => void;
-  readonly cell: (column: number) => ReturnType<RovingGrid['cellProps']>;
+  readonly getCellProps: (column: number) => ReturnType<RovingGrid['cellProps']>;
 }
 
 /** A branch's number, name and buttons, drawn over its line. */
-function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: Props) {
+function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, getCellProps }: Props) {
   const [menuPosition, setMenuPosition] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
   // Branch id 0 ends the comparison.
-  const compare = () => actions.compareWith(compared ? 0 : id);
+  const compare = () => actions.compareWithBranch(isCompared ? 0 : id);
   const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
-    if (shiftKey && !shown) compare();
+    if (shiftKey && !isCurrent) compare();
     else actions.showBranch(id);
   };
   return (
-    <div role="row" className={styles.row} data-shown={shown || undefined}>
+    <div role="row" className={styles.row} data-shown={isCurrent || undefined}>
       <span role="gridcell">
         <button
           type="button"
           className={styles.name}
-          aria-label={branchStripText.show(id, name, summary, shown)}
+          aria-label={branchStripText.branchLabel(id, name, summary, isCurrent)}
           onClick={choose}
-          {...cell(0)}
+          {...getCellProps(0)}
         >
           <i className={styles.number}>{id}</i>
           <b>
             <SubscriptText text={name} />
           </b>
-          <span>{shown ? branchStripText.shown : summary}</span>
+          <span>{isCurrent ? branchStripText.currentBranch : summary}</span>
         </button>
       </span>
       <span role="gridcell" className={styles.actions}>
@@ -101,11 +106,11 @@ function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: 
           type="button"
           className={styles.action}
           aria-label={branchStripText.compareWith(id)}
-          aria-pressed={compared}
-          aria-disabled={shown || undefined}
-          data-hidden={shown || undefined}
-          onClick={() => !shown && compare()}
-          {...cell(1)}
+          aria-pressed={isCompared}
+          aria-disabled={isCurrent || undefined}
+          data-hidden={isCurrent || undefined}
+          onClick={() => !isCurrent && compare()}
+          {...getCellProps(1)}
         >
           {branchStripText.compare}
         </button>
@@ -120,9 +125,9 @@ function BranchRow({ branch, shown, compared, removalBlocker, onRemove, cell }: 
             const { left, bottom } = currentTarget.getBoundingClientRect();
             setMenuPosition({ x: left, y: bottom });
           }}
-          {...cell(2)}
+          {...getCellProps(2)}
         >
-          <icons.Down />
+          <icons.ChevronDown />
         </button>
       </span>
       {menuPosition && (
@@ -147,13 +152,13 @@ function BranchMenu({ branch: { id }, name, at, removalBlocker, onRemove, onClos
   const [isRenaming, setRenaming] = useState(false);
   if (isRenaming)
     return (
-      <LazyPopup label={name} at={at} onClose={onClose}>
+      <LazyPopup label={name} position={at} onClose={onClose}>
         <NoteForm
           inPopup
           label={branchStripText.name}
-          initial={name}
+          initialText={name}
           onCancel={onClose}
-          onDone={(text) => {
+          onSave={(text) => {
             onClose();
             actions.renameBranch(id, text);
           }}
@@ -165,9 +170,9 @@ function BranchMenu({ branch: { id }, name, at, removalBlocker, onRemove, onClos
       label={name}
       items={[
         { id: 'rename', label: branchStripText.rename },
-        { id: 'remove', label: branchStripText.remove, unavailable: removalBlocker },
+        { id: 'remove', label: branchStripText.remove, disabledReason: removalBlocker },
       ]}
-      at={at}
+      position={at}
       onChoose={(itemId) => {
         if (itemId === 'rename') return setRenaming(true);
         onClose();

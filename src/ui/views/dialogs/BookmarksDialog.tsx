@@ -43,9 +43,9 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
               {editedId === id && (
                 <NoteForm
                   label={labels.note}
-                  initial={note}
+                  initialText={note}
                   onCancel={() => setEditedId(0)}
-                  onDone={(text) => {
+                  onSave={(text) => {
                     setEditedId(0);
                     actions.renameBookmark(id, text);
                   }}
@@ -56,7 +56,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
       </ul>
       <div className={styles.foot}>
         <SaveAsScenario />
-        <Button look="primary" onClick={() => actions.addBookmark()}>
+        <Button variant="primary" onClick={() => actions.addBookmark()}>
           {labels.add}
         </Button>
       </div>

@@ -44,7 +44,7 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
               {id !== currentBranchId && (
                 <Button
                   aria-pressed={id === comparedBranch}
-                  onClick={closeAnd(() => actions.compareWith(id === comparedBranch ? 0 : id))}
+                  onClick={closeAnd(() => actions.compareWithBranch(id === comparedBranch ? 0 : id))}
                 >
                   {labels.compare}
                 </Button>
@@ -54,7 +54,7 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
               </Button>
               <Button
                 unavailable={removalBlocker !== ''}
-                tip={removalBlocker}
+                tooltip={removalBlocker}
                 aria-description={removalBlocker || undefined}
                 onClick={() => remove(id)}
               >
@@ -63,9 +63,9 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
               {editedId === id && (
                 <NoteForm
                   label={labels.name}
-                  initial={branchName(branch)}
+                  initialText={branchName(branch)}
                   onCancel={() => setEditedId(0)}
-                  onDone={(text) => {
+                  onSave={(text) => {
                     setEditedId(0);
                     actions.renameBranch(id, text);
                   }}

@@ -6,23 +6,16 @@ import styles from './dialogs.module.css';
 
 interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | 'autoFocus'> {
   readonly label: string;
-  readonly note?: string;
+  readonly hint?: string;
   /** The validation error, or '' if the value is valid. */
-  readonly problem?: string;
+  readonly error?: string;
   /** Whether the field receives the focus when the dialog opens. */
   readonly hasInitialFocus?: boolean;
   readonly onChange: (text: string) => void;
 }
 
 /** A labeled text input with a hint or a validation error below it. */
-export function DialogField({
-  label,
-  note = '',
-  problem = '',
-  hasInitialFocus = false,
-  onChange,
-  ...input
-}: FieldProps) {
+export function DialogField({ label, hint = '', error = '', hasInitialFocus = false, onChange, ...input }: FieldProps) {
   const id = useId();
   return (
     <div className={styles.field}>
@@ -33,12 +26,12 @@ export function DialogField({
         id={id}
         autoComplete="off"
         spellCheck={false}
-        aria-invalid={problem !== ''}
+        aria-invalid={error !== ''}
         aria-describedby={`${id}-note`}
         onChange={(event) => onChange(event.currentTarget.value)}
       />
-      <p id={`${id}-note`} className={problem ? styles.problem : styles.note} role={problem ? 'alert' : undefined}>
-        {problem || note}
+      <p id={`${id}-note`} className={error ? styles.problem : styles.note} role={error ? 'alert' : undefined}>
+        {error || hint}
       </p>
     </div>
   );
@@ -50,13 +43,13 @@ const MAX_NOTE_LENGTH = 60;
 /** A one-line form for editing a branch's name or a bookmark's note. */
 export function NoteForm(props: {
   readonly label: string;
-  readonly initial: string;
+  readonly initialText: string;
   /** Whether the form is inside a popup, which manages the focus itself. */
   readonly inPopup?: boolean;
-  readonly onDone: (text: string) => void;
+  readonly onSave: (text: string) => void;
   readonly onCancel: () => void;
 }) {
-  const [text, setText] = useState(props.initial);
+  const [text, setText] = useState(props.initialText);
   const form = useRef<HTMLFormElement>(null);
   const { inPopup = false } = props;
   useEffect(() => {
@@ -68,7 +61,7 @@ export function NoteForm(props: {
       className={styles.noteForm}
       onSubmit={(event) => {
         event.preventDefault();
-        props.onDone(text.trim());
+        props.onSave(text.trim());
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
@@ -84,7 +77,7 @@ export function NoteForm(props: {
         onFocus={(event) => event.currentTarget.select()}
         onChange={setText}
       />
-      <Button look="primary" type="submit">
+      <Button variant="primary" type="submit">
         {dialogText.save}
       </Button>
     </form>

@@ -11,21 +11,21 @@ const labels = dialogText.goTo;
 
 /** Seeks to a time that the user enters, or offers to run until that time if it has not been simulated yet. */
 export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
-  const endTime = useStore((state) => state.end.now);
+  const endTime = useStore((state) => state.recordedEnd.now);
   const clock = useStore((state) => state.clock);
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
   /** The requested time if it is past the end of the run, or -1 otherwise. */
   const [futureTime, setFutureTime] = useState(-1);
   // Time doesn't advance by itself under the manual clock, so don't offer to run until a later time.
-  const offeredTime = useStore((state) => state.manual) ? -1 : futureTime;
+  const offeredTime = useStore((state) => state.isManualClock) ? -1 : futureTime;
   const go = () => {
     const requestedTime = parseTypedTime(text);
     if (Number.isNaN(requestedTime)) return setProblem(labels.invalidTime);
     // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
     if (requestedTime > endTime + 1000) {
       setFutureTime(requestedTime);
-      return setProblem(labels.beyond(formatClock(endTime)));
+      return setProblem(labels.pastEndOfRun(formatClock(endTime)));
     }
     onClose();
     actions.seek(Math.min(requestedTime, endTime));
@@ -40,10 +40,10 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
       >
         <DialogField
           label={labels.time}
-          note={labels.note(formatClock(endTime))}
+          hint={labels.note(formatClock(endTime))}
           hasInitialFocus
           value={text}
-          problem={problem}
+          error={problem}
           onFocus={(event) => event.currentTarget.select()}
           onChange={(newText) => {
             setText(newText);
@@ -56,13 +56,13 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
             <Button
               onClick={() => {
                 onClose();
-                actions.runTo(offeredTime);
+                actions.runToTime(offeredTime);
               }}
             >
               {labels.runUntil(formatClock(offeredTime))}
             </Button>
           )}
-          <Button look="primary" type="submit">
+          <Button variant="primary" type="submit">
             {labels.go}
           </Button>
         </div>

@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
-import { barSentence, barTimes } from '../../../narration/linearizability/operation-text.ts';
+import { operationSentence, operationTimesText } from '../../../narration/linearizability/operation-text.ts';
 import {
   conflictCauseText,
   conflictCauseTitle,
@@ -46,23 +46,23 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   });
   const [problems, setProblems] = useState<Partial<FieldTexts>>({});
   const [lastCheck, setLastCheck] = useState<{
-    readonly times: CheckedTimeRange;
+    readonly range: CheckedTimeRange;
     /** Null if the check did not finish. */
-    readonly finding: LinearizabilityResult | null;
+    readonly result: LinearizabilityResult | null;
   } | null>(null);
   const check = async (event: FormEvent) => {
     event.preventDefault();
-    const times = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
-    const errors = validateRange(times, useStore.getState().clock);
+    const range = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
+    const errors = validateRange(range, useStore.getState().clock);
     setProblems(errors);
     setLastCheck(null);
     if (errors.from || errors.to) return;
     setLastCheck({
-      times,
-      finding: await actions.fetchLinearizabilityResult({ ...times, to: times.to + REST_OF_MILLISECOND }),
+      range,
+      result: await actions.fetchLinearizabilityResult({ ...range, to: range.to + REST_OF_MILLISECOND }),
     });
   };
-  const finding = lastCheck?.finding;
+  const result = lastCheck?.result;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{labels.intro}</p>
@@ -73,21 +73,21 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
             label={labels[end]}
             hasInitialFocus={end === 'from'}
             value={texts[end]}
-            problem={problems[end] ?? ''}
+            error={problems[end] ?? ''}
             onFocus={(event) => event.currentTarget.select()}
             onChange={(text) => setTexts({ ...texts, [end]: text })}
           />
         ))}
         <div className={styles.foot}>
-          <Button look="primary" type="submit">
+          <Button variant="primary" type="submit">
             {labels.check}
           </Button>
         </div>
       </form>
       <p role="status" className={styles.label}>
-        {lastCheck && (finding ? `${labels.between(lastCheck.times)} ${labels.verdicts[finding.kind]}` : labels.failed)}
+        {lastCheck && (result ? `${labels.between(lastCheck.range)} ${labels.verdicts[result.kind]}` : labels.failed)}
       </p>
-      {finding?.kind === 'notLinearizable' && <Conflict conflict={finding.conflict} />}
+      {result?.kind === 'notLinearizable' && <Conflict conflict={result.conflict} />}
     </Dialog>
   );
 }
@@ -106,7 +106,7 @@ function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) 
       <ol>
         {operations.map((bar) => (
           <li key={bar.id}>
-            {barSentence(bar)}, {barTimes(bar)}.
+            {operationSentence(bar)}, {operationTimesText(bar)}.
           </li>
         ))}
       </ol>

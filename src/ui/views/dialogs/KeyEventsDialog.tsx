@@ -5,7 +5,7 @@ import styles from './dialogs.module.css';
 
 /** Lets the user choose the kinds of events at which "Next key event" stops. */
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
-  const selectedKinds = useStore((state) => state.interests);
+  const selectedKinds = useStore((state) => state.keyEventKinds);
   return (
     <Dialog title={dialogText.keyEvents.title} closeLabel={dialogText.close} onClose={onClose}>
       <fieldset className={styles.checks}>
@@ -16,12 +16,12 @@ export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
               type="checkbox"
               checked={selectedKinds.includes(kind)}
               onChange={({ currentTarget: { checked } }) =>
-                actions.setInterests(
+                actions.setKeyEventKinds(
                   KEY_EVENT_KINDS.filter((other) => (other === kind ? checked : selectedKinds.includes(other))),
                 )
               }
             />
-            {dialogText.keyEvents.interests[kind]}
+            {dialogText.keyEvents.kinds[kind]}
           </label>
         ))}
       </fieldset>

@@ -27,10 +27,9 @@ const focusFirstServer = (list: HTMLElement | null) => markInitialFocus(list?.qu
 
 /** Lets the user choose a new configuration, and explains the steps of the change before it is applied. */
 export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
-  const members = useStore((state) => state.members);
-  const serverCount = useStore((state) => state.size);
-  // `unsafe` lists the Raft rules that the user has turned off.
-  const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  const members = useStore((state) => state.membership);
+  const serverCount = useStore((state) => state.serverCount);
+  const skipsJointConsensus = useStore((state) => state.disabledRules.includes('switchesDirectly'));
   // The change starts from the configuration that will be in effect once all pending changes finish.
   const startingMembers = plannedConfiguration(members);
   const [targetMembers, setTargetMembers] = useState({
@@ -78,7 +77,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
       )}
       <div className={styles.foot}>
         <Button onClick={onClose}>{labels.cancel}</Button>
-        <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void confirm()}>
+        <Button variant="primary" unavailable={!verdict.isPossible} onClick={() => void confirm()}>
           {labels.confirm}
         </Button>
       </div>

@@ -45,20 +45,22 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
         </div>
         <DialogField
           label={dialogText.newRun.seed}
-          note={dialogText.newRun.seedNote}
+          hint={dialogText.newRun.seedNote}
           inputMode="numeric"
           value={seed}
-          problem={problem}
+          error={problem}
           onChange={(text) => {
             setSeed(text);
             setProblem('');
           }}
         />
         <div className={styles.foot}>
-          <Button onClick={applySizeAnd(() => actions.setPage('logEditor'))}>{dialogText.newRun.setLogs}</Button>
-          <Button onClick={closeAnd(actions.sameSeedAgain)}>{dialogText.newRun.sameSeed}</Button>
-          <Button onClick={closeAnd(actions.newSeed)}>{dialogText.newRun.newSeed}</Button>
-          <Button look="primary" ref={markInitialFocus} onClick={start}>
+          <Button onClick={applySizeAnd(() => actions.setPage('logEditor'))}>
+            {dialogText.newRun.editStartingLogs}
+          </Button>
+          <Button onClick={closeAnd(actions.restartWithSameSeed)}>{dialogText.newRun.sameSeed}</Button>
+          <Button onClick={closeAnd(actions.restartWithNewSeed)}>{dialogText.newRun.newSeed}</Button>
+          <Button variant="primary" ref={markInitialFocus} onClick={start}>
             {dialogText.newRun.start}
           </Button>
         </div>

@@ -20,10 +20,10 @@ export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
         ref={(element) => markInitialFocus(element?.querySelector('input:not([type=radio])') ?? null)}
         className={styles.roomy}
       >
-        <OperationForm only={kind} onSent={onClose} />
+        <OperationForm operationFilter={kind} onSent={onClose} />
         {hasSettings && (
-          <Button look="quiet" onClick={openRateSetting}>
-            {dialogText[kind].many}
+          <Button variant="quiet" onClick={openRateSetting}>
+            {dialogText[kind].sendAutomatically}
           </Button>
         )}
       </div>

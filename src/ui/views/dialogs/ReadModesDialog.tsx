@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
-import { formatClock, formatCount, formatSpan } from '../../../narration/core/numbers.ts';
+import { formatClock, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import type { OperationBar, ReadModeComparison, ReadModeOutcome } from '../../../history/client-verdict.ts';
 import { actions, catalog } from '../../store/index.ts';
-import { LINEARIZABILITY, CheckMark } from '../side-panel/safety/SafetyStrip.tsx';
+import { LINEARIZABILITY_STATUS, CheckMark } from '../side-panel/safety/SafetyStrip.tsx';
 import { dialogText } from './text.ts';
 import styles from './ReadModesDialog.module.css';
 
@@ -12,7 +12,7 @@ const labels = {
   title: 'Compare read modes',
   waiting: 'Replaying the run with each read mode…',
   tooLong: 'This run is too long to replay in all six read modes. Go to an earlier time and try again.',
-  how: (until: number) =>
+  description: (until: number) =>
     `Each row replays this run up to ${formatClock(until)} s with the same actions, but with a different read mode.`,
   readMode: 'Read mode',
   read: ({ client, key, from }: OperationBar) => `C${client} reads ${key} at ${formatClock(from)} s`,
@@ -20,14 +20,14 @@ const labels = {
   verdict: 'History',
   verdicts: { linearizable: 'linearizable', notLinearizable: 'not linearizable', undecided: 'undecided' },
   noResponse: 'no response',
-  returns: ({ value, stale }: OperationBar) => `returns ${value ?? 'no value'}${stale ? ' (stale)' : ''}`,
-  after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
-  completed: ({ answered, reads, stale }: ReadModeOutcome) =>
-    `${formatCount(answered)} of ${formatCount(reads)} completed${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
-  latency: (medianLatency: number) => `median latency ${formatSpan(medianLatency)}`,
+  returns: ({ value, isStale }: OperationBar) => `returns ${value ?? 'no value'}${isStale ? ' (stale)' : ''}`,
+  after: ({ from, to }: OperationBar) => `after ${formatDuration(to - from)}`,
+  completed: ({ completedReadCount, readCount, staleReadCount }: ReadModeOutcome) =>
+    `${formatCount(completedReadCount)} of ${formatCount(readCount)} completed${staleReadCount > 0 ? `, ${formatCount(staleReadCount)} stale` : ''}`,
+  latency: (medianLatency: number) => `median latency ${formatDuration(medianLatency)}`,
   replay: 'Replay',
   replayWith: (readMode: string) => `Replay with read mode: ${readMode}`,
-  shown: 'This run',
+  currentRun: 'This run',
   note: 'An unsafe read mode often returns the correct value by luck. Choosing lease reads also turns on leader stickiness and CheckQuorum.',
 } as const;
 
@@ -37,11 +37,11 @@ export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => actions.pause(), []);
   // The query takes no arguments, so `true` is only a constant key. The response is undefined while it loads.
   const response = useWorkerQuery(actions.fetchReadModeComparison, true);
-  const compared = response?.compared;
+  const compared = response?.comparison;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose} className={styles.dialog}>
       <p role="status">
-        {response === undefined ? labels.waiting : compared ? labels.how(compared.until) : labels.tooLong}
+        {response === undefined ? labels.waiting : compared ? labels.description(compared.replayEnd) : labels.tooLong}
       </p>
       {compared && <Table compared={compared} onClose={onClose} />}
     </Dialog>
@@ -69,11 +69,11 @@ function Table({
         <tbody>
           {outcomes.map((outcome) => {
             // `isShown` is true for the read mode that the current branch already uses.
-            const { way: readMode, verdict, isShown } = outcome;
+            const { readMode, verdict, isShown } = outcome;
             const { label, description } = catalog.readModes.find(({ id }) => id === readMode)!;
             const replay = () => {
               onClose();
-              actions.replayWith(readMode);
+              actions.startWhatIfReplay(readMode);
             };
             return (
               <tr key={readMode}>
@@ -83,12 +83,12 @@ function Table({
                 {read ? <OneRead read={outcome.read!} /> : <AllReads outcome={outcome} />}
                 <td>
                   <span className={styles.verdict}>
-                    <CheckMark holds={LINEARIZABILITY[verdict].holds} /> <span>{labels.verdicts[verdict]}</span>
+                    <CheckMark holds={LINEARIZABILITY_STATUS[verdict].holds} /> <span>{labels.verdicts[verdict]}</span>
                   </span>
                 </td>
                 <td>
                   {isShown ? (
-                    labels.shown
+                    labels.currentRun
                   ) : (
                     <Button aria-label={labels.replayWith(label)} onClick={replay}>
                       {labels.replay}
@@ -106,15 +106,15 @@ function Table({
 }
 
 const OneRead = ({ read }: { readonly read: OperationBar }) => (
-  <td data-stale={read.stale}>
+  <td data-stale={read.isStale}>
     <b>{read.outcome === 'done' ? labels.returns(read) : labels.noResponse}</b>{' '}
     {read.outcome === 'done' && <small>{labels.after(read)}</small>}
   </td>
 );
 
-// `stale` is the number of stale reads, and `wait` is the median latency, or null if no read completed.
 const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
-  <td data-stale={outcome.stale > 0 || undefined}>
-    <b>{labels.completed(outcome)}</b> {outcome.wait !== null && <small>{labels.latency(outcome.wait)}</small>}
+  <td data-stale={outcome.staleReadCount > 0 || undefined}>
+    <b>{labels.completed(outcome)}</b>{' '}
+    {outcome.medianLatency !== null && <small>{labels.latency(outcome.medianLatency)}</small>}
   </td>
 );

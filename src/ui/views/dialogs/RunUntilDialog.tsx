@@ -36,7 +36,9 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
-      {!presenting && <ToggleGroup label={labels.where} choices={labels.scopes} value={scope} onChange={setScope} />}
+      {!presenting && (
+        <ToggleGroup label={labels.scopeLabel} choices={labels.scopes} value={scope} onChange={setScope} />
+      )}
       <ul className={styles.conditions}>
         {conditions.map((condition, i) => (
           <li key={condition.id}>
@@ -51,7 +53,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
             </button>
             {expandedId === condition.id && (
               <Form
-                verb={scope === 'this' ? labels.run : labels.search}
+                submitLabel={scope === 'this' ? labels.run : labels.search}
                 params={condition.params}
                 onRun={(args) => run(condition, args)}
               />
@@ -63,9 +65,13 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Form(props: { readonly verb: string; readonly params: Params; readonly onRun: (args: CommandArgs) => void }) {
-  const { verb, params, onRun } = props;
-  const size = useStore((state) => state.size);
+function Form(props: {
+  readonly submitLabel: string;
+  readonly params: Params;
+  readonly onRun: (args: CommandArgs) => void;
+}) {
+  const { submitLabel, params, onRun } = props;
+  const size = useStore((state) => state.serverCount);
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
     Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
   );
@@ -96,14 +102,14 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
         <ParameterField
           key={param.name}
           param={param}
-          size={size}
+          serverCount={size}
           value={values[param.name]!}
           problem={problem.name === param.name ? problem.text : ''}
           onChange={change(param.name)}
         />
       ))}
-      <Button look="primary" type="submit">
-        {verb}
+      <Button variant="primary" type="submit">
+        {submitLabel}
       </Button>
     </form>
   );
@@ -111,15 +117,15 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
 
 function ParameterField(props: {
   readonly param: Params[number];
-  readonly size: number;
+  readonly serverCount: number;
   readonly value: string;
   readonly problem: string;
   readonly onChange: (value: string) => void;
 }) {
-  const { param, size, value, problem, onChange } = props;
-  const options = parameterOptions(param, size);
+  const { param, serverCount, value, problem, onChange } = props;
+  const options = parameterOptions(param, serverCount);
   if (options === null)
-    return <DialogField label={param.label} value={value} problem={problem} inputMode="numeric" onChange={onChange} />;
+    return <DialogField label={param.label} value={value} error={problem} inputMode="numeric" onChange={onChange} />;
   return (
     <label className={styles.choice}>
       {param.label}

@@ -12,7 +12,7 @@ export interface ShortcutRow {
   readonly keys: readonly string[];
   readonly description: string;
   /** The condition under which the shortcut works, or '' if it always works. */
-  readonly when: string;
+  readonly condition: string;
 }
 
 /** A searchable list of all keyboard shortcuts, by group. */
@@ -24,22 +24,25 @@ export function ShortcutsDialog({
   readonly onClose: () => void;
 }) {
   const [search, setSearch] = useState('');
-  const singleKeys = useStore((state) => state.singleKeys);
+  const singleKeys = useStore((state) => state.characterShortcutsEnabled);
   const presenting = useStore((state) => state.presenting);
   const query = search.trim().toLowerCase();
   const matchingRows = rows.filter((row) =>
-    `${row.keys.join(' ')} ${row.description} ${row.when}`.toLowerCase().includes(query),
+    `${row.keys.join(' ')} ${row.description} ${row.condition}`.toLowerCase().includes(query),
   );
   const groups = [...new Set(matchingRows.map((row) => row.group))];
   return (
-    <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={dialogText.shortcuts.title} closeLabel={dialogText.close} onClose={onClose}>
       {!singleKeys && (
         <p className={styles.off}>
-          {dialogText.keys.off} <Button onClick={() => actions.setSingleKeys(true)}>{dialogText.keys.switchOn}</Button>
+          {dialogText.shortcuts.singleKeysOff}{' '}
+          <Button onClick={() => actions.setCharacterShortcutsEnabled(true)}>
+            {dialogText.shortcuts.turnOnSingleKeys}
+          </Button>
         </p>
       )}
       <DialogField
-        label={dialogText.keys.search}
+        label={dialogText.shortcuts.search}
         role="searchbox"
         hasInitialFocus
         value={search}
@@ -48,7 +51,7 @@ export function ShortcutsDialog({
       {/* Don't offer the tour during a presentation, because it would replace the presented run. */}
       {!presenting && (
         <p className={styles.tour}>
-          {dialogText.keys.tour} <Button onClick={startTour}>{dialogText.keys.startTour}</Button>
+          {dialogText.shortcuts.tour} <Button onClick={startTour}>{dialogText.shortcuts.startTour}</Button>
         </p>
       )}
       {groups.map((group) => (
@@ -66,14 +69,14 @@ export function ShortcutsDialog({
                   </dt>
                   <dd>
                     {row.description}
-                    {row.when && <span className={styles.when}>{dialogText.keys.when(row.when)}</span>}
+                    {row.condition && <span className={styles.when}>{dialogText.shortcuts.when(row.condition)}</span>}
                   </dd>
                 </div>
               ))}
           </dl>
         </section>
       ))}
-      {matchingRows.length === 0 && <p role="status">{dialogText.keys.none(search.trim())}</p>}
+      {matchingRows.length === 0 && <p role="status">{dialogText.shortcuts.none(search.trim())}</p>}
     </Dialog>
   );
 }

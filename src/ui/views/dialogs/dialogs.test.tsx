@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { assessMembershipChange } from '../../components/membership/change-assessment.ts';
-import { scene } from '../../testing/scene.ts';
+import { sampleState } from '../../testing/scene.ts';
 import { OFFERED_CONDITIONS } from '../../../narration/navigation/run-until.ts';
 import { KEY_EVENT_KINDS } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
@@ -21,7 +21,7 @@ const onlyBranch = {
   fork: { events: 0, now: 0 },
   firstCommand: null,
   end: { events: 9, now: 9 },
-  leader: null,
+  firstLeader: null,
 };
 
 test('the "Run until" dialog offers every condition', () => {
@@ -31,15 +31,15 @@ test('the "Run until" dialog offers every condition', () => {
 });
 
 test('every kind of key event has a checkbox, and the selected kinds are checked', () => {
-  renderView(<KeyEventsDialog onClose={noop} />, { interests: ['commit', 'fault'] });
+  renderView(<KeyEventsDialog onClose={noop} />, { keyEventKinds: ['commit', 'fault'] });
   const checkedKinds = KEY_EVENT_KINDS.filter(
-    (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.keyEvents.interests[kind] }).checked,
+    (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.keyEvents.kinds[kind] }).checked,
   );
   expect(checkedKinds.toSorted()).toEqual(['commit', 'fault']);
 });
 
 test('the "Go to time" dialog starts with the current time and shows where the run ends', () => {
-  renderView(<GoToTimeDialog onClose={noop} />, { end: { events: 300, now: 3_204_000 } });
+  renderView(<GoToTimeDialog onClose={noop} />, { recordedEnd: { events: 300, now: 3_204_000 } });
   expect(screen.getByRole('textbox')).toHaveValue('1.288');
   expect(screen.getByRole('dialog')).toHaveTextContent('3.204');
 });
@@ -65,8 +65,8 @@ test('the branches dialog marks the current branch and does not allow deleting t
 describe('the membership dialog', () => {
   test('lists the existing servers and two new ones', () => {
     renderView(<MembershipChangeDialog onClose={noop} />, {
-      size: 3,
-      members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
+      serverCount: 3,
+      membership: { ...sampleState.membership, current: { voters: [1, 2], outgoing: [], learners: [3] } },
     });
     const expectedKinds = {
       S1: 'Voter',

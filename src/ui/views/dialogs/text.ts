@@ -1,10 +1,11 @@
 export const dialogText = {
   close: 'Close',
-  keys: {
+  shortcuts: {
     title: 'Keyboard shortcuts',
     search: 'Search shortcuts',
-    off: 'Single-key shortcuts are turned off. The arrow keys, Enter, Esc, and shortcuts with Ctrl or Cmd still work.',
-    switchOn: 'Turn on single-key shortcuts',
+    singleKeysOff:
+      'Single-key shortcuts are turned off. The arrow keys, Enter, Esc, and shortcuts with Ctrl or Cmd still work.',
+    turnOnSingleKeys: 'Turn on single-key shortcuts',
     tour: 'New here?',
     startTour: 'Take the two-minute tour',
     none: (text: string) => `No shortcuts match “${text}”. Try “crash”, “cut” or “speed”.`,
@@ -21,17 +22,17 @@ export const dialogText = {
     start: 'Start',
     sameSeed: 'Reuse seed',
     newSeed: 'New seed',
-    setLogs: 'Edit starting logs…',
+    editStartingLogs: 'Edit starting logs…',
   },
-  write: { title: 'Client write', many: 'Send writes automatically…' },
-  read: { title: 'Client read', many: 'Send reads automatically…' },
+  write: { title: 'Client write', sendAutomatically: 'Send writes automatically…' },
+  read: { title: 'Client read', sendAutomatically: 'Send reads automatically…' },
   save: 'Save',
   goTo: {
     title: 'Go to time',
     time: 'Time',
     note: (end: string) => `Enter a time in seconds, from 0 to ${end}.`,
     invalidTime: 'Enter a valid time, such as 1.288 (in seconds) or 1288 ms.',
-    beyond: (end: string) => `The run has been simulated only up to ${end} s.`,
+    pastEndOfRun: (end: string) => `The run has been simulated only up to ${end} s.`,
     runUntil: (clock: string) => `Run until ${clock} s`,
     go: 'Go',
   },
@@ -39,7 +40,7 @@ export const dialogText = {
     title: 'Key events',
     note: '“Next key event” stops at',
     none: 'Select at least one kind of event. Otherwise, “Next key event” has no events to stop at.',
-    interests: {
+    kinds: {
       role: 'role changes, such as becoming a candidate or stepping down',
       vote: 'granted votes',
       refusal: 'rejected requests',
@@ -54,7 +55,7 @@ export const dialogText = {
     title: 'Run until',
     run: 'Run',
     outOfRange: (label: string, min: number, max: number) => `${label} must be a whole number from ${min} to ${max}.`,
-    where: 'Where to search',
+    scopeLabel: 'Where to search',
     scopes: [
       { value: 'this', label: 'In this run' },
       { value: 'all', label: 'In all runs (model checker)' },

@@ -15,9 +15,9 @@ export function CodeEditor(props: {
   readonly problems: readonly TextProblem[];
   readonly handle: Ref<CodeEditorHandle>;
   readonly describedBy: string;
-  readonly onWrite: (text: string) => void;
+  readonly onChange: (text: string) => void;
 }) {
-  const { text, problems, handle, describedBy, onWrite } = props;
+  const { text, problems, handle, describedBy, onChange } = props;
   const textArea = useRef<HTMLTextAreaElement>(null);
   const backdrop = useRef<HTMLDivElement>(null);
   useImperativeHandle(handle, () => ({
@@ -49,7 +49,7 @@ export function CodeEditor(props: {
       <textarea
         ref={textArea}
         className={styles.text}
-        aria-label={editorText.text}
+        aria-label={editorText.sourceLabel}
         aria-describedby={describedBy}
         aria-invalid={problems.length > 0}
         wrap="off"
@@ -58,7 +58,7 @@ export function CodeEditor(props: {
         autoCapitalize="off"
         autoCorrect="off"
         value={text}
-        onChange={({ currentTarget }) => onWrite(currentTarget.value)}
+        onChange={({ currentTarget }) => onChange(currentTarget.value)}
         onScroll={syncScroll}
       />
     </div>
@@ -104,7 +104,7 @@ export function Problems(props: {
           ? editorText.checking
           : problems.length === 0
             ? editorText.valid
-            : editorText.countOf(problems.length)}
+            : editorText.problemCount(problems.length)}
       </p>
       <ProblemList problems={problems ?? []} onJump={onJump} />
     </section>
@@ -126,7 +126,7 @@ export function ProblemList({
       {problems.map(({ line, column, path, problem }) => (
         <li key={`${line}:${column}:${path}:${problem}`}>
           <button type="button" onClick={() => onJump(Math.max(1, line), Math.max(1, column))}>
-            <b>{line === 0 ? editorText.wholeFile : editorText.place(line, column)}</b>
+            <b>{line === 0 ? editorText.wholeFile : editorText.position(line, column)}</b>
             {path !== '' && <code>{path}</code>}
             <span>{problem}</span>
           </button>

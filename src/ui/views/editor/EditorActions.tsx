@@ -42,14 +42,14 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
     setTypedName(null);
   };
   return (
-    <section className={styles.part} aria-label={editorText.text}>
+    <section className={styles.part} aria-label={editorText.sourceLabel}>
       <div className={styles.row}>
-        <Button look="primary" unavailable={!isValid} onClick={() => void open()} aria-describedby={`${id}-open`}>
+        <Button variant="primary" unavailable={!isValid} onClick={() => void open()} aria-describedby={`${id}-open`}>
           {editorText.open}
         </Button>
         <Button onClick={download}>{editorText.download}</Button>
       </div>
-      <p id={`${id}-open`}>{isValid ? editorText.openNote : editorText.fixFirst}</p>
+      <p id={`${id}-open`}>{isValid ? editorText.openNote : editorText.fixProblemsFirst}</p>
       {isValid && notice !== '' && <p role="status">{notice}</p>}
       <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
         <label htmlFor={`${id}-name`}>{editorText.name}</label>
@@ -96,5 +96,5 @@ function ScenarioTest({ text, isValid, onJump }: Pick<Props, 'text' | 'isValid' 
 
 function checkStatusText(failures: readonly TextProblem[] | null): string {
   if (failures === null) return editorText.notChecked;
-  return failures.length === 0 ? editorText.asExpected : editorText.failed(failures.length);
+  return failures.length === 0 ? editorText.allExpectationsPassed : editorText.failed(failures.length);
 }

@@ -32,7 +32,11 @@ test('reports the first problem of an invalid scenario, with its line', async ()
   const imported = await readScenarioFile(
     new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'),
   );
-  expect(imported).toMatchObject({ kind: 'wrong', line: '"title": 5,', firstProblem: { line: 3, path: 'title' } });
+  expect(imported).toMatchObject({
+    kind: 'invalid',
+    lineText: '"title": 5,',
+    firstProblem: { line: 3, path: 'title' },
+  });
 });
 
 test.each([
@@ -43,5 +47,5 @@ test.each([
   ['a file far over the size limit', new Uint8Array(5_000_000), /larger than the 1 MB limit/],
 ])('explains why it cannot read %s', async (_, content, message) => {
   const imported = await readScenarioFile(new File([content], 'c.json'));
-  expect(imported).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(message) as string });
+  expect(imported).toMatchObject({ kind: 'unreadable', message: expect.stringMatching(message) as string });
 });

@@ -9,17 +9,17 @@ import styles from './ScenarioEditor.module.css';
 
 /** The buttons that start a draft from the current run, from a file or from the template. */
 export function EditorSources(props: {
-  readonly onText: (text: string, sentence: string) => void;
-  readonly onProblem: (sentence: string) => void;
+  readonly onNewDraft: (text: string, sentence: string) => void;
+  readonly onError: (sentence: string) => void;
 }) {
-  const { onText, onProblem } = props;
+  const { onNewDraft, onError } = props;
   const record = async () => {
     try {
       const text = await actions.fetchScenarioText(runTitle(useStore.getState()));
-      if (text === '') onProblem(editorText.noRun);
-      else onText(text, editorText.recorded(useStore.getState().run?.commands.length ?? 0));
+      if (text === '') onError(editorText.noRun);
+      else onNewDraft(text, editorText.recorded(useStore.getState().run?.commands.length ?? 0));
     } catch {
-      onProblem(editorText.failedToLoad);
+      onError(editorText.failedToLoad);
     }
   };
   return (
@@ -29,7 +29,9 @@ export function EditorSources(props: {
       <p>{editorText.recordNote}</p>
       <FileButton label={editorText.openFile} />
       <p>{editorText.dropNote}</p>
-      <Button onClick={() => onText(SCENARIO_TEMPLATE, editorText.emptied)}>{editorText.empty}</Button>
+      <Button onClick={() => onNewDraft(SCENARIO_TEMPLATE, editorText.startedNewScenario)}>
+        {editorText.newScenario}
+      </Button>
     </section>
   );
 }
@@ -39,31 +41,31 @@ const MAX_FILE_SIZE = 1_000_000;
 
 type ImportedFile =
   | { readonly kind: 'scenario'; readonly name: string; readonly text: string }
-  /** The file is readable but is not a valid scenario. `line` is the text of the first line that has a problem. */
+  /** The file is readable but is not a valid scenario. `lineText` is the first line that has a problem. */
   | {
-      readonly kind: 'wrong';
+      readonly kind: 'invalid';
       readonly name: string;
       readonly text: string;
       readonly firstProblem: TextProblem;
-      readonly line: string;
+      readonly lineText: string;
     }
-  | { readonly kind: 'unreadable'; readonly sentence: string };
+  | { readonly kind: 'unreadable'; readonly message: string };
 
 /** Decodes and validates a file that the user dropped or opened. */
 export async function readScenarioFile(file: File): Promise<ImportedFile> {
   const { name } = file;
   // A character takes at most four bytes, so a larger file can be rejected without reading it.
-  if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+  if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', message: editorText.tooLarge(name) };
   try {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (!decoded.ok) return { kind: 'unreadable', sentence: editorText.notText(name, decoded.problem) };
+    if (!decoded.ok) return { kind: 'unreadable', message: editorText.notText(name, decoded.problem) };
     const { text } = decoded;
-    if (text.length > MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+    if (text.length > MAX_FILE_SIZE) return { kind: 'unreadable', message: editorText.tooLarge(name) };
     const [firstProblem] = await actions.checkScenario(text);
     if (firstProblem === undefined) return { kind: 'scenario', name, text };
     const line = (text.split('\n')[firstProblem.line - 1] ?? '').trim();
-    return { kind: 'wrong', name, text, firstProblem, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
+    return { kind: 'invalid', name, text, firstProblem, lineText: line.length > 160 ? `${line.slice(0, 159)}…` : line };
   } catch {
-    return { kind: 'unreadable', sentence: editorText.notRead(name) };
+    return { kind: 'unreadable', message: editorText.unreadableFile(name) };
   }
 }

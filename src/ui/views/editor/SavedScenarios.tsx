@@ -24,7 +24,7 @@ export function SavedScenarios(props: {
             <li key={scenario.name}>
               <NameForm
                 name={scenario.name}
-                onName={async (newName) => {
+                onRename={async (newName) => {
                   const problem = await onRename(scenario.name, newName);
                   if (problem === '') setNameBeingEdited('');
                   return problem;
@@ -43,13 +43,13 @@ export function SavedScenarios(props: {
                 {scenario.name}
               </button>
               <Button
-                look="quiet"
+                variant="quiet"
                 aria-label={editorText.rename(scenario.name)}
                 onClick={() => setNameBeingEdited(scenario.name)}
               >
                 {editorText.renameShort}
               </Button>
-              <Button look="quiet" aria-label={editorText.remove(scenario.name)} onClick={() => onRemove(scenario)}>
+              <Button variant="quiet" aria-label={editorText.remove(scenario.name)} onClick={() => onRemove(scenario)}>
                 {editorText.removeShort}
               </Button>
             </li>
@@ -61,13 +61,13 @@ export function SavedScenarios(props: {
 }
 
 /** The form for renaming a scenario. Escape cancels it. */
-function NameForm(props: { name: string; onName: (newName: string) => Promise<string>; onCancel: () => void }) {
+function NameForm(props: { name: string; onRename: (newName: string) => Promise<string>; onCancel: () => void }) {
   const [problem, setProblem] = useState('');
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current!.select(), []);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void props.onName(input.current!.value).then(setProblem);
+    void props.onRename(input.current!.value).then(setProblem);
   };
   return (
     <form
@@ -87,7 +87,7 @@ function NameForm(props: { name: string; onName: (newName: string) => Promise<st
         autoComplete="off"
         defaultValue={props.name}
       />
-      <Button type="submit">{editorText.keepName}</Button>
+      <Button type="submit">{editorText.saveName}</Button>
       {problem !== '' && (
         <p role="alert" data-tone="problem">
           {problem}

@@ -14,7 +14,7 @@ import styles from './ScenarioEditor.module.css';
 /** The result of the user's last action. */
 interface StatusMessage {
   readonly tone: 'good' | 'problem';
-  readonly sentence: string;
+  readonly message: string;
   readonly details?: ReactNode;
   /** Whether the action replaced the draft, so that restoring the previous draft should be offered. */
   readonly replacedDraft?: boolean;
@@ -29,30 +29,30 @@ export function ScenarioEditor() {
   const problems = useProblems(draft.text);
   const savedScenarios = useSavedScenarios();
   const [status, setStatus] = useState<StatusMessage | null>(null);
-  const showStatus = (tone: StatusMessage['tone'], sentence: string, details?: ReactNode) =>
-    setStatus({ tone, sentence, details });
+  const showStatus = (tone: StatusMessage['tone'], message: string, details?: ReactNode) =>
+    setStatus({ tone, message, details });
 
-  const replaceDraft = (text: string, sentence: string) => {
+  const replaceDraft = (text: string, message: string) => {
     draft.replace(text);
-    setStatus({ tone: 'good', sentence, replacedDraft: true });
+    setStatus({ tone: 'good', message, replacedDraft: true });
     // On a phone, the text may be scrolled out of view.
     middleColumn.current?.scrollIntoView({ block: 'start' });
   };
   const importFile = async (file: File) => {
     const imported = await readScenarioFile(file);
     if (imported.kind === 'scenario') replaceDraft(imported.text, editorText.opened(imported.name));
-    else if (imported.kind === 'unreadable') showStatus('problem', imported.sentence);
+    else if (imported.kind === 'unreadable') showStatus('problem', imported.message);
     else {
-      const { name, firstProblem, line, text } = imported;
+      const { name, firstProblem, lineText, text } = imported;
       showStatus(
         'problem',
-        editorText.notScenario(name),
+        editorText.invalidScenario(name),
         <>
           <p>
-            {firstProblem.line > 0 && <b>{editorText.place(firstProblem.line, firstProblem.column)}. </b>}
+            {firstProblem.line > 0 && <b>{editorText.position(firstProblem.line, firstProblem.column)}. </b>}
             {firstProblem.problem}
           </p>
-          {line !== '' && <code className={styles.wrongLine}>{line}</code>}
+          {lineText !== '' && <code className={styles.wrongLine}>{lineText}</code>}
           <Button onClick={() => replaceDraft(text, editorText.opened(name))}>{editorText.openAnyway}</Button>
         </>,
       );
@@ -69,16 +69,16 @@ export function ScenarioEditor() {
   };
   const restoreDraft = () => {
     draft.replace(draft.previousText!);
-    setStatus({ tone: 'good', sentence: editorText.textRestored, replacedDraft: true });
+    setStatus({ tone: 'good', message: editorText.draftRestored, replacedDraft: true });
   };
 
   const jump: JumpToPosition = (line, column) => codeEditor.current?.jumpTo(line, column);
   const { text } = draft;
   return (
-    <OverlayPage title={editorText.title} sentence={editorText.intro}>
+    <OverlayPage title={editorText.title} subtitle={editorText.intro}>
       <div className={styles.editor}>
         <div className={styles.sources}>
-          <EditorSources onText={replaceDraft} onProblem={(sentence) => showStatus('problem', sentence)} />
+          <EditorSources onNewDraft={replaceDraft} onError={(sentence) => showStatus('problem', sentence)} />
           <SavedScenarios
             saved={savedScenarios.saved}
             onEdit={(scenario) => replaceDraft(scenario.text, editorText.opened(scenario.name))}
@@ -88,11 +88,11 @@ export function ScenarioEditor() {
         </div>
         <div ref={middleColumn} className={styles.middle}>
           <div className={styles.status} role="status">
-            {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
-            {status && <p data-tone={status.tone}>{status.sentence}</p>}
+            {draft.saveError !== '' && <p data-tone="problem">{draft.saveError}</p>}
+            {status && <p data-tone={status.tone}>{status.message}</p>}
             {status?.details}
             {status?.replacedDraft && draft.previousText !== null && (
-              <Button onClick={restoreDraft}>{editorText.restoreText}</Button>
+              <Button onClick={restoreDraft}>{editorText.restoreDraft}</Button>
             )}
           </div>
           {text === null ? (
@@ -103,7 +103,7 @@ export function ScenarioEditor() {
               problems={problems ?? []}
               handle={codeEditor}
               describedBy={problemsId}
-              onWrite={draft.write}
+              onChange={draft.setText}
             />
           )}
         </div>

@@ -11,8 +11,8 @@ export interface EditorDraft {
   /** The text before the last call to `replace`, or null if there is nothing to restore. */
   readonly previousText: string | null;
   /** The reason that the draft could not be saved, or '' if it was saved. */
-  readonly problem: string;
-  write(text: string): void;
+  readonly saveError: string;
+  setText(text: string): void;
   /** Replaces the text, and keeps the old text in `previousText` so that it can be restored. */
   replace(text: string): void;
 }
@@ -23,7 +23,7 @@ export function useDraft(): EditorDraft {
     text: null,
     previousText: null,
   });
-  const [problem, setProblem] = useState('');
+  const [saveError, setProblem] = useState('');
   const unsavedText = useRef<string | null>(null);
   const flush = useCallback(() => {
     if (unsavedText.current === null) return;
@@ -31,7 +31,7 @@ export function useDraft(): EditorDraft {
     unsavedText.current = null;
     saveResult.then(setProblem, () => undefined);
   }, []);
-  const write = (newText: string) => {
+  const setText = (newText: string) => {
     unsavedText.current = newText;
     setTexts(({ previousText }) => ({ text: newText, previousText }));
   };
@@ -66,5 +66,5 @@ export function useDraft(): EditorDraft {
       flush();
     };
   }, [flush]);
-  return { text, previousText, problem, write, replace };
+  return { text, previousText, saveError, setText, replace };
 }

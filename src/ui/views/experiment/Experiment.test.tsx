@@ -10,7 +10,7 @@ import { statisticText, tickText, electionTimeText } from './text.ts';
 test('formats times in milliseconds or seconds', () => {
   expect([287_400, 1_199_000, 41_132_000].map(electionTimeText)).toEqual(['287 ms', '1,199 ms', '41.1 s']);
   expect([100_000, 10_000_000].map(tickText)).toEqual(['100 ms', '10 s']);
-  expect(statisticText({ time: 200_000_000, atLeast: true })).toBe('> 200.0 s');
+  expect(statisticText({ time: 200_000_000, isLowerBound: true })).toBe('> 200.0 s');
 });
 
 test('the prediction form reveals no results', () => {
@@ -22,22 +22,22 @@ test('the prediction form reveals no results', () => {
 function showResults(): void {
   const initialState = useExperiment.getState();
   onTestFinished(() => useExperiment.setState(initialState));
-  const { allSeries: lines } = initialState;
+  const { allSeries } = initialState;
   // The shortest election time for each timeout range. Null makes all of the range's trials hit the time limit.
   const baseTimesMs = [null, 1000, 300, 140, 150, 170];
-  const linesWithTrials = lines.map((line, i) =>
+  const seriesWithTrials = allSeries.map((series, i) =>
     withTrials(
-      line,
+      series,
       Array.from({ length: 10 }, (_, n) => {
         const time = baseTimesMs[i] ?? null;
-        return { setting: line.setting.id, seed: n + 1, elapsed: time === null ? null : (time + n) * 1000 };
+        return { settingId: series.setting.id, seed: n + 1, elapsed: time === null ? null : (time + n) * 1000 };
       }),
     ),
   );
   useExperiment.setState({
     phase: 'stopped',
     prediction: { fastest: '150-300', longestTail: '150-151' },
-    allSeries: linesWithTrials,
+    allSeries: seriesWithTrials,
   });
 }
 

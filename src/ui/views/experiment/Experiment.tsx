@@ -8,19 +8,19 @@ import { ResultTable } from './ResultTable.tsx';
 import { experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
-const selectIsPredicting = ({ phase }: ExperimentState) => phase === 'asking';
+const selectIsPredicting = ({ phase }: ExperimentState) => phase === 'predicting';
 
 /** The page that runs many elections to reproduce Figure 16 of the Raft paper. */
 export function Experiment() {
   const isPredicting = useExperiment(selectIsPredicting);
   useEffect(() => experimentActions.leave, []);
   return (
-    <OverlayPage title={experimentText.title} sentence={experimentText.sentence}>
+    <OverlayPage title={experimentText.title} subtitle={experimentText.subtitle}>
       <div className={styles.page}>
         <section className={styles.about}>
-          <h2>{experimentText.about}</h2>
-          <p>{experimentText.measured}</p>
-          <p>{experimentText.settings}</p>
+          <h2>{experimentText.setupTitle}</h2>
+          <p>{experimentText.setupScenario}</p>
+          <p>{experimentText.setupRanges}</p>
         </section>
         {isPredicting ? (
           <Prediction />

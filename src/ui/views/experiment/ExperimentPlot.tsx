@@ -1,6 +1,6 @@
 import { type PointerEvent, useRef, useState } from 'react';
 import {
-  curvePlane,
+  createPlotArea,
   curveTicks,
   nearestTrial,
   spreadLabels,
@@ -32,7 +32,7 @@ export function ExperimentPlot() {
   const { width, height } = useSize(box, DEFAULT_SIZE);
   // `rank` is the trial's zero-based position in its series, which is sorted by election time.
   const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
-  const plane = curvePlane(width, height, MIN_TIME, MAX_TIME);
+  const plane = createPlotArea(width, height, MIN_TIME, MAX_TIME);
   const curves = allSeries.map(timesOf);
   const hoveredSeries = hoveredPoint && allSeries[hoveredPoint.curve];
   const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
@@ -68,7 +68,7 @@ export function ExperimentPlot() {
             viewBox={`${plane.left} ${plane.top - 2} ${Math.max(1, plane.right - plane.left)} ${Math.max(1, plane.bottom - plane.top + 2)}`}
           >
             {allSeries.map(({ setting }) => (
-              <path key={setting.id} className={styles.published} d={straightCurve(setting.published, plane)} />
+              <path key={setting.id} className={styles.published} d={straightCurve(setting.publishedCurve, plane)} />
             ))}
             {curves.map(({ times, trialCount }, i) => (
               <path
@@ -79,7 +79,7 @@ export function ExperimentPlot() {
               />
             ))}
           </svg>
-          <Labels lines={allSeries} plane={plane} />
+          <Labels allSeries={allSeries} plane={plane} />
           {trialTime && (
             <circle className={styles.point} r="6" cx={plane.x(trialTime.time)} cy={plane.y(rank / total)} />
           )}
@@ -87,14 +87,14 @@ export function ExperimentPlot() {
       </div>
       <figcaption className={styles.caption}>
         {hoveredSeries && trialTime
-          ? experimentText.point(hoveredSeries.setting.label, rank, total, statisticText(trialTime))
-          : experimentText.hover}
+          ? experimentText.hoveredTrial(hoveredSeries.setting.label, rank, total, statisticText(trialTime))
+          : experimentText.hoverHint}
       </figcaption>
     </figure>
   );
 }
 
-type Plane = ReturnType<typeof curvePlane>;
+type Plane = ReturnType<typeof createPlotArea>;
 
 /** Returns the times of the finished trials, and the total number of trials. */
 function timesOf({ trials }: TrialSeries) {
@@ -127,14 +127,14 @@ function Axes({ plane }: { readonly plane: Plane }) {
         {experimentText.axisTime}
       </text>
       <text className={styles.axis} x={left - 46} y={15}>
-        {experimentText.axisShare}
+        {experimentText.axisPercentage}
       </text>
     </g>
   );
 }
 
 /** Labels each curve with its timeout range, above the curve's end. */
-function Labels({ lines: allSeries, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
+function Labels({ allSeries, plane }: { readonly allSeries: readonly TrialSeries[]; readonly plane: Plane }) {
   const curveEnds = allSeries
     .flatMap(({ setting, trials }) => {
       const lastFinishedTrial = trials.findLast(({ elapsed }) => elapsed !== null);

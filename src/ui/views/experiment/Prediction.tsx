@@ -25,7 +25,7 @@ export function Prediction() {
   const prediction = useExperiment(selectPrediction);
   const choices = useExperiment(selectSeries).map(({ setting: { id, label } }) => ({
     ...{ value: id, label: label.replace(' ms', '') },
-    name: experimentText.range(label.replace(' ms', '')),
+    ariaLabel: experimentText.range(label.replace(' ms', '')),
   }));
   const isComplete = prediction.fastest !== '' && prediction.longestTail !== '';
   const rangePicker = (question: 'fastest' | 'longestTail') => (
@@ -50,7 +50,7 @@ export function Prediction() {
       {rangePicker('longestTail')}
       <div className={styles.controls}>
         <Button
-          look="primary"
+          variant="primary"
           unavailable={!isComplete}
           aria-describedby="experiment-hint"
           onClick={experimentActions.start}
@@ -59,7 +59,7 @@ export function Prediction() {
         </Button>
         <TrialCountField />
         <p id="experiment-hint" className={styles.hint}>
-          {isComplete ? experimentText.hidden : experimentText.chooseFirst}
+          {isComplete ? experimentText.resultsHiddenHint : experimentText.chooseFirst}
         </p>
       </div>
     </section>
@@ -99,5 +99,5 @@ export function PredictionOutcome() {
 function describeRange(allSeries: readonly TrialSeries[], id: string, quantile: number): string {
   const series = allSeries.find(({ setting }) => setting.id === id);
   const time = series && getTimeAtQuantile(series, quantile);
-  return series && time ? experimentText.withFigure(series.setting.label, statisticText(time)) : '';
+  return series && time ? experimentText.rangeWithTime(series.setting.label, statisticText(time)) : '';
 }

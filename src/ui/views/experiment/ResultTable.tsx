@@ -33,7 +33,7 @@ export function ResultTable() {
         </thead>
         <tbody>
           {allSeries.map((series, i) => (
-            <LineRow key={series.setting.id} line={series} dash={SERIES_DASHES[i] ?? 'none'} />
+            <SeriesRow key={series.setting.id} series={series} dashPattern={SERIES_DASHES[i] ?? 'none'} />
           ))}
         </tbody>
       </table>
@@ -42,23 +42,23 @@ export function ResultTable() {
   );
 }
 
-function LineRow({ line: series, dash }: { readonly line: TrialSeries; readonly dash: string }) {
+function SeriesRow({ series, dashPattern }: { readonly series: TrialSeries; readonly dashPattern: string }) {
   const { setting, trials, targetCount, timedOutCount } = series;
   const { publishedMean, meanIsLowerBound } = setting;
   return (
     <tr>
       <th scope="row">
         <svg width="34" height="8" aria-hidden="true" className={styles.dash}>
-          <line x1="0" x2="34" y1="4" y2="4" strokeDasharray={dash} />
+          <line x1="0" x2="34" y1="4" y2="4" strokeDasharray={dashPattern} />
         </svg>
         {setting.label}
         <span className={styles.count}>{experimentText.count(trials.length, targetCount)}</span>
         {timedOutCount > 0 && (
-          <span className={styles.cap}>{experimentText.cap(timedOutCount, setting.timeLimit)}</span>
+          <span className={styles.cap}>{experimentText.timedOutTrials(timedOutCount, setting.timeLimit)}</span>
         )}
       </th>
       {QUANTILES.map((quantile) => (
-        <Quantile key={quantile} line={series} share={quantile} />
+        <Quantile key={quantile} series={series} quantile={quantile} />
       ))}
       <td>
         <span className={styles.plain}>{textOf(getMeanTime(series))}</span>
@@ -75,15 +75,14 @@ function LineRow({ line: series, dash }: { readonly line: TrialSeries; readonly 
 const textOf = (time: TrialTime | null): string => (time === null ? '–' : statisticText(time));
 
 function Quantile({
-  line: series,
-  share: quantile,
+  series,
+  quantile,
 }: {
-  readonly line: TrialSeries;
-  readonly share: (typeof QUANTILES)[number];
+  readonly series: TrialSeries;
+  readonly quantile: (typeof QUANTILES)[number];
 }) {
   const trial = getTrialAtQuantile(series, quantile);
-  // `published` holds the points of the paper's curve for this timeout range.
-  const paperTime = getPublishedTime(series.setting.published, quantile);
+  const paperTime = getPublishedTime(series.setting.publishedCurve, quantile);
   const text = textOf(trial && getTrialTime(trial, series.setting));
   return (
     <td>

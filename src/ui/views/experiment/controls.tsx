@@ -23,7 +23,7 @@ export function ExperimentControls() {
   const running = phase === 'running';
   const { start, stop, reset } = experimentActions;
   const { status, ...buttonProps } = {
-    asking: { status: '' },
+    predicting: { status: '' },
     running: { status: experimentText.running(finishedCount, total), children: experimentText.stop, onClick: stop },
     stopped: { status: experimentText.stopped(finishedCount, total), children: experimentText.resume, onClick: start },
     done: { status: experimentText.done(total), children: experimentText.startOver, onClick: reset },
@@ -32,7 +32,7 @@ export function ExperimentControls() {
   return (
     <div className={styles.controls}>
       {/* All phases share one button, so that it keeps the focus that it gets when the prediction is submitted. */}
-      <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
+      <Button variant={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
       {!running && <TrialCountField />}
       <p className={styles.count}>{status}</p>
       <progress
@@ -45,13 +45,13 @@ export function ExperimentControls() {
   );
 }
 
-const CHOICES = TRIAL_COUNTS.map((n) => ({ value: String(n), label: experimentText.howManyChoice(n) }));
+const CHOICES = TRIAL_COUNTS.map((n) => ({ value: String(n), label: experimentText.trialCountOption(n) }));
 
 /** Selects the number of trials for each timeout range. */
 export function TrialCountField() {
   return (
     <ToggleGroup
-      label={experimentText.howMany}
+      label={experimentText.trialsPerRange}
       choices={CHOICES}
       value={String(useExperiment(selectTargetCount))}
       onChange={(n) => experimentActions.setTrialCount(Number(n))}
@@ -62,7 +62,7 @@ export function TrialCountField() {
 /** The announcement changes only when a timeout range or the whole experiment finishes, not after each trial. */
 const selectAnnouncement = (state: ExperimentState): string => {
   const { phase, allSeries } = state;
-  if (phase === 'asking') return '';
+  if (phase === 'predicting') return '';
   // The ranges run from last to first, so the first finished range in the list is the most recent.
   const lastFinishedSeries = allSeries.find(({ trials, targetCount }) => trials.length >= targetCount);
   const median = lastFinishedSeries && getTimeAtQuantile(lastFinishedSeries, 0.5);

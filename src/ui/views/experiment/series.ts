@@ -13,10 +13,9 @@ export const SERIES_DASHES = ['1.5 4', '11 3 2 3 2 3', '11 3 2 3', '4 3', '9 4',
 /** Opens a trial as a run, paused at the leader's crash. The user can return to the previous run. */
 export async function openTrial({ id, label }: TrialSeries['setting'], seed: number): Promise<void> {
   const trial = await experimentActions.fetchTrial(id, seed);
-  const problems = trial === null ? null : await actions.openScenarioText(trial.text);
-  if (trial === null || problems === null || problems.length > 0) return actions.showNotice(experimentText.notOpened);
-  // `from` is the moment just before the measurement starts.
-  actions.seekMoment(trial.from);
+  const problems = trial === null ? null : await actions.openScenarioText(trial.scenarioJson);
+  if (trial === null || problems === null || problems.length > 0) return actions.showNotice(experimentText.openFailed);
+  actions.seekMoment(trial.measurementStart);
   actions.showNotice(experimentText.opened(label, seed), {
     label: experimentText.back,
     run: () => actions.setPage('experiment'),

@@ -13,19 +13,19 @@ export function electionTimeText(time: Micros): string {
 export const tickText = (time: Micros): string => (time < 1_000_000 ? `${time / 1000} ms` : `${time / 1_000_000} s`);
 
 /** For a trial that hit the time limit, only a lower bound is known. */
-export const statisticText = ({ time, atLeast }: TrialTime): string =>
-  `${atLeast ? '> ' : ''}${electionTimeText(time)}`;
+export const statisticText = ({ time, isLowerBound }: TrialTime): string =>
+  `${isLowerBound ? '> ' : ''}${electionTimeText(time)}`;
 
 const trials = (n: number) => `${formatInteger(n)} ${n === 1 ? 'trial' : 'trials'}`;
 
 export const experimentText = {
   title: 'Why randomize election timeouts?',
-  sentence: 'After the leader crashes, how long does the cluster take to elect a new one?',
-  about: 'Setup',
-  measured:
+  subtitle: 'After the leader crashes, how long does the cluster take to elect a new one?',
+  setupTitle: 'Setup',
+  setupScenario:
     'The cluster has five servers. The leader, S1, crashes at a random time between two heartbeats. Its last heartbeat resets the election timers of all four followers at the same time. ' +
     'S2 and S3 have shorter logs, so only S4 and S5 can win an election. A trial ends when the other three running servers have heard from the new leader.',
-  settings:
+  setupRanges:
     'Each curve uses a different range of election timeouts, with the same random seeds. The Raft paper reports the same experiment on real machines (§9.3, Figure 16).',
 
   question: 'First, make a prediction',
@@ -35,10 +35,10 @@ export const experimentText = {
   range: (label: string) => `${label} milliseconds`,
   submit: 'Submit and start',
   chooseFirst: 'Answer both questions first.',
-  hidden: 'The results appear after you submit your prediction.',
+  resultsHiddenHint: 'The results appear after you submit your prediction.',
 
-  howMany: 'Trials per range',
-  howManyChoice: trials,
+  trialsPerRange: 'Trials per range',
+  trialCountOption: trials,
   stop: 'Stop',
   resume: 'Continue',
   startOver: 'Start over',
@@ -53,11 +53,11 @@ export const experimentText = {
 
   plot: 'Percentage of trials that have a new leader, by time since the crash. The table summarizes the same data.',
   axisTime: 'Time without a leader',
-  axisShare: 'Trials with a new leader',
+  axisPercentage: 'Trials with a new leader',
   percent: (fraction: number) => `${Math.round(fraction * 100)}%`,
   tick: tickText,
-  hover: 'Hover over a curve to select a trial, and click to open it. The thin lines show the paper’s results.',
-  point: (label: string, rank: number, total: number, time: string) =>
+  hoverHint: 'Hover over a curve to select a trial, and click to open it. The thin lines show the paper’s results.',
+  hoveredTrial: (label: string, rank: number, total: number, time: string) =>
     `${label}: this trial took ${time} and ranks ${formatInteger(rank)} of ${formatInteger(total)} by speed. Click to open it.`,
 
   table: 'Time without a leader, by election timeout range',
@@ -71,7 +71,7 @@ export const experimentText = {
     `Open the ${statistic} trial for ${label}, which took ${time}`,
   count: (done: number, total: number) =>
     done < total ? `${formatInteger(done)} of ${formatInteger(total)}` : formatInteger(done),
-  cap: (n: number, timeLimit: number) => `${trials(n)} hit the ${tickText(timeLimit)} limit`,
+  timedOutTrials: (n: number, timeLimit: number) => `${trials(n)} hit the ${tickText(timeLimit)} limit`,
   tableHint: 'Click a result to open that trial, paused at the crash.',
 
   outcome: 'Results',
@@ -79,7 +79,7 @@ export const experimentText = {
   measuredLabel: 'Measured',
   outcomeFastest: 'Shortest median',
   outcomeTail: 'Longest tail',
-  withFigure: (label: string, time: string) => `${label} (${time})`,
+  rangeWithTime: (label: string, time: string) => `${label} (${time})`,
   explanation: [
     'Narrow ranges cause split votes, because a second server often times out before the first candidate’s RequestVote reaches it. Each split vote requires another election in a new term.',
     'Wide timeout ranges rarely cause split votes, but more time passes before any follower times out.',
@@ -97,5 +97,5 @@ export const experimentText = {
   opened: (label: string, seed: number) =>
     `Trial ${formatInteger(seed)} with timeouts of ${label}, paused at the crash.`,
   back: 'Back to the experiment',
-  notOpened: 'This trial could not be opened. Try again.',
+  openFailed: 'This trial could not be opened. Try again.',
 } as const;

@@ -13,25 +13,25 @@ const EventHeadline = lazyComponent(async () => (await import('../spacetime/Even
 
 /**
  * Returns the event that the headline describes, or -1 for none. The headline describes the selected event only in the
- * space-time diagram, and a safety violation (`broken`) takes priority.
+ * space-time diagram, and a safety violation takes priority.
  */
-const selectHeadlineEvent = ({ dock, selection, headline }: State) =>
-  dock === 'spaceTime' && selection.kind === 'event' && !headline.broken ? selection.event : -1;
+const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
+  historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : -1;
 
 /** The bar at the top of the page: one sentence about the current state of the cluster, and the navigation. */
 export function HeadlineBar() {
-  const { term, text, support: subtitle, broken: hasViolation } = useStore((state) => state.headline);
+  const { term, text, detail: subtitle, isViolation: hasViolation } = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
-  // The server whose perspective is shown, or 0 for the global view. A safety violation (`broken`) overrides it.
-  const viewAs = useStore((state) => (state.headline.broken ? 0 : state.viewAs));
-  const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} support={subtitle} />;
+  // The server whose perspective is shown, or 0 for the global view. A safety violation overrides it.
+  const viewAs = useStore((state) => (state.headline.isViolation ? 0 : state.viewAsServer));
+  const clusterHeadline = <HeadlineText term={term} text={text || headlineBarText.loading} detail={subtitle} />;
   return (
     <header className={styles.headline} data-broken={hasViolation || undefined}>
       <span className={styles.mark}>
         <Logo />
       </span>
       {viewAs !== 0 ? (
-        <PerspectiveHeadline viewAs={viewAs} otherwise={clusterHeadline} />
+        <PerspectiveHeadline viewAs={viewAs} fallback={clusterHeadline} />
       ) : event < 0 ? (
         clusterHeadline
       ) : (
@@ -43,10 +43,10 @@ export function HeadlineBar() {
 }
 
 /** The headline while viewing the cluster as one server. It states only what that server can know. */
-function PerspectiveHeadline({ viewAs, otherwise }: { readonly viewAs: number; readonly otherwise: ReactNode }) {
+function PerspectiveHeadline({ viewAs, fallback }: { readonly viewAs: number; readonly fallback: ReactNode }) {
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewAs);
   const self = useStore(({ servers }) => servers[viewAs]);
   const clock = useStore(({ clock }) => clock);
-  if (!self || !knowledge) return otherwise;
+  if (!self || !knowledge) return fallback;
   return <HeadlineText {...perspectiveHeadline(self, knowledge.others, clock)} />;
 }

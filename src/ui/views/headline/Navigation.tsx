@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { Button, cx, IconButton, icons, ToggleGroup } from '../../kit/controls/index.ts';
 import { startTour } from '../../components/tour/first-visit.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import settings from './Settings.module.css';
+import settingsStyles from './Settings.module.css';
 import styles from '../../components/headline/Headline.module.css';
 import { headlineBarText } from './text.ts';
 import { SpaceTimeToolbar } from '../spacetime/SpaceTimeToolbar.tsx';
@@ -19,13 +19,13 @@ const navigationItems = {
   scenarios: { onSelect: () => actions.setPage('library'), menuClass: '' },
   lessons: { onSelect: () => actions.setPage('lessons'), menuClass: '' },
   share: { onSelect: () => actions.openDialog('share'), menuClass: styles.below },
-  present: { onSelect: actions.present, menuClass: styles.below },
+  present: { onSelect: actions.startPresentation, menuClass: styles.below },
   newRun: { onSelect: () => actions.openDialog('newRun'), menuClass: styles.narrow },
   logEditor: { onSelect: () => actions.setPage('logEditor'), menuClass: styles.narrow },
   modelChecker: { onSelect: () => actions.openModelChecker(), menuClass: styles.narrow },
-  sameSeed: { onSelect: actions.sameSeedAgain, menuClass: styles.narrow },
-  newSeed: { onSelect: actions.newSeed, menuClass: styles.narrow },
-  keys: { onSelect: () => actions.openDialog('keys'), menuClass: '' },
+  sameSeed: { onSelect: actions.restartWithSameSeed, menuClass: styles.narrow },
+  newSeed: { onSelect: actions.restartWithNewSeed, menuClass: styles.narrow },
+  keys: { onSelect: () => actions.openDialog('shortcuts'), menuClass: '' },
 };
 type ItemName = keyof typeof navigationItems;
 
@@ -33,7 +33,7 @@ type ItemName = keyof typeof navigationItems;
 export function Navigation() {
   const panel = useRef<HTMLDivElement>(null);
   const [hasOpened, setHasOpened] = useState(false);
-  const showsSpaceTime = useStore((state) => state.dock === 'spaceTime');
+  const showsSpaceTime = useStore((state) => state.historyView === 'spaceTime');
   const choose = (name: ItemName) => {
     panel.current?.hidePopover();
     navigationItems[name].onSelect();
@@ -42,8 +42,8 @@ export function Navigation() {
     <nav className={styles.navigation} aria-label={headlineBarText.navigation}>
       <IconButton
         label={headlineBarText.search}
-        tip={headlineBarText.searchTip}
-        look="headline"
+        tooltip={headlineBarText.searchTip}
+        variant="headline"
         className={styles.beside}
         onClick={navigationItems.search.onSelect}
       >
@@ -54,7 +54,7 @@ export function Navigation() {
           <NavigationButton name="scenarios" className={styles.roomy} />
           <NavigationButton name="lessons" className={styles.roomy} />
           <Button
-            look="headline"
+            variant="headline"
             className={styles.roomy}
             aria-label={headlineBarText.keys}
             onClick={navigationItems.keys.onSelect}
@@ -63,10 +63,10 @@ export function Navigation() {
           </Button>
         </>
       )}
-      <Button look="headline" popoverTarget={PANEL_ID}>
+      <Button variant="headline" popoverTarget={PANEL_ID}>
         <span className={styles.roomy}>{headlineBarText.view}</span>
         <span className={styles.folded}>
-          <icons.More />
+          <icons.Hamburger />
           <span className="visually-hidden">{headlineBarText.menu}</span>
         </span>
       </Button>
@@ -85,17 +85,17 @@ export function Navigation() {
         popover="auto"
         role="group"
         aria-label={headlineBarText.view}
-        className={settings.panel}
+        className={settingsStyles.panel}
         onBeforeToggle={() => setHasOpened(true)}
       >
-        <div className={cx(settings.runs, styles.folded)}>
+        <div className={cx(settingsStyles.runs, styles.folded)}>
           {(Object.keys(navigationItems) as ItemName[]).map((name) => (
             <Button key={name} className={navigationItems[name].menuClass} onClick={() => choose(name)}>
               {headlineBarText[name]}
             </Button>
           ))}
         </div>
-        {hasOpened && <Settings panel={PANEL_ID} />}
+        {hasOpened && <Settings popoverId={PANEL_ID} />}
       </div>
     </nav>
   );
@@ -103,7 +103,7 @@ export function Navigation() {
 
 function NavigationButton({ name, className }: { readonly name: ItemName; readonly className: string | undefined }) {
   return (
-    <Button look="headline" className={className} onClick={navigationItems[name].onSelect}>
+    <Button variant="headline" className={className} onClick={navigationItems[name].onSelect}>
       {headlineBarText[name]}
     </Button>
   );
@@ -112,8 +112,8 @@ function NavigationButton({ name, className }: { readonly name: ItemName; readon
 const selectTheme = (state: State) => state.theme;
 const selectReducedMotion = (state: State) => state.reducedMotion;
 
-/** The appearance and accessibility settings for this device. `panel` is the id of the popover that contains them. */
-function Settings({ panel }: { readonly panel: string }) {
+/** The appearance and accessibility settings for this device. */
+function Settings({ popoverId }: { readonly popoverId: string }) {
   return (
     <>
       <Choice
@@ -125,8 +125,8 @@ function Settings({ panel }: { readonly panel: string }) {
       <Choice
         label={headlineBarText.narration}
         options={headlineBarText.verbosities}
-        value={useStore((state) => state.verbosity)}
-        onChange={actions.setVerbosity}
+        value={useStore((state) => state.announcementLevel)}
+        onChange={actions.setAnnouncementLevel}
       />
       {/* Narrow layouts have no side panel. */}
       <div className={styles.wide}>
@@ -143,15 +143,15 @@ function Settings({ panel }: { readonly panel: string }) {
       />
       <Switch
         label={headlineBarText.singleKeys}
-        on={useStore((state) => state.singleKeys)}
-        onChange={actions.setSingleKeys}
+        on={useStore((state) => state.characterShortcutsEnabled)}
+        onChange={actions.setCharacterShortcutsEnabled}
       />
-      <Button className={settings.tour} popoverTarget={panel} popoverTargetAction="hide" onClick={startTour}>
+      <Button className={settingsStyles.tour} popoverTarget={popoverId} popoverTargetAction="hide" onClick={startTour}>
         {headlineBarText.tour}
       </Button>
       {/* The single-file build has no manual next to it. */}
       {!import.meta.env['VITE_SINGLE'] && (
-        <a className={settings.manual} href="manual/index.html" target="_blank">
+        <a className={settingsStyles.manual} href="manual/index.html" target="_blank">
           {headlineBarText.manual}
         </a>
       )}
@@ -167,7 +167,7 @@ function Choice<Value extends string>(props: {
 }) {
   const choices = (Object.keys(props.options) as Value[]).map((value) => ({ value, label: props.options[value] }));
   return (
-    <div className={settings.choice}>
+    <div className={settingsStyles.choice}>
       <p aria-hidden="true">{props.label}</p>
       <ToggleGroup label={props.label} choices={choices} value={props.value} onChange={props.onChange} />
     </div>
@@ -176,7 +176,7 @@ function Choice<Value extends string>(props: {
 
 function Switch(props: { readonly label: string; readonly on: boolean; readonly onChange: (on: boolean) => void }) {
   return (
-    <label className={settings.switch}>
+    <label className={settingsStyles.switch}>
       <input
         type="checkbox"
         role="switch"

@@ -4,7 +4,7 @@ import { useWidth } from '../../hooks/use-size.ts';
 import { BAR_FONT_SIZE } from '../../geometry/timeline/client-bars.ts';
 import { layOutHistory } from '../../geometry/charts/history-chart.ts';
 import { textWidth } from '../../geometry/text-width.ts';
-import { conflictSign } from '../../../narration/linearizability/operation-text.ts';
+import { conflictMarker } from '../../../narration/linearizability/operation-text.ts';
 import type { ExcerptOperation } from '../../store/history-check/index.ts';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
@@ -13,9 +13,8 @@ export interface HistoryOperationsProps {
   readonly operations: readonly ExcerptOperation[];
   /** The number of operations that together violate linearizability, or 0 if there is no violation. */
   readonly conflictSize: number;
-  /** `selectedId` is the id of the selected operation, and `revealedId` is the operation to keep in view. */
   readonly selectedId: number | null;
-  readonly revealedId: number | null;
+  readonly scrollToId: number | null;
   readonly onSelect: (id: number) => void;
 }
 
@@ -28,7 +27,7 @@ export function HistoryChart({
   operations,
   conflictSize,
   selectedId,
-  revealedId,
+  scrollToId,
   onSelect,
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
@@ -42,7 +41,7 @@ export function HistoryChart({
 
   useEffect(() => {
     const element = scroller.current;
-    const bar = revealedId === null ? undefined : bars.get(revealedId);
+    const bar = scrollToId === null ? undefined : bars.get(scrollToId);
     if (element === null || bar === undefined) return;
     const plotWidth = element.clientWidth - gutter;
     const { scrollLeft, scrollTop, clientHeight } = element;
@@ -53,12 +52,11 @@ export function HistoryChart({
     if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
       element.scrollTop = bar.y - clientHeight / 2;
     }
-  }, [revealedId, bars, gutter]);
+  }, [scrollToId, bars, gutter]);
 
-  // `point` is the x position of an operation's linearization point, or null if it has none.
   const points = operations.flatMap(({ id, orderNumber }) => {
-    const { point, y, height: barHeight } = bars.get(id)!;
-    return point === null ? [] : { id, orderNumber, x: point, y, top: y - barHeight / 2 };
+    const { linearizationX, y, height: barHeight } = bars.get(id)!;
+    return linearizationX === null ? [] : { id, orderNumber, x: linearizationX, y, top: y - barHeight / 2 };
   });
   return (
     <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chart} tabIndex={0}>
@@ -75,12 +73,12 @@ export function HistoryChart({
           d={rows.map(({ top }) => (top === 0 ? '' : `M0,${top - 0.5}H${width}`)).join('')}
         />
         <polyline className={styles.order} points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
-        {operations.map(({ id, position, source, conflictNumber }) => (
+        {operations.map(({ id, sourcePosition, source, conflictNumber }) => (
           <BarShape
             key={id}
-            placed={bars.get(id)!}
-            name={`${historyFileText.line(position)}${source}`}
-            badgeText={conflictSign(conflictNumber, conflictSize)}
+            placedBar={bars.get(id)!}
+            tooltip={`${historyFileText.line(sourcePosition)}${source}`}
+            badgeText={conflictMarker(conflictNumber, conflictSize)}
             hasRing={id === selectedId}
             onClick={() => onSelect(id)}
           />

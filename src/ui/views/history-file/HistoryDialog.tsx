@@ -8,8 +8,7 @@ import styles from './History.module.css';
 
 /** The verdict on a history file that was dropped or opened, with a chart of its operations. */
 export function HistoryDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
-  // `initial` is the value that keys are assumed to have before their first write.
-  const { file, initial, result } = useHistoryCheck();
+  const { file, initialValue, result } = useHistoryCheck();
   const status = useRef<HTMLDivElement>(null);
   if (file === null) return null;
   const checkAgain = (value: string): void => {
@@ -27,14 +26,14 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }): Re
     >
       <div ref={status} role="status" tabIndex={-1}>
         {result.type === 'checking' && <p className={styles.checking}>{historyFileText.checking(file.name)}</p>}
-        {result.type === 'rejected' && <HistoryRejection name={file.name} problem={result.problem} />}
+        {result.type === 'rejected' && <HistoryRejection fileName={file.name} problem={result.problem} />}
         {result.type === 'checked' && (
           <HistoryVerdict
-            name={file.name}
+            fileName={file.name}
             summary={result.summary}
             isEmpty={!hasOperations}
-            initial={initial}
-            onInitial={checkAgain}
+            initialValue={initialValue}
+            onCheckWithInitialValue={checkAgain}
           />
         )}
       </div>

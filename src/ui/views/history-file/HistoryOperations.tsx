@@ -20,11 +20,11 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
 
 /** Shows an excerpt of a checked history as a chart and a table, with the controls that choose the excerpt. */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
-  // `key` limits the excerpt to one key, unless it is null. `previous` and `next` are the starts of the adjacent pages.
-  const { scope, key, previous, next } = excerpt;
+  // `key` limits the excerpt to one key, unless it is null.
+  const { scope, key, previousPageStart, nextPageStart } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
   const hasKeys = keys.length > 1 && scope === 'all';
-  const hasPages = previous !== null || next !== null;
+  const hasPages = previousPageStart !== null || nextPageStart !== null;
   return (
     <>
       {(conflictSize > 0 || hasKeys || hasPages) && (
@@ -58,10 +58,16 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
           <span role="status">{hasPages && historyFileText.range(excerpt)}</span>
           {hasPages && (
             <div className={styles.pager}>
-              <Button unavailable={previous === null} onClick={() => onQuery({ scope, key, start: previous })}>
+              <Button
+                unavailable={previousPageStart === null}
+                onClick={() => onQuery({ scope, key, start: previousPageStart })}
+              >
                 {historyFileText.previous}
               </Button>
-              <Button unavailable={next === null} onClick={() => onQuery({ scope, key, start: next })}>
+              <Button
+                unavailable={nextPageStart === null}
+                onClick={() => onQuery({ scope, key, start: nextPageStart })}
+              >
                 {historyFileText.next}
               </Button>
             </div>
@@ -82,14 +88,14 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
     operations,
     conflictSize,
     selectedId,
-    revealedId: selectedId ?? lastInConflict?.id ?? null,
+    scrollToId: selectedId ?? lastInConflict?.id ?? null,
     onSelect: setSelectedId,
   };
   return (
     <>
       <HistoryChart {...sharedProps} />
       <div className={styles.legend}>
-        <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} inRow />
+        <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} isSingleRow />
         <span>{historyFileText.axis}</span>
       </div>
       <HistoryTable {...sharedProps} isOrdered={verdict === 'linearizable'} />

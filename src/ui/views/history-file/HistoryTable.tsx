@@ -1,13 +1,13 @@
 import { type ReactNode, useEffect } from 'react';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
-import { conflictSign } from '../../../narration/linearizability/operation-text.ts';
+import { conflictMarker } from '../../../narration/linearizability/operation-text.ts';
 import type { HistoryOperationsProps } from './HistoryChart.tsx';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
 /** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
 export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
-  const { operations, conflictSize, selectedId, revealedId, onSelect, isOrdered } = props;
+  const { operations, conflictSize, selectedId, scrollToId, onSelect, isOrdered } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
   // Operations are numbered by their position in the linearization order or in the conflict. 0 means no number.
@@ -15,13 +15,13 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
 
   useEffect(() => {
     const scroller = ref.current;
-    const row = scroller?.querySelector<HTMLElement>(`[data-operation="${revealedId}"]`);
+    const row = scroller?.querySelector<HTMLElement>(`[data-operation="${scrollToId}"]`);
     if (!scroller || !row) return;
     // scrollIntoView would also scroll the dialog, and move the verdict out of view.
     const minScrollTop = row.offsetTop + row.offsetHeight - scroller.clientHeight;
     const maxScrollTop = row.offsetTop - scroller.querySelector('thead')!.offsetHeight;
     scroller.scrollTop = Math.min(maxScrollTop, Math.max(minScrollTop, scroller.scrollTop));
-  }, [ref, revealedId]);
+  }, [ref, scrollToId]);
 
   return (
     <div {...gridProps} className={styles.table}>
@@ -39,7 +39,7 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
         </thead>
         <tbody>
           {operations.map(
-            ({ id, orderNumber, conflictNumber, position, client, label, source, return: responseTime }, i) => (
+            ({ id, orderNumber, conflictNumber, sourcePosition, client, label, source, return: responseTime }, i) => (
               <tr
                 key={id}
                 data-operation={id}
@@ -50,10 +50,12 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
                 {hasNumbers && (
                   <td>
                     {orderNumber > 0 && orderNumber}
-                    {conflictNumber > 0 && <b className={styles.badge}>{conflictSign(conflictNumber, conflictSize)}</b>}
+                    {conflictNumber > 0 && (
+                      <b className={styles.badge}>{conflictMarker(conflictNumber, conflictSize)}</b>
+                    )}
                   </td>
                 )}
-                <td>{position}</td>
+                <td>{sourcePosition}</td>
                 <td>{client}</td>
                 <td>
                   <b>{label}</b>

@@ -6,16 +6,22 @@ import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
 interface VerdictProps {
-  readonly name: string;
+  readonly fileName: string;
   readonly summary: HistoryCheckSummary;
   readonly isEmpty: boolean;
   /** The value that keys are assumed to have before their first write, or null for no value. */
-  readonly initial: string | null;
-  readonly onInitial: (initial: string) => void;
+  readonly initialValue: string | null;
+  readonly onCheckWithInitialValue: (initial: string) => void;
 }
 
-export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: VerdictProps): ReactNode {
-  const { verdict, size, explanation, conflictSize, suggestedInitial, warnings } = summary;
+export function HistoryVerdict({
+  fileName,
+  summary,
+  isEmpty,
+  initialValue,
+  onCheckWithInitialValue,
+}: VerdictProps): ReactNode {
+  const { verdict, sizeText, explanation, conflictSize, suggestedInitial, warnings } = summary;
   const firstSentence = {
     linearizable: isEmpty ? historyFileText.empty : historyFileText.linearizable,
     notLinearizable: historyFileText.conflict(conflictSize),
@@ -25,15 +31,21 @@ export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: V
     <>
       <div className={styles.verdict} data-verdict={verdict}>
         <div className={styles.heading}>
-          {verdict !== 'undecided' && <TickOrCross right={verdict === 'linearizable'} />}
+          {verdict !== 'undecided' && <TickOrCross isCorrect={verdict === 'linearizable'} />}
           <h3>{historyFileText.verdicts[verdict]}</h3>
-          <span>{historyFileText.file(name, size)}</span>
+          <span>{historyFileText.file(fileName, sizeText)}</span>
         </div>
         <p>
-          {[firstSentence, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}
+          {[
+            firstSentence,
+            ...explanation,
+            ...(initialValue === null ? [] : [historyFileText.initialValue(initialValue)]),
+          ].join(' ')}
         </p>
         {suggestedInitial !== null && (
-          <Button onClick={() => onInitial(suggestedInitial)}>{historyFileText.tryInitial(suggestedInitial)}</Button>
+          <Button onClick={() => onCheckWithInitialValue(suggestedInitial)}>
+            {historyFileText.checkWithInitialValue(suggestedInitial)}
+          </Button>
         )}
       </div>
       {warnings.length > 0 && (
@@ -50,14 +62,14 @@ export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: V
   );
 }
 
-export function HistoryRejection(props: { readonly name: string; readonly problem: HistoryProblem }): ReactNode {
+export function HistoryRejection(props: { readonly fileName: string; readonly problem: HistoryProblem }): ReactNode {
   // `source` is the text at the error, or ''. `line` is 0 if the problem concerns the whole file.
   const { line, problem, source } = props.problem;
   return (
     <>
       <div className={styles.verdict}>
         <div className={styles.heading}>
-          <h3>{historyFileText.rejected(props.name)}</h3>
+          <h3>{historyFileText.rejected(props.fileName)}</h3>
         </div>
         <p>
           {line > 0 && <b>{historyFileText.line(line)}</b>}

@@ -15,8 +15,8 @@ export const historyFileText = {
       ? 'No sequential order of the operations produces the marked operation’s result.'
       : `No sequential order produces the results of the ${formatCount(size)} marked operations.`,
   undecided: 'The checker reached its search limit before it could decide whether the history is linearizable.',
-  initial: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
-  tryInitial: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,
+  initialValue: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
+  checkWithInitialValue: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,
   warnings: 'Warnings',
   line: (line: number | string): string => `Line ${line}: `,
   rejected: (name: string): string => `${name} could not be checked`,

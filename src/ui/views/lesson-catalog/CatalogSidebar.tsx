@@ -13,45 +13,46 @@ import styles from '../../components/page/Sidebar.module.css';
 interface Props {
   readonly syllabus: Syllabus;
   readonly progress: LessonProgress;
-  readonly chosen: CatalogSelection;
-  readonly text: string;
+  readonly selection: CatalogSelection;
+  readonly searchText: string;
   /** The search terms. A search covers all topics, so no topic is shown as selected unless this list is empty. */
-  readonly terms: readonly string[];
-  readonly field: RefObject<HTMLInputElement | null>;
+  readonly searchTerms: readonly string[];
+  readonly searchFieldRef: RefObject<HTMLInputElement | null>;
   readonly onSearch: (text: string) => void;
   readonly onChoose: (chosen: CatalogSelection) => void;
 }
 
 /** The search field, the topics with the user's progress, the lesson plans, and links to other pages. */
 export function CatalogSidebar(props: Props) {
-  // In the syllabus, `parts` are the topics and `playlists` are the lesson plans.
-  const { syllabus, progress, chosen, text, terms, field, onSearch, onChoose } = props;
-  const searching = terms.length > 0;
+  const { syllabus, progress, selection, searchText, searchTerms, searchFieldRef, onSearch, onChoose } = props;
+  const searching = searchTerms.length > 0;
   const isChosen = (kind: CatalogSelection['kind'], id: string) =>
-    !searching && chosen.kind === kind && chosen.id === id;
+    !searching && selection.kind === kind && selection.id === id;
   return (
     <nav className={styles.sidebar} aria-label={lessonCatalogText.sidebar}>
-      <SearchField field={field} text={text} onSearch={onSearch} />
+      <SearchField inputRef={searchFieldRef} text={searchText} onSearch={onSearch} />
       <div className={styles.rows}>
-        <h2>{lessonCatalogText.parts}</h2>
+        <h2>{lessonCatalogText.topics}</h2>
         <ul className={styles.packs}>
-          {syllabus.parts.map(({ id, title }) => {
-            const topicLessons = syllabus.lessons.filter(({ part }) => part === id);
+          {syllabus.topics.map(({ id, title }) => {
+            const topicLessons = syllabus.lessons.filter(({ topic }) => topic === id);
             const completedCount = countCompletedLessons(topicLessons, progress);
-            const matchCount = topicLessons.filter((lesson) => lessonMatches(lesson, terms)).length;
+            const matchCount = topicLessons.filter((lesson) => lessonMatches(lesson, searchTerms)).length;
             return (
               topicLessons.length > 0 && (
                 <SidebarRow
                   key={id}
                   title={title}
-                  count={searching ? matchCount : lessonCatalogText.doneOf(completedCount, topicLessons.length)}
-                  name={
-                    searching
-                      ? lessonCatalogText.partHits(title, matchCount)
-                      : lessonCatalogText.partName(title, completedCount, topicLessons.length)
+                  count={
+                    searching ? matchCount : lessonCatalogText.completedFraction(completedCount, topicLessons.length)
                   }
-                  isChosen={isChosen('part', id)}
-                  onChoose={() => onChoose({ kind: 'part', id })}
+                  accessibleName={
+                    searching
+                      ? lessonCatalogText.topicResultsLabel(title, matchCount)
+                      : lessonCatalogText.topicLabel(title, completedCount, topicLessons.length)
+                  }
+                  isSelected={isChosen('topic', id)}
+                  onSelect={() => onChoose({ kind: 'topic', id })}
                 />
               )
             );
@@ -59,14 +60,14 @@ export function CatalogSidebar(props: Props) {
         </ul>
         <h2>{lessonCatalogText.plans}</h2>
         <ul className={styles.packs}>
-          {syllabus.playlists.map(({ id, title, minutes }) => (
+          {syllabus.plans.map(({ id, title, minutes }) => (
             <SidebarRow
               key={id}
               title={title}
               count={pageText.minutes(minutes)}
-              name={lessonCatalogText.planName(title, minutes)}
-              isChosen={isChosen('plan', id)}
-              onChoose={() => onChoose({ kind: 'plan', id })}
+              accessibleName={lessonCatalogText.planLabel(title, minutes)}
+              isSelected={isChosen('plan', id)}
+              onSelect={() => onChoose({ kind: 'plan', id })}
             />
           ))}
         </ul>

@@ -16,16 +16,16 @@ import styles from './LessonCatalog.module.css';
 
 interface Props {
   readonly group: LessonCardGroup;
-  readonly numberOf: (lesson: string) => number;
+  readonly lessonNumberOf: (lesson: string) => number;
   readonly progress: LessonProgress;
   readonly selectedLessonId: string;
-  readonly terms: readonly string[];
-  /** `byKey` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
-  readonly onOpen: (lesson: string, byKey: boolean) => void;
+  readonly searchTerms: readonly string[];
+  /** `viaKeyboard` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
+  readonly onSelect: (lesson: string, viaKeyboard: boolean) => void;
 }
 
 /** The lessons of a topic or a lesson plan, in order. */
-export function LessonCards({ group, numberOf, progress, selectedLessonId, terms, onOpen }: Props) {
+export function LessonCards({ group, lessonNumberOf, progress, selectedLessonId, searchTerms, onSelect }: Props) {
   // Only a lesson plan has `minutes`. It is undefined for a topic.
   const { id, title, goal, lessons, minutes } = group;
   return (
@@ -34,7 +34,7 @@ export function LessonCards({ group, numberOf, progress, selectedLessonId, terms
         <h2 id={`lessons-${id}`}>{title}</h2>
         <span className={cards.count}>
           {minutes === undefined
-            ? pageText.done(countCompletedLessons(lessons, progress), lessons.length)
+            ? pageText.completedCount(countCompletedLessons(lessons, progress), lessons.length)
             : lessonCatalogText.planSummary(
                 lessons.length,
                 minutes,
@@ -43,17 +43,17 @@ export function LessonCards({ group, numberOf, progress, selectedLessonId, terms
         </span>
       </header>
       <p className={styles.goal}>{goal}</p>
-      {minutes !== undefined && <PlanButtons {...{ group, numberOf, progress }} />}
+      {minutes !== undefined && <PlanButtons {...{ group, lessonNumberOf, progress }} />}
       <ol className={cards.cards}>
         {lessons.map((lesson) => (
           <LessonCard
             key={lesson.id}
             lesson={lesson}
-            number={numberOf(lesson.id)}
+            number={lessonNumberOf(lesson.id)}
             progress={progress}
-            isOpen={lesson.id === selectedLessonId}
-            terms={terms}
-            onOpen={onOpen}
+            isSelected={lesson.id === selectedLessonId}
+            searchTerms={searchTerms}
+            onSelect={onSelect}
           />
         ))}
       </ol>
@@ -62,16 +62,16 @@ export function LessonCards({ group, numberOf, progress, selectedLessonId, terms
 }
 
 /** The buttons that start or present a lesson plan, beginning at its first unfinished lesson. */
-function PlanButtons({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 'progress'>) {
+function PlanButtons({ group, lessonNumberOf, progress }: Pick<Props, 'group' | 'lessonNumberOf' | 'progress'>) {
   const { id: plan, lessons } = group;
   const nextLesson = lessons.find(({ id }) => !progress.lessons[id]?.done);
   const [firstLesson] = lessons;
   if (!firstLesson) return null;
   const label = !nextLesson
-    ? lessonCatalogText.planDone
+    ? lessonCatalogText.restartPlan
     : nextLesson === firstLesson
       ? lessonCatalogText.startPlan
-      : lessonCatalogText.continuePlan(numberOf(nextLesson.id));
+      : lessonCatalogText.continuePlan(lessonNumberOf(nextLesson.id));
   return (
     <div className={styles.plan}>
       <Button
@@ -87,18 +87,18 @@ function PlanButtons({ group, numberOf, progress }: Pick<Props, 'group' | 'numbe
   );
 }
 
-interface CardProps extends Pick<Props, 'progress' | 'terms' | 'onOpen'> {
+interface CardProps extends Pick<Props, 'progress' | 'searchTerms' | 'onSelect'> {
   readonly lesson: Lesson;
   /** The lesson's number in the whole syllabus, starting at 1. */
   readonly number: number;
-  readonly isOpen: boolean;
+  readonly isSelected: boolean;
 }
 
 /**
  * Shows a lesson's goal, the misconception that it addresses, and the user's progress. A click opens the lesson's
  * details, and a double click starts it.
  */
-function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardProps) {
+function LessonCard({ lesson, number, progress, isSelected, searchTerms, onSelect }: CardProps) {
   const { id, title, minutes, goal, misconception } = lesson;
   const idPrefix = useId();
   const completion = completionOf(lesson, progress);
@@ -113,11 +113,11 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
         type="button"
         className={cx(cards.card, styles.card)}
         data-card={id}
-        aria-current={isOpen}
+        aria-current={isSelected}
         aria-labelledby={`${idPrefix}-number ${idPrefix}-title ${idPrefix}-minutes`}
         aria-describedby={`${idPrefix}-about`}
-        tabIndex={isOpen ? 0 : -1}
-        onClick={() => onOpen(id, false)}
+        tabIndex={isSelected ? 0 : -1}
+        onClick={() => onSelect(id, false)}
         onDoubleClick={() => startOrResumeLesson(id)}
         onKeyDown={onKeyDown}
       >
@@ -130,19 +130,19 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
         <span className={styles.body}>
           <span className={cards.head}>
             <b id={`${idPrefix}-title`} className={cards.title}>
-              <HighlightedText text={title} terms={terms} />
+              <HighlightedText text={title} terms={searchTerms} />
             </b>
             <span id={`${idPrefix}-minutes`} className={cards.minutes}>
               <span aria-hidden="true">{pageText.minutes(minutes)}</span>
-              <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
+              <span className="visually-hidden">{pageText.minutesSpelledOut(minutes)}</span>
             </span>
           </span>
           <span id={`${idPrefix}-about`} className={cards.about}>
             <span>
-              <HighlightedText text={goal} terms={terms} />
+              <HighlightedText text={goal} terms={searchTerms} />
             </span>
             <span className={cards.misconception}>
-              <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={terms} />
+              <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={searchTerms} />
             </span>
             <LessonProgressBar completion={completion} />
           </span>

@@ -3,9 +3,9 @@ import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, type LessonProgress, type Syllabus, useStore } from '../../store/index.ts';
 import { CardList } from '../../components/page/CardList.tsx';
 import { searchTermsOf } from '../../components/page/text-search.ts';
-import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { OverlayPage, useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { handleSearchKey } from '../../components/page/search-keys.ts';
-import { useNarrow } from '../../hooks/use-screen.ts';
+import { useIsNarrowWindow } from '../../hooks/use-screen.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { type CatalogSelection, groupLessons } from './groups.ts';
 import { LessonCards } from './LessonCards.tsx';
@@ -22,12 +22,12 @@ const toQuiz = () => actions.setPage('quiz');
 
 /** The page that lists all lessons and the user's progress. */
 export function LessonCatalog() {
-  const [syllabus, retry] = useLoaded(actions.fetchSyllabus);
-  const sentence = syllabus ? lessonCatalogText.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
+  const [syllabus, retry] = useAsyncResult(actions.fetchSyllabus);
+  const sentence = syllabus ? lessonCatalogText.subtitle(syllabus.lessons.length, syllabus.topics.length) : '';
   return (
-    <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<OtherPages />}>
+    <OverlayPage title={lessonCatalogText.title} subtitle={sentence} navigation={<OtherPages />}>
       {syllabus ? (
-        <Course syllabus={syllabus} />
+        <CatalogContent syllabus={syllabus} />
       ) : (
         <PageLoadStatus
           text={syllabus === null ? lessonCatalogText.failed : lessonCatalogText.loading}
@@ -42,10 +42,10 @@ export function LessonCatalog() {
 function OtherPages() {
   return (
     <>
-      <Button look="headline" className={page.roomy} onClick={toLibrary}>
+      <Button variant="headline" className={page.roomy} onClick={toLibrary}>
         {lessonCatalogText.scenarios}
       </Button>
-      <Button look="headline" className={page.roomy} onClick={toQuiz}>
+      <Button variant="headline" className={page.roomy} onClick={toQuiz}>
         {lessonCatalogText.quiz}
       </Button>
     </>
@@ -56,16 +56,16 @@ function OtherPages() {
  * Lays out the topics and plans on the left, their lessons in the middle, and the selected lesson's details on the
  * right.
  */
-function Course({ syllabus }: { readonly syllabus: Syllabus }) {
+function CatalogContent({ syllabus }: { readonly syllabus: Syllabus }) {
   const { lessons } = syllabus;
   const progress = useStore((state) => state.progress);
   const [selectedLessonId, setSelectedLessonId] = useState(() => initialLessonId(syllabus));
-  const [selection, setSelection] = useState<CatalogSelection>(() => partOf(syllabus, selectedLessonId));
+  const [selection, setSelection] = useState<CatalogSelection>(() => topicSelectionFor(syllabus, selectedLessonId));
   const [searchText, setSearchText] = useState('');
   const [isDetailsOpen, setDetailsOpen] = useState(false);
-  const isNarrow = useNarrow();
+  const isNarrow = useIsNarrowWindow();
   const searchField = useRef<HTMLInputElement>(null);
-  const course = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
 
   const terms = searchTermsOf(searchText);
   const groups = groupLessons(syllabus, selection, terms);
@@ -79,45 +79,46 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
     const [firstLesson] = groupLessons(syllabus, newSelection, []).flatMap((group) => group.lessons);
     if (firstLesson && !isNarrow) setSelectedLessonId(firstLesson.id);
   };
-  // `byKey` is true if an arrow key selected the lesson. On narrow screens, only a click opens the details.
-  const openLesson = (id: string, byKey: boolean) => {
+  // On narrow screens, only a click opens the details.
+  const openLesson = (id: string, viaKeyboard: boolean) => {
     setSelectedLessonId(id);
-    if (isNarrow && !byKey) setDetailsOpen(true);
+    if (isNarrow && !viaKeyboard) setDetailsOpen(true);
   };
   const focusCard = useCallback(
-    () => course.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
+    () => container.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
     [],
   );
   useEffect(focusCard, [focusCard]);
-  const toList = () => {
+  const returnToList = () => {
     setDetailsOpen(false);
     requestAnimationFrame(focusCard);
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
-      field: searchField,
-      escape: (inField) => (isDetailsOpen ? toList : inField && searchText !== '' ? () => setSearchText('') : null),
+      inputRef: searchField,
+      getEscapeAction: (inField) =>
+        isDetailsOpen ? returnToList : inField && searchText !== '' ? () => setSearchText('') : null,
       focusFirstResult: focusCard,
     });
   const shownAsPage = isNarrow && isDetailsOpen;
   return (
-    <div ref={course} className={page.columns} onKeyDown={onKeyDown}>
+    <div ref={container} className={page.columns} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
           <CatalogSidebar
             syllabus={syllabus}
             progress={progress}
-            chosen={selection}
-            text={searchText}
-            terms={terms}
-            field={searchField}
+            selection={selection}
+            searchText={searchText}
+            searchTerms={terms}
+            searchFieldRef={searchField}
             onSearch={setSearchText}
             onChoose={choose}
           />
           <div className={page.middle}>
             <p role="status" className="visually-hidden">
-              {terms.length > 0 && lessonCatalogText.hits(listedLessons.length)}
+              {terms.length > 0 && lessonCatalogText.resultCount(listedLessons.length)}
             </p>
             {terms.length === 0 && <SuggestionButton lessons={lessons} progress={progress} />}
             <CardList onMove={(id) => openLesson(id, true)}>
@@ -125,17 +126,17 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
                 <LessonCards
                   key={group.id}
                   group={group}
-                  numberOf={numberOf}
+                  lessonNumberOf={numberOf}
                   progress={progress}
                   selectedLessonId={lesson?.id ?? ''}
-                  terms={terms}
-                  onOpen={openLesson}
+                  searchTerms={terms}
+                  onSelect={openLesson}
                 />
               ))}
             </CardList>
             {groups.length === 0 && (
               <div className={page.empty}>
-                <p>{lessonCatalogText.nothing(searchText.trim())}</p>
+                <p>{lessonCatalogText.noMatches(searchText.trim())}</p>
                 <Button onClick={() => setSearchText('')}>{lessonCatalogText.showAll}</Button>
               </div>
             )}
@@ -147,9 +148,9 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           lesson={lesson}
           progress={progress}
           number={numberOf(lesson.id)}
-          part={syllabus.parts.find(({ id }) => id === lesson.part)?.title ?? ''}
-          isPage={shownAsPage}
-          onBack={toList}
+          topicTitle={syllabus.topics.find(({ id }) => id === lesson.topic)?.title ?? ''}
+          isFullPage={shownAsPage}
+          onBack={returnToList}
         />
       )}
       {!lesson && !isNarrow && <aside className={styles.none} aria-label={lessonCatalogText.details} />}
@@ -165,11 +166,11 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
   if (kind === 'allDone')
     return (
       <div className={styles.suggestion}>
-        <Button look="primary" onClick={() => actions.setPage('quiz')}>
+        <Button variant="primary" onClick={() => actions.setPage('quiz')}>
           {lessonCatalogText.quiz}
         </Button>
         <p>
-          <b>{lessonCatalogText.allDone(lessons.length)}</b> {lessonCatalogText.allDoneWhy}
+          <b>{lessonCatalogText.allDone(lessons.length)}</b> {lessonCatalogText.allDoneDescription}
         </p>
       </div>
     );
@@ -182,7 +183,7 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
         : lessonCatalogText.next(number);
   return (
     <div className={styles.suggestion}>
-      <Button look="primary" onClick={() => startOrResumeLesson(lesson.id)}>
+      <Button variant="primary" onClick={() => startOrResumeLesson(lesson.id)}>
         <icons.Play />
         {label}
       </Button>
@@ -192,10 +193,10 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
         </b>
         <span>
           {kind === 'continue'
-            ? lessonCatalogText.continueWhy
+            ? lessonCatalogText.continueDescription
             : kind === 'begin'
-              ? lessonCatalogText.beginWhy
-              : lessonCatalogText.nextWhy}
+              ? lessonCatalogText.beginDescription
+              : lessonCatalogText.nextDescription}
         </span>
       </p>
     </div>
@@ -210,8 +211,8 @@ function initialLessonId({ lessons }: Syllabus): string {
   );
 }
 
-/** Returns the sidebar selection for the topic (`part`) that contains a lesson. */
-function partOf({ lessons, parts }: Syllabus, selectedLessonId: string): CatalogSelection {
-  const part = lessons.find(({ id }) => id === selectedLessonId)?.part ?? parts[0]?.id;
-  return { kind: 'part', id: part ?? '' };
+/** Returns the sidebar selection for the topic that contains a lesson. */
+function topicSelectionFor({ lessons, topics }: Syllabus, selectedLessonId: string): CatalogSelection {
+  const topicId = lessons.find(({ id }) => id === selectedLessonId)?.topic ?? topics[0]?.id;
+  return { kind: 'topic', id: topicId ?? '' };
 }

@@ -3,7 +3,7 @@ import { Button, icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
-import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { CopyLink, DescriptionItem, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
@@ -20,27 +20,26 @@ interface Props {
   readonly progress: LessonProgress;
   readonly number: number;
   /** The title of the lesson's topic. */
-  readonly part: string;
+  readonly topicTitle: string;
   /** Whether the details fill the whole page, as they do on narrow screens. */
-  readonly isPage: boolean;
+  readonly isFullPage: boolean;
   readonly onBack: () => void;
 }
 
-export function LessonDetails({ lesson, progress, number, part, isPage, onBack }: Props) {
-  const { id, title, goal, misconception, minutes, sections, teacher, steps } = lesson;
+export function LessonDetails({ lesson, progress, number, topicTitle, isFullPage, onBack }: Props) {
+  const { id, title, goal, misconception, minutes, sections, instructorNotes, steps } = lesson;
   const backButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (isPage) backButton.current?.focus();
-  }, [isPage]);
-  // `completion.step` is the one-based step to continue from, or 0 if the lesson is not in progress.
+    if (isFullPage) backButton.current?.focus();
+  }, [isFullPage]);
   const completion = completionOf(lesson, progress);
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);
   return (
-    <aside className={open.open} aria-label={lessonCatalogText.details} data-page={isPage || undefined}>
-      {isPage && (
+    <aside className={open.open} aria-label={lessonCatalogText.details} data-page={isFullPage || undefined}>
+      {isFullPage && (
         <Button ref={backButton} className={open.back} onClick={onBack}>
-          ← {lessonCatalogText.toList}
+          ← {lessonCatalogText.backToList}
         </Button>
       )}
       <LessonPicture key={id} lesson={lesson} />
@@ -49,14 +48,14 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
         <h2>
           <SubscriptText text={title} />
         </h2>
-        <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
+        <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, topicTitle)}</p>
         <p className={styles.completion}>
           <LessonProgressBar completion={completion} />
         </p>
         <dl>
-          <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
-          {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}
-          <Fact
+          <DescriptionItem term={lessonCatalogText.goal} text={asSentence(goal)} />
+          {misconception !== '' && <DescriptionItem term={pageText.misconception} text={asSentence(misconception)} />}
+          <DescriptionItem
             term={lessonCatalogText.contents}
             text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
           />
@@ -76,19 +75,21 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
           ])}
         </ul>
         <div className={open.actions}>
-          <Button look="primary" onClick={() => startOrResumeLesson(id)}>
+          <Button variant="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
-            {completion.step > 0
-              ? lessonCatalogText.continueAt(completion.step)
+            {completion.resumeStepNumber > 0
+              ? lessonCatalogText.continueAt(completion.resumeStepNumber)
               : completion.isDone
-                ? lessonCatalogText.again
+                ? lessonCatalogText.startOver
                 : lessonCatalogText.start}
           </Button>
-          {completion.step > 1 && <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.again}</Button>}
+          {completion.resumeStepNumber > 1 && (
+            <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.startOver}</Button>
+          )}
           <Button onClick={() => void presentLesson(lesson)}>{lessonCatalogText.present}</Button>
-          <CopyLink key={id} to={`lesson/${id}`} name={lessonCatalogText.link} />
+          <CopyLink key={id} fragment={`lesson/${id}`} accessibleName={lessonCatalogText.link} />
         </div>
-        {teacher !== '' && <TeacherNote text={teacher} shown={false} />}
+        {instructorNotes !== '' && <TeacherNote text={instructorNotes} isOpenByDefault={false} />}
       </div>
     </aside>
   );
@@ -98,7 +99,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
 function LessonPicture({ lesson }: { readonly lesson: Lesson }) {
   const source = Object.values(lesson.runs).find((run) => 'scenario' in run);
   return source ? (
-    <Picture name={source.scenario} showsLogs={lesson.steps.some(({ shows }) => shows === 'logs')} />
+    <Picture name={source.scenario} showsLogs={lesson.steps.some(({ view }) => view === 'logs')} />
   ) : null;
 }
 
@@ -107,7 +108,7 @@ function Picture({ name, showsLogs }: { readonly name: string; readonly showsLog
   const preview = usePreview(name, container);
   return (
     <div ref={container} className={open.picture}>
-      <PreviewPicture preview={preview} showsLogs={showsLogs} servers={5} />
+      <PreviewPicture preview={preview} showsLogs={showsLogs} defaultServerCount={5} />
     </div>
   );
 }

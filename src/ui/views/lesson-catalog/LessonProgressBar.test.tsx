@@ -5,16 +5,16 @@ import { suggestNextLesson, countCompletedLessons, completionOf } from './Lesson
 
 const lesson = (id: string): Lesson => ({
   id,
-  part: 'elections',
+  topic: 'elections',
   title: id,
   goal: '',
   misconception: '',
   minutes: 3,
   sections: [],
-  teacher: '',
+  instructorNotes: '',
   runs: {},
   steps: ['a', 'b', 'c'].map((step) => ({ id: step, text: '' })),
-  quiz: [],
+  quizItemIds: [],
 });
 const [one, two, three] = ['one', 'two', 'three'].map(lesson) as [Lesson, Lesson, Lesson];
 const allLessons = [one, two, three];
@@ -29,17 +29,17 @@ describe('completionOf', () => {
     completionOf(one, progress({ one: savedProgress }));
 
   test('a lesson with no saved progress is not started', () => {
-    expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, stepCount: 3 });
+    expect(completionOf(one, progress({}))).toEqual({ isDone: false, resumeStepNumber: 0, stepCount: 3 });
   });
   test('a lesson that was left at its first step counts as started', () => {
-    expect(completion({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, stepCount: 3 });
+    expect(completion({ step: 'a', done: false })).toEqual({ isDone: false, resumeStepNumber: 1, stepCount: 3 });
   });
   test('a completed lesson has no current step until it is restarted', () => {
-    expect(completion({ step: 'a', done: true })).toEqual({ isDone: true, step: 0, stepCount: 3 });
-    expect(completion({ step: 'b', done: true })).toEqual({ isDone: true, step: 2, stepCount: 3 });
+    expect(completion({ step: 'a', done: true })).toEqual({ isDone: true, resumeStepNumber: 0, stepCount: 3 });
+    expect(completion({ step: 'b', done: true })).toEqual({ isDone: true, resumeStepNumber: 2, stepCount: 3 });
   });
   test('falls back to the first step if the saved step no longer exists', () => {
-    expect(completion({ step: 'gone', done: false })).toEqual({ isDone: false, step: 1, stepCount: 3 });
+    expect(completion({ step: 'gone', done: false })).toEqual({ isDone: false, resumeStepNumber: 1, stepCount: 3 });
   });
 });
 

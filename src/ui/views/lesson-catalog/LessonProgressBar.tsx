@@ -9,7 +9,7 @@ export interface LessonCompletion {
   /** Whether the user has completed the lesson at least once. */
   readonly isDone: boolean;
   /** The step to continue from, or 0 if the lesson is not started or was just completed. */
-  readonly step: number;
+  readonly resumeStepNumber: number;
   readonly stepCount: number;
 }
 
@@ -21,14 +21,14 @@ export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress)
   // step.
   return {
     isDone,
-    step: savedProgress === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
+    resumeStepNumber: savedProgress === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
     stepCount: steps.length,
   };
 }
 
 /** Shows a box for each step, as in the lesson's headline, followed by a status label. */
 export function LessonProgressBar({ completion }: { readonly completion: LessonCompletion }) {
-  const { isDone, step, stepCount } = completion;
+  const { isDone, resumeStepNumber, stepCount } = completion;
   return (
     <span className={styles.progress}>
       <svg className={styles.steps} width={stepCount * 13 - 3} height="10" aria-hidden="true">
@@ -40,7 +40,7 @@ export function LessonProgressBar({ completion }: { readonly completion: LessonC
             width="8.5"
             height="8.5"
             rx="2"
-            data-step={isDone || i + 1 < step ? 'seen' : i + 1 === step ? 'here' : 'ahead'}
+            data-step={isDone || i + 1 < resumeStepNumber ? 'seen' : i + 1 === resumeStepNumber ? 'here' : 'ahead'}
           />
         ))}
       </svg>
@@ -54,9 +54,12 @@ export function LessonProgressBar({ completion }: { readonly completion: LessonC
   );
 }
 
-function textOf({ isDone, step, stepCount }: LessonCompletion): string {
-  if (isDone) return step > 0 ? lessonCatalogText.doneAt(step, stepCount) : lessonCatalogText.isDone;
-  return step > 0 ? lessonCatalogText.at(step, stepCount) : lessonCatalogText.isNew;
+function textOf({ isDone, resumeStepNumber, stepCount }: LessonCompletion): string {
+  if (isDone)
+    return resumeStepNumber > 0
+      ? lessonCatalogText.completedAndOnStep(resumeStepNumber, stepCount)
+      : lessonCatalogText.completed;
+  return resumeStepNumber > 0 ? lessonCatalogText.onStep(resumeStepNumber, stepCount) : lessonCatalogText.notStarted;
 }
 
 export const countCompletedLessons = (lessons: readonly Lesson[], progress: LessonProgress): number =>
@@ -80,7 +83,7 @@ export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonPr
   );
   const startedLesson = lessons.find(({ id }) => id === startedId);
   if (startedLesson)
-    return { kind: 'continue', lesson: startedLesson, step: completionOf(startedLesson, progress).step };
+    return { kind: 'continue', lesson: startedLesson, step: completionOf(startedLesson, progress).resumeStepNumber };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
   const lastDoneIndex = lessons.findLastIndex(isDone);
   const nextLesson =

@@ -1,13 +1,9 @@
-/**
- * Selects the lessons that the catalog lists: those of a topic (`parts` in the syllabus), those of a lesson plan
- * (`playlists`), or the search results.
- */
+/** Selects the lessons that the catalog lists: those of a topic, those of a lesson plan, or the search results. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { Syllabus } from '../../store/index.ts';
 import { containsAllTerms } from '../../components/page/text-search.ts';
 
-/** The topic (`part`) or lesson plan that is selected in the sidebar. */
-export type CatalogSelection = { readonly kind: 'part' | 'plan'; readonly id: string };
+export type CatalogSelection = { readonly kind: 'topic' | 'plan'; readonly id: string };
 
 export interface LessonCardGroup {
   readonly id: string;
@@ -22,18 +18,18 @@ export const lessonMatches = ({ title, goal, misconception, sections }: Lesson, 
   containsAllTerms([title, goal, misconception, ...sections], terms);
 
 export function groupLessons(
-  { parts, lessons, playlists }: Syllabus,
+  { topics, lessons, plans }: Syllabus,
   selection: CatalogSelection,
   terms: readonly string[],
 ): readonly LessonCardGroup[] {
-  const plan = playlists.find(({ id }) => selection.kind === 'plan' && id === selection.id);
+  const plan = plans.find(({ id }) => selection.kind === 'plan' && id === selection.id);
   if (plan && terms.length === 0)
-    return [{ ...plan, lessons: plan.lessons.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
-  return parts
+    return [{ ...plan, lessons: plan.lessonIds.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
+  return topics
     .filter(({ id }) => terms.length > 0 || id === selection.id)
-    .map((part) => ({
-      ...part,
-      lessons: lessons.filter((lesson) => lesson.part === part.id && lessonMatches(lesson, terms)),
+    .map((topic) => ({
+      ...topic,
+      lessons: lessons.filter((lesson) => lesson.topic === topic.id && lessonMatches(lesson, terms)),
     }))
     .filter((group) => group.lessons.length > 0);
 }

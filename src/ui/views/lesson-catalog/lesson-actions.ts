@@ -14,5 +14,5 @@ export const restartLesson = ({ id, steps }: Lesson, plan?: string): void =>
 /** Presents a lesson from its first step, regardless of the teacher's own progress. */
 export async function presentLesson({ id, steps }: Lesson, plan?: string): Promise<void> {
   await actions.openLesson(id, steps[0]?.id, plan);
-  actions.present();
+  actions.startPresentation();
 }

@@ -4,21 +4,21 @@ const lessons = (n: number) => pluralize(n, 'lesson', 'lessons');
 
 export const lessonCatalogText = {
   title: 'Lessons',
-  sentence: (total: number, parts: number) =>
-    `${lessons(total)} in ${pluralize(parts, 'topic', 'topics')}. Predict what happens, watch the simulation, and learn why.`,
+  subtitle: (total: number, topicCount: number) =>
+    `${lessons(total)} in ${pluralize(topicCount, 'topic', 'topics')}. Predict what happens, watch the simulation, and learn why.`,
   loading: 'Loading lessons…',
   failed: 'The lessons could not be loaded. Check your connection and try again.',
   scenarios: 'Scenarios',
   quiz: 'Quiz',
 
   sidebar: 'Topics and lesson plans',
-  parts: 'Topics',
+  topics: 'Topics',
   plans: 'Lesson plans',
-  doneOf: (done: number, total: number) => `${done} / ${total}`,
-  partName: (title: string, done: number, total: number) => `${title}, ${done} of ${lessons(total)} completed`,
-  partHits: (title: string, hits: number) => `${title}, ${pluralize(hits, 'result', 'results')}`,
-  hits: (n: number) => pluralize(n, 'result', 'results'),
-  planName: (title: string, minutes: number) => `${title}, ${pluralize(minutes, 'minute', 'minutes')}`,
+  completedFraction: (done: number, total: number) => `${done} / ${total}`,
+  topicLabel: (title: string, done: number, total: number) => `${title}, ${done} of ${lessons(total)} completed`,
+  topicResultsLabel: (title: string, hits: number) => `${title}, ${pluralize(hits, 'result', 'results')}`,
+  resultCount: (n: number) => pluralize(n, 'result', 'results'),
+  planLabel: (title: string, minutes: number) => `${title}, ${pluralize(minutes, 'minute', 'minutes')}`,
   game: 'Break it (game)',
   experiment: 'Experiment',
 
@@ -26,10 +26,10 @@ export const lessonCatalogText = {
   begin: 'Start lesson 1',
   next: (number: number) => `Start lesson ${number}`,
   allDone: (n: number) => (n === 1 ? 'You have completed the lesson.' : `You have completed all ${n} lessons.`),
-  continueWhy: 'Pick up where you left off.',
-  beginWhy: 'Start here if you are new to Raft.',
-  nextWhy: 'This is the next lesson that you have not completed.',
-  allDoneWhy: 'Take the quiz to review what you have learned.',
+  continueDescription: 'Pick up where you left off.',
+  beginDescription: 'Start here if you are new to Raft.',
+  nextDescription: 'This is the next lesson that you have not completed.',
+  allDoneDescription: 'Take the quiz to review what you have learned.',
 
   /** `minutes` is the duration of the whole plan, and `lessonMinutes` is the total duration of its lessons. */
   planSummary: (n: number, minutes: number, lessonMinutes: number) =>
@@ -38,17 +38,17 @@ export const lessonCatalogText = {
       : `${lessons(n)}, ${pluralize(minutes, 'minute', 'minutes')}`,
   startPlan: 'Start lesson plan',
   continuePlan: (number: number) => `Continue with lesson ${number}`,
-  planDone: 'Restart lesson plan',
+  restartPlan: 'Restart lesson plan',
   presentPlan: 'Present lesson plan',
 
   number: (number: number) => `Lesson ${number}`,
-  isDone: 'Completed',
-  isNew: 'Not started',
-  at: (step: number, total: number) => `On step ${step} of ${total}`,
-  doneAt: (step: number, total: number) => `Completed, now on step ${step} of ${total}`,
+  completed: 'Completed',
+  notStarted: 'Not started',
+  onStep: (step: number, total: number) => `On step ${step} of ${total}`,
+  completedAndOnStep: (step: number, total: number) => `Completed, now on step ${step} of ${total}`,
 
   details: 'Lesson details',
-  toList: 'All lessons',
+  backToList: 'All lessons',
   facts: (minutes: number, sections: readonly string[], topic: string) =>
     [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), topic].filter(Boolean).join(' · '),
   goal: 'Goal',
@@ -65,10 +65,10 @@ export const lessonCatalogText = {
   task: 'Task:',
   start: 'Start',
   continueAt: (step: number) => `Continue from step ${step}`,
-  again: 'Start over',
+  startOver: 'Start over',
   present: 'Present',
   link: 'Link to this lesson',
 
-  nothing: (text: string) => `No lessons match “${text}”. Try “vote”, “log” or “5.4.2”.`,
+  noMatches: (text: string) => `No lessons match “${text}”. Try “vote”, “log” or “5.4.2”.`,
   showAll: 'Show all',
 } as const;

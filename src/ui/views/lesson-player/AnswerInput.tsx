@@ -23,28 +23,38 @@ import { LogAnswerField, NumberAnswerField } from './typed-answers.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './AnswerInput.module.css';
 
-const selectDraft = ({ lesson }: State) => lesson?.draft ?? null;
-const selectSize = (state: State) => state.size;
+const selectDraft = ({ lesson }: State) => lesson?.answerDraft ?? null;
+const selectSize = (state: State) => state.serverCount;
 
-/** `lettered` labels multiple-choice options with letters instead of numbers. */
-export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPrompt; readonly lettered: boolean }) {
+export function AnswerInput({
+  prompt,
+  usesLetterLabels,
+}: {
+  readonly prompt: AnswerPrompt;
+  readonly usesLetterLabels: boolean;
+}) {
   useSelectionAsAnswer(prompt);
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
     case 'choice': {
       const selectedOption = draft?.kind === 'choice' ? draft.option : -1;
       return (
-        <OptionCards options={prompt.answers} chosen={selectedOption} lettered={lettered} onChoose={chooseOption} />
+        <OptionCards
+          options={prompt.answers}
+          chosenIndex={selectedOption}
+          usesLetters={usesLetterLabels}
+          onChoose={chooseOption}
+        />
       );
     }
     case 'server':
-      return <Servers several={allowsSeveralServers(prompt)} />;
+      return <Servers allowsMultiple={allowsSeveralServers(prompt)} />;
     case 'message':
       return <Messages />;
     case 'entry':
       return <Entries />;
     case 'log':
-      return <LogAnswerField key={prompt.server} server={prompt.server} right={prompt.right} />;
+      return <LogAnswerField key={prompt.server} server={prompt.server} correctAnswer={prompt.correctAnswer} />;
     case 'number':
       return <NumberAnswerField unit={prompt.unit} />;
   }
@@ -66,7 +76,7 @@ function useSelectionAsAnswer(prompt: AnswerPrompt): void {
 }
 
 function draftFromSelection(prompt: AnswerPrompt, selection: Selection): boolean {
-  const { messages } = useStore.getState();
+  const { messagesInFlight } = useStore.getState();
   if (prompt.kind === 'server' && selection.kind === 'server') {
     chooseServer(selection.server, allowsSeveralServers(prompt));
     return true;
@@ -75,7 +85,7 @@ function draftFromSelection(prompt: AnswerPrompt, selection: Selection): boolean
     actions.draftAnswer({ kind: 'entry', server: selection.server, index: selection.index });
     return true;
   }
-  const message = selection.kind === 'message' && messages.find(({ id }) => id === selection.message);
+  const message = selection.kind === 'message' && messagesInFlight.find(({ id }) => id === selection.message);
   if (prompt.kind !== 'message' || !message) return false;
   actions.draftAnswer({ kind: 'message', message: messageRefOf(message) });
   return true;
@@ -102,18 +112,18 @@ function AnswerButtons(props: {
 }
 
 /** A button for each server. Clicking a server in the cluster view has the same effect. */
-function Servers({ several }: { readonly several: boolean }) {
+function Servers({ allowsMultiple }: { readonly allowsMultiple: boolean }) {
   const size = useStore(selectSize);
   const draft = useStore(selectDraft);
   const selectedServers = draft?.kind === 'server' ? draft.servers : [];
   return (
-    <AnswerButtons instructions={lessonPlayerText.servers(several)} inRow>
+    <AnswerButtons instructions={lessonPlayerText.servers(allowsMultiple)} inRow>
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
           className={styles.option}
           aria-pressed={selectedServers.includes(id)}
-          onClick={() => chooseServer(id, several)}
+          onClick={() => chooseServer(id, allowsMultiple)}
         >
           {lessonPlayerText.server(id)}
         </Button>
@@ -124,7 +134,7 @@ function Servers({ several }: { readonly several: boolean }) {
 
 /** A button for each message in flight. */
 function Messages() {
-  const messages = selectableMessages(useStore((state) => state.messages));
+  const messages = selectableMessages(useStore((state) => state.messagesInFlight));
   const draft = useStore(selectDraft);
   return (
     <AnswerButtons instructions={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
@@ -140,10 +150,14 @@ function Messages() {
             <MessageGlyph
               kind={messageInFlight.kind}
               term={messageInFlight.term}
-              count={messageInFlight.count}
+              entryCount={messageInFlight.count}
               size={24}
             />
-            {lessonPlayerText.flight(inFlightMessageLabel(messageInFlight), messageInFlight.from, messageInFlight.to)}
+            {lessonPlayerText.messageInFlight(
+              inFlightMessageLabel(messageInFlight),
+              messageInFlight.from,
+              messageInFlight.to,
+            )}
           </Button>
         );
       })}
@@ -161,7 +175,7 @@ function Entries() {
   const logs = useStore((state) => state.logs);
   const draft = useStore(selectDraft);
   return (
-    <AnswerButtons instructions={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
+    <AnswerButtons instructions={logs.longestLogLength === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
       {range(1, size + 1).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>

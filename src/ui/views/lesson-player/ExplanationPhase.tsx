@@ -18,34 +18,33 @@ import styles from './LessonPanel.module.css';
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
 export function ExplanationPhase({ openLesson, step: { question }, children }: LessonPhaseProps) {
   // Which event is shown: the one that proves the correct answer, or the one that disproves the user's wrong answer.
-  const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
+  const [shownEvidence, setShownEvidence] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  // `grade.wrong` is the feedback for an incorrect answer, and is null for a correct one.
   const { grade } = openLesson;
   if (!question) return null;
   const show = (answerKind: 'right' | 'wrong') => {
-    setProof(answerKind);
-    actions.showProof(answerKind);
+    setShownEvidence(answerKind);
+    actions.showDecidingEvent(answerKind);
   };
   return (
     <>
       <Outcome openLesson={openLesson} question={question} />
       <MissedObservation openLesson={openLesson} question={question} />
-      {grade?.wrong && <MisconceptionNote wrong={grade.wrong} />}
+      {grade?.wrongAnswerFeedback && <MisconceptionNote feedback={grade.wrongAnswerFeedback} />}
       <p className={styles.text}>
         <Prose text={question.because} />
       </p>
       <div className={styles.proofs}>
-        <Button aria-pressed={proof === 'right'} onClick={() => show('right')}>
-          {lessonPlayerText.proves}
+        <Button aria-pressed={shownEvidence === 'right'} onClick={() => show('right')}>
+          {lessonPlayerText.showWhyCorrect}
         </Button>
-        {grade?.wrong && (
-          <Button aria-pressed={proof === 'wrong'} onClick={() => show('wrong')}>
-            {lessonPlayerText.disproves}
+        {grade?.wrongAnswerFeedback && (
+          <Button aria-pressed={shownEvidence === 'wrong'} onClick={() => show('wrong')}>
+            {lessonPlayerText.showWhyIncorrect}
           </Button>
         )}
       </div>
-      {proof !== null && event >= 0 && <Proof key={event} event={event} />}
+      {shownEvidence !== null && event >= 0 && <DecidingEvent key={event} event={event} />}
       {children}
       <ContinueButton openLesson={openLesson} />
     </>
@@ -63,31 +62,31 @@ function Outcome({ openLesson: { position, grade }, question }: AnsweredProps) {
   const { prompt } = question;
   if (answer === null) return null;
   const correctAnswer = (
-    <AnswerVerdict right strong label={lessonPlayerText.correctAnswer} text={correctAnswerText(prompt)} />
+    <AnswerVerdict isCorrect hasBoldLabel label={lessonPlayerText.correctAnswer} text={correctAnswerText(prompt)} />
   );
-  if (answer.kind === 'hands')
+  if (answer.kind === 'classPoll')
     return (
       <>
         <h3 className={styles.question}>{lessonPlayerText.classResults}</h3>
-        <HandsHistogram prompt={prompt} hands={answer.hands} />
+        <HandsHistogram prompt={prompt} handCounts={answer.voteCounts} />
         {correctAnswer}
       </>
     );
   const isCorrect = grade?.right ?? false;
   return (
     <>
-      <h3 className={styles.question}>{isCorrect ? questionText.right : questionText.wrong}</h3>
+      <h3 className={styles.question}>{isCorrect ? questionText.correct : questionText.incorrect}</h3>
       {/* The correct answer comes first, so that it is visible even when the answers are long. */}
       {!isCorrect && correctAnswer}
-      <AnswerVerdict right={isCorrect} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
+      <AnswerVerdict isCorrect={isCorrect} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
     </>
   );
 }
 
 /** Says what happened, if the user answered the follow-up question incorrectly twice. */
 function MissedObservation({ openLesson, question }: AnsweredProps) {
-  const { observed: observationAttempts } = openLesson.position;
-  const options = question.observation?.answers ?? [];
+  const { observationAnswers: observationAttempts } = openLesson.position;
+  const options = question.observationQuestion?.answers ?? [];
   const correctOption = options.find((option) => option.right);
   if (
     correctOption === undefined ||
@@ -95,11 +94,11 @@ function MissedObservation({ openLesson, question }: AnsweredProps) {
     options[observationAttempts.at(-1)!] === correctOption
   )
     return null;
-  return <AnswerVerdict right label={lessonPlayerText.happened} text={correctOption.text} />;
+  return <AnswerVerdict isCorrect label={lessonPlayerText.whatHappened} text={correctOption.text} />;
 }
 
 /** Describes the deciding event and the rules that fired. The run is paused at that event. */
-function Proof({ event }: { readonly event: number }) {
+function DecidingEvent({ event }: { readonly event: number }) {
   const row = useEventRow(event);
   const section = useRef<HTMLElement>(null);
   const isLoaded = Boolean(row);
@@ -109,16 +108,16 @@ function Proof({ event }: { readonly event: number }) {
   if (!row) return null;
   const { headline, reason } = sentenceOf(row);
   return (
-    <section ref={section} className={styles.proof} aria-live="polite" aria-label={lessonPlayerText.proof}>
+    <section ref={section} className={styles.proof} aria-live="polite" aria-label={lessonPlayerText.eventDetails}>
       <p>
-        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} bullets />
+        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} showsTermBullets />
       </p>
       {reason.length > 0 && (
         <p>
-          <NarrationText parts={reason} bullets />
+          <NarrationText parts={reason} showsTermBullets />
         </p>
       )}
-      {row.fired.length > 0 && <FiredRuleCards row={row} />}
+      {row.firedRules.length > 0 && <FiredRuleCards row={row} />}
     </section>
   );
 }

@@ -21,24 +21,23 @@ export function LessonHeadline() {
 }
 
 function OpenLessonHeadline({ openLesson }: { readonly openLesson: OpenLesson }) {
-  // `fromScenario` is true if the lesson was generated from a scenario, so that it is not in the syllabus.
-  const { lesson, position, fromScenario } = openLesson;
+  const { lesson, position, isFromScenario } = openLesson;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
   const menu = useRef<HTMLDivElement>(null);
   const buttons = (
     <>
-      {!fromScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[position.step]!.id} />}
-      <Button look="headline" onClick={actions.present}>
+      {!isFromScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[position.step]!.id} />}
+      <Button variant="headline" onClick={actions.startPresentation}>
         {lessonPlayerText.present}
       </Button>
-      {!fromScenario && (
-        <Button look="headline" onClick={openLessons}>
+      {!isFromScenario && (
+        <Button variant="headline" onClick={openLessons}>
           {lessonPlayerText.lessons}
         </Button>
       )}
-      <Button look="headline" onClick={actions.leaveLesson}>
-        {fromScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
+      <Button variant="headline" onClick={actions.leaveLesson}>
+        {isFromScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
       </Button>
     </>
   );
@@ -51,14 +50,14 @@ function OpenLessonHeadline({ openLesson }: { readonly openLesson: OpenLesson })
         <h1 title={lesson.title}>
           <SubscriptText text={lessonPlayerText.title(number, lesson.title)} />
         </h1>
-        {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
+        {lesson.steps.length > 1 && <p>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</p>}
       </div>
       {lesson.steps.length > 1 && <StepBoxes openLesson={openLesson} />}
       <nav className={styles.actions} aria-label={lessonPlayerText.menu}>
         {buttons}
       </nav>
-      <Button look="headline" className={styles.more} popoverTarget={MENU_ID} aria-label={lessonPlayerText.menu}>
-        <icons.More />
+      <Button variant="headline" className={styles.more} popoverTarget={MENU_ID} aria-label={lessonPlayerText.menu}>
+        <icons.Hamburger />
       </Button>
       <div
         ref={menu}
@@ -109,7 +108,7 @@ function Box({
   readonly isReached: boolean;
 }) {
   const name = lessonPlayerText.step(step + 1, isCurrent, isReached);
-  const { handlers, tip } = useTooltip(name);
+  const { handlers, tooltipElement } = useTooltip(name);
   const go = () => {
     requestPanelFocus();
     actions.goToLessonStep(step);
@@ -127,7 +126,7 @@ function Box({
       >
         <i />
       </button>
-      {tip}
+      {tooltipElement}
     </>
   );
 }
@@ -137,17 +136,17 @@ function Box({
  */
 function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: string }) {
   const field = useRef<HTMLInputElement>(null);
-  const { copied: copyStatus, copy } = useCopy(field);
+  const { copyStatus, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#lesson/${lesson}/${step}`;
-  const copyFailed = copyStatus === 'refused';
+  const copyFailed = copyStatus === 'blocked';
   return (
     <span className={styles.link}>
-      <Button look="headline" onClick={() => void copy(link)}>
-        {copyStatus === 'yes' ? lessonPlayerText.copied : lessonPlayerText.link}
+      <Button variant="headline" onClick={() => void copy(link)}>
+        {copyStatus === 'copied' ? lessonPlayerText.copied : lessonPlayerText.link}
       </Button>
       <span role="status" className="visually-hidden">
-        {copyStatus === 'yes' && lessonPlayerText.copied}
-        {copyFailed && lessonPlayerText.copyByHand(isMac())}
+        {copyStatus === 'copied' && lessonPlayerText.copied}
+        {copyFailed && lessonPlayerText.manualCopyHint(isMac())}
       </span>
       <input
         ref={field}
@@ -157,7 +156,7 @@ function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: 
         value={link}
         aria-label={lessonPlayerText.linkField}
         aria-hidden={!copyFailed}
-        title={copyFailed ? lessonPlayerText.copyByHand(isMac()) : undefined}
+        title={copyFailed ? lessonPlayerText.manualCopyHint(isMac()) : undefined}
       />
     </span>
   );

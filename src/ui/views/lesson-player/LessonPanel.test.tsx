@@ -9,20 +9,19 @@ import { LessonPanel, lessonAnnouncement } from './LessonPanel.tsx';
 
 const lesson: Lesson = {
   id: 'who-wins',
-  part: 'elections',
+  topic: 'elections',
   title: 'Who wins',
   goal: 'Tell who wins.',
   misconception: 'the fastest wins.',
   minutes: 3,
   sections: ['§5.2'],
-  teacher: '',
+  instructorNotes: '',
   runs: { main: { scenario: 'election' } },
   steps: [
     {
       id: 'ask',
       text: 'S4 asks in term 4 (RV-3).',
-      // `at` and `until` name events in the run: where the step pauses, and where playback stops after the answer.
-      at: 'asked',
+      startMarker: 'asked',
       question: {
         text: 'What does S3 answer?',
         hint: 'Look at its log.',
@@ -33,24 +32,26 @@ const lesson: Lesson = {
             { text: 'No', misconception: 'S3 is still led by S1.', because: 'Term 4 is newer.' },
           ],
         },
-        until: 'answered',
-        observation: { text: 'What did S3 send?', answers: [{ text: 'A vote', right: true }, { text: 'Nothing' }] },
+        decidingMarker: 'answered',
+        observationQuestion: {
+          text: 'What did S3 send?',
+          answers: [{ text: 'A vote', right: true }, { text: 'Nothing' }],
+        },
         because: 'S3 had its vote of term 4 to give.',
       },
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };
 
 /** Advances the lesson to the given phase, submitting `answer` along the way. */
 function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
   let position = startLesson(lesson);
-  // `arrived` reports that playback reached its target, and `lock` submits the answer.
   const inputs = [
-    { kind: 'arrived' },
-    { kind: 'lock', answer },
-    { kind: 'arrived' },
-    { kind: 'observe', option: 0 },
+    { kind: 'playbackArrived' },
+    { kind: 'submitAnswer', answer },
+    { kind: 'playbackArrived' },
+    { kind: 'answerObservation', option: 0 },
     { kind: 'continue' },
   ] as const;
   for (const input of inputs) {
@@ -59,7 +60,7 @@ function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choic
   }
   expect(position.phase).toBe(phase);
   const grade = gradeAnswer(lesson.steps[0]!, position.answer);
-  return { lesson, fromScenario: false, position, draft: null, grade, handCounts: [0, 0] };
+  return { lesson, isFromScenario: false, position, answerDraft: null, grade, handCounts: [0, 0] };
 }
 
 const renderPanel = (openLesson: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: openLesson });
@@ -79,7 +80,7 @@ describe('the lesson panel', () => {
     expect(screen.getByRole('button', { name: 'Open rule: Election restriction (RV-3)' })).toBeVisible();
   });
   test('marks the chosen option', () => {
-    const view = renderPanel({ ...lessonInPhase('asking'), draft: { kind: 'choice', option: 0 } });
+    const view = renderPanel({ ...lessonInPhase('asking'), answerDraft: { kind: 'choice', option: 0 } });
     expect(view).toHaveTextContent('Your answer');
     expect(submitButton()).not.toHaveAttribute('aria-disabled', 'true');
   });
@@ -105,7 +106,7 @@ describe('the lesson panel', () => {
     expect(view.innerHTML).not.toContain('Show why my answer is wrong');
   });
   test('shows the results of a class poll', () => {
-    renderPanel(lessonInPhase('explaining', { kind: 'hands', hands: [6, 11] }));
+    renderPanel(lessonInPhase('explaining', { kind: 'classPoll', voteCounts: [6, 11] }));
     expect(screen.getByText(/No: 11 of 17 votes/)).toBeVisible();
   });
 });

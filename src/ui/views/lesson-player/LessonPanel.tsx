@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { IconButton, icons } from '../../kit/controls/index.ts';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
-import { rulesByBox } from '../../../narration/index.ts';
+import { ruleGroups } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
@@ -20,9 +20,9 @@ import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 const PHASES = {
-  going: PlayingPhase,
+  movingToStep: PlayingPhase,
   reading: ReadingPhase,
-  doing: TaskPhase,
+  doingTask: TaskPhase,
   asking: QuestionPhase,
   watching: PlayingPhase,
   observing: ObservationPhase,
@@ -52,7 +52,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const step = currentLessonStep(openLesson);
   // Claims appear only after the answer is revealed, because they would give it away.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
-  const Phase = phase === 'ended' && step.question?.ungraded ? AnsweredPhase : PHASES[phase];
+  const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
       <div ref={scroller} className={styles.scroller}>
@@ -62,7 +62,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
           </h2>
           <Phase key={positionKey} openLesson={openLesson} step={step}>
             <RuleCard />
-            {step.compare && comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
+            {step.compareWithEnabled && comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
           </Phase>
         </div>
@@ -75,12 +75,12 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
 /** Returns the panel's heading. An ungraded question from a shared link has its own headings. */
 function headingText(openLesson: OpenLesson): string {
   const { phase } = openLesson.position;
-  const isShared = currentLessonStep(openLesson).question?.ungraded;
+  const isShared = currentLessonStep(openLesson).question?.isUngraded;
   return isShared && phase === 'asking'
     ? lessonPlayerText.question
     : isShared && phase === 'ended'
       ? lessonPlayerText.submitted
-      : lessonPlayerText.kickers[phase];
+      : lessonPlayerText.phaseHeadings[phase];
 }
 
 /**
@@ -91,7 +91,7 @@ function requestFocusOnNavigation({ target }: { readonly target: EventTarget }):
   if (target instanceof Element && target.closest('[data-leads]')) requestPanelFocus();
 }
 
-const RULES = new Map(rulesByBox().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
+const RULES = new Map(ruleGroups().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
 const close = () => actions.openRule('');
 
 /** Summarizes the rule whose id the user clicked in the lesson text. */
@@ -107,7 +107,7 @@ function RuleCard() {
           <SubscriptText text={rule.line} />
         </p>
       </div>
-      <IconButton look="quiet" label={lessonPlayerText.close} onClick={close}>
+      <IconButton variant="quiet" label={lessonPlayerText.close} onClick={close}>
         <icons.Cross />
       </IconButton>
     </section>
@@ -133,22 +133,22 @@ const numberedList = (options: readonly { readonly text: string; readonly detail
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
 export function lessonAnnouncement(openLesson: OpenLesson): string {
-  const { lesson, position, grade, draft } = openLesson;
+  const { lesson, position, grade, answerDraft } = openLesson;
   const step = currentLessonStep(openLesson);
   const { question, task } = step;
   const heading = `${headingText(openLesson)}.`;
   switch (position.phase) {
-    case 'going':
+    case 'movingToStep':
       return '';
     case 'reading':
       // The step's text was already announced during the task, so announce only the explanation.
       return task?.because === undefined ? step.text : `${lessonPlayerText.done}. ${task.because}`;
-    case 'doing':
+    case 'doingTask':
       return `${heading} ${step.text} ${task?.instruction ?? ''}`;
     case 'asking': {
       // Selecting an answer in the cluster view doesn't move the focus, so the selection must be announced.
-      if (question && draft !== null && SELECTABLE_ANSWER_KINDS.has(draft.kind))
-        return `${lessonPlayerText.chosen}: ${answerText(draft, question)}.`;
+      if (question && answerDraft !== null && SELECTABLE_ANSWER_KINDS.has(answerDraft.kind))
+        return `${lessonPlayerText.chosen}: ${answerText(answerDraft, question)}.`;
       const options = question?.prompt.kind === 'choice' ? numberedList(question.prompt.answers) : '';
       return `${heading} ${step.text} ${question?.text ?? ''} ${options}`;
     }
@@ -157,19 +157,22 @@ export function lessonAnnouncement(openLesson: OpenLesson): string {
     case 'replaying':
       return lessonPlayerText.replaying;
     case 'observing':
-      return question?.observation ? `${question.observation.text} ${numberedList(question.observation.answers)}` : '';
+      return question?.observationQuestion
+        ? `${question.observationQuestion.text} ${numberedList(question.observationQuestion.answers)}`
+        : '';
     case 'explaining': {
       if (!question || position.answer === null) return question?.because ?? '';
-      const { wrong: mistake = null } = grade ?? {};
+      const { wrongAnswerFeedback: mistake = null } = grade ?? {};
       const yourAnswer = `${lessonPlayerText.yourAnswer}: ${withPeriod(answerText(position.answer, question))}`;
       const correctAnswer = `${lessonPlayerText.correctAnswer}: ${withPeriod(correctAnswerText(question.prompt))}`;
       if (grade === null) return `${correctAnswer} ${question.because}`;
       return mistake === null
-        ? `${questionText.right}. ${question.because}`
-        : `${questionText.wrong}. ${yourAnswer} ${correctAnswer} ${feedbackText(mistake)} ${question.because}`;
+        ? `${questionText.correct}. ${question.because}`
+        : `${questionText.incorrect}. ${yourAnswer} ${correctAnswer} ${feedbackText(mistake)} ${question.because}`;
     }
     case 'ended':
-      if (question?.ungraded) return `${heading} ${lessonPlayerText.noCorrectAnswer} ${lessonPlayerText.tryIt}`;
+      if (question?.isUngraded)
+        return `${heading} ${lessonPlayerText.noCorrectAnswer} ${lessonPlayerText.continueRunHint}`;
       return `${heading} ${lessonPlayerText.goal} ${lesson.goal}`;
   }
 }

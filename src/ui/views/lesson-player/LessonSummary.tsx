@@ -3,7 +3,7 @@ import { correctExplanation, gradeOption } from '../../../formats/multiple-choic
 import { Button } from '../../kit/controls/index.ts';
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
-import { useLoaded } from '../../components/page/OverlayPage.tsx';
+import { useAsyncResult } from '../../components/page/OverlayPage.tsx';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 import { AnswerVerdict, MisconceptionNote } from '../../components/question/AnswerVerdict.tsx';
@@ -19,7 +19,7 @@ const MAX_REVIEW_QUESTIONS = 2;
 const openLessons = () => actions.setPage('lessons');
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
-export function LessonSummary({ openLesson: { lesson, fromScenario }, children }: LessonPhaseProps) {
+export function LessonSummary({ openLesson: { lesson, isFromScenario }, children }: LessonPhaseProps) {
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const planId = useStore((state) => state.progress.plan ?? '');
@@ -34,7 +34,7 @@ export function LessonSummary({ openLesson: { lesson, fromScenario }, children }
   return (
     <>
       {/* The review question comes first, so that all its options fit on a laptop screen. */}
-      {!fromScenario && <ReviewQuestions lessonQuizIds={lesson.quiz} />}
+      {!isFromScenario && <ReviewQuestions lessonQuizIds={lesson.quizItemIds} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
@@ -45,9 +45,9 @@ export function LessonSummary({ openLesson: { lesson, fromScenario }, children }
       )}
       {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
       {children}
-      <StepFooter first>
+      <StepFooter hidesBackButton>
         {nextLesson && (
-          <Button look="primary" onClick={() => void actions.openLesson(nextLesson.id)}>
+          <Button variant="primary" onClick={() => void actions.openLesson(nextLesson.id)}>
             <SubscriptText text={lessonPlayerText.nextLesson(nextLesson.title)} />
           </Button>
         )}
@@ -63,7 +63,7 @@ export function LessonSummary({ openLesson: { lesson, fromScenario }, children }
  * is no longer due after it is answered.
  */
 function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly string[] }) {
-  const [dueItems] = useLoaded(actions.fetchDueQuizItems);
+  const [dueItems] = useAsyncResult(actions.fetchDueQuizItems);
   const rank = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
   const [index, setIndex] = useState(0);
   const questions = [...(dueItems ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
@@ -72,13 +72,13 @@ function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly s
   const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;
   return (
     currentQuestion && (
-      <QuizQuestion key={currentQuestion.item.id} due={currentQuestion} takesFocus={index > 0} onNext={showNext} />
+      <QuizQuestion key={currentQuestion.item.id} dueItem={currentQuestion} takesFocus={index > 0} onNext={showNext} />
     )
   );
 }
 
 interface QuestionProps {
-  readonly due: DueQuizItem;
+  readonly dueItem: DueQuizItem;
   /** Whether to take the focus, because the "Next question" button that had it is gone. */
   readonly takesFocus: boolean;
   /** Advances to the next question. Null for the last question. */
@@ -86,19 +86,18 @@ interface QuestionProps {
 }
 
 /** An inline quiz question that shows its explanation as soon as it is answered. */
-function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
+function QuizQuestion({ dueItem, takesFocus, onNext }: QuestionProps) {
   const [chosenIndex, setChosenIndex] = useState<number | null>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (takesFocus || chosenIndex !== null) heading.current?.focus();
   }, [takesFocus, chosenIndex]);
-  const { text, answers } = due.variant;
+  const { text, answers } = dueItem.variant;
   const chosenOption = chosenIndex === null ? undefined : answers[chosenIndex];
-  // The feedback for the chosen option, if it is incorrect.
-  const mistake = chosenOption && gradeOption(chosenOption).wrong;
+  const mistake = chosenOption && gradeOption(chosenOption).wrongAnswerFeedback;
   const answer = (option: number) => {
     setChosenIndex(option);
-    actions.answerQuiz(due, option);
+    actions.answerQuiz(dueItem, option);
   };
   return (
     <section className={styles.quiz} aria-label={lessonPlayerText.reviewQuestion}>
@@ -111,13 +110,13 @@ function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
         {chosenOption && (
           <>
             <AnswerVerdict
-              right={!mistake}
-              label={mistake ? questionText.wrong : questionText.right}
+              isCorrect={!mistake}
+              label={mistake ? questionText.incorrect : questionText.correct}
               text={chosenOption.text}
             />
-            {mistake && <MisconceptionNote wrong={mistake} />}
+            {mistake && <MisconceptionNote feedback={mistake} />}
             <p>
-              <Prose text={correctExplanation(due.variant)} />
+              <Prose text={correctExplanation(dueItem.variant)} />
             </p>
           </>
         )}
@@ -125,7 +124,9 @@ function QuizQuestion({ due, takesFocus, onNext }: QuestionProps) {
       {chosenOption && (
         <div className={styles.proofs}>
           {onNext && <Button onClick={onNext}>{lessonPlayerText.nextQuestion}</Button>}
-          <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.quizProof}</Button>
+          <Button onClick={() => void actions.openQuizExampleRun(dueItem.item.id)}>
+            {lessonPlayerText.showExampleRun}
+          </Button>
         </div>
       )}
     </section>

@@ -20,7 +20,7 @@ interface PollOption {
   readonly name: string;
   /** The full text of the answer, if `name` is only its number. */
   readonly text?: string;
-  readonly right: boolean;
+  readonly isCorrect: boolean;
 }
 
 /**
@@ -30,15 +30,17 @@ interface PollOption {
 function usePollOptions(prompt: AnswerPrompt): readonly PollOption[] {
   const choices = pollChoicesFor(
     prompt,
-    useStore((state) => state.size),
+    useStore((state) => state.serverCount),
   );
   if (choices.length === 0)
     return [
-      { name: questionText.right, right: true },
-      { name: questionText.wrong, right: false },
+      { name: questionText.correct, isCorrect: true },
+      { name: questionText.incorrect, isCorrect: false },
     ];
-  return choices.map(({ right = false, ...choice }, i) =>
-    prompt.kind === 'choice' ? { name: String(i + 1), text: optionText(choice), right } : { name: choice.text, right },
+  return choices.map(({ right: isCorrect = false, ...choice }, i) =>
+    prompt.kind === 'choice'
+      ? { name: String(i + 1), text: optionText(choice), isCorrect }
+      : { name: choice.text, isCorrect },
   );
 }
 
@@ -51,8 +53,8 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   if (!isOpen && total === 0)
     return (
       <p>
-        <Button look="quiet" onClick={() => setOpen(true)}>
-          {lessonPlayerText.hands.ask}
+        <Button variant="quiet" onClick={() => setOpen(true)}>
+          {lessonPlayerText.poll.ask}
         </Button>
       </p>
     );
@@ -65,17 +67,17 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
     setOpen(false);
   };
   return (
-    <section className={styles.hands} aria-label={lessonPlayerText.hands.title}>
+    <section className={styles.hands} aria-label={lessonPlayerText.poll.title}>
       <h3>
-        {lessonPlayerText.hands.title} <small>{lessonPlayerText.hands.how}</small>
+        {lessonPlayerText.poll.title} <small>{lessonPlayerText.poll.instructions}</small>
       </h3>
-      <VoteSteppers options={options} hands={hands} onSet={actions.setHandCount} />
+      <VoteSteppers options={options} voteCounts={hands} onCountChange={actions.setHandCount} />
       <p className={styles.foot}>
-        <Button look="primary" unavailable={total === 0} onClick={reveal}>
-          {lessonPlayerText.hands.reveal}
+        <Button variant="primary" unavailable={total === 0} onClick={reveal}>
+          {lessonPlayerText.poll.reveal}
         </Button>
-        <Button onClick={clear}>{total === 0 ? lessonPlayerText.hands.close : lessonPlayerText.hands.clear}</Button>
-        <span role="status">{lessonPlayerText.hands.total(total)}</span>
+        <Button onClick={clear}>{total === 0 ? lessonPlayerText.poll.close : lessonPlayerText.poll.clear}</Button>
+        <span role="status">{lessonPlayerText.poll.total(total)}</span>
       </p>
     </section>
   );
@@ -84,20 +86,20 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
 /** A bar chart of the votes. The correct answer has a check mark, so that it isn't identified only by color. */
 export function HandsHistogram({
   prompt,
-  hands,
+  handCounts,
 }: {
   readonly prompt: AnswerPrompt;
-  readonly hands: readonly number[];
+  readonly handCounts: readonly number[];
 }) {
-  const total = sum(hands);
-  const maxCount = max(hands) ?? 0;
+  const total = sum(handCounts);
+  const maxCount = max(handCounts) ?? 0;
   return (
-    <ul className={styles.histogram} aria-label={lessonPlayerText.hands.chart}>
-      {usePollOptions(prompt).map(({ name, text, right }, i) => {
-        const count = hands[i] ?? 0;
+    <ul className={styles.histogram} aria-label={lessonPlayerText.poll.chart}>
+      {usePollOptions(prompt).map(({ name, text, isCorrect }, i) => {
+        const count = handCounts[i] ?? 0;
         return (
-          <li key={i} data-right={right || undefined}>
-            <span className="visually-hidden">{lessonPlayerText.hands.bar(text ?? name, count, total, right)}</span>
+          <li key={i} data-right={isCorrect || undefined}>
+            <span className="visually-hidden">{lessonPlayerText.poll.bar(text ?? name, count, total, isCorrect)}</span>
             <span className={cards.number} aria-hidden="true">
               {name}
             </span>
@@ -111,7 +113,7 @@ export function HandsHistogram({
             </span>
             <span className={styles.amount} aria-hidden="true">
               {count}
-              {right && ' ✓'}
+              {isCorrect && ' ✓'}
             </span>
           </li>
         );

@@ -7,7 +7,7 @@ import styles from './StepClaims.module.css';
 
 /**
  * Lists a step's claims about all runs, each with a button that tests the claim in the model checker. The lesson stays
- * open meanwhile. A `can` claim says that something is possible, so one example proves it.
+ * open meanwhile. A `reachable` claim says that something is possible, so one example proves it.
  */
 export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
   return (
@@ -25,7 +25,7 @@ export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
                 aria-describedby={`claim-${id}`}
                 onClick={() => actions.openModelChecker({ start: { kind: 'claim', claim: id } })}
               >
-                {claim.kind === 'can'
+                {claim.kind === 'reachable'
                   ? lessonPlayerText.claims.findExample
                   : lessonPlayerText.claims.findCounterexample}
               </Button>

@@ -15,14 +15,20 @@ export interface LessonPhaseProps {
 
 /**
  * The navigation buttons, which stay at the bottom of the panel so that they are always visible and easy to reach on a
- * phone. `first` hides the Back button, as on the first step.
+ * phone.
  */
-export function StepFooter({ first = false, children }: { readonly first?: boolean; readonly children?: ReactNode }) {
+export function StepFooter({
+  hidesBackButton = false,
+  children,
+}: {
+  readonly hidesBackButton?: boolean;
+  readonly children?: ReactNode;
+}) {
   return (
     <div className={styles.foot} data-leads="">
       {children}
-      {!first && (
-        <Button look="quiet" className={styles.back} onClick={actions.backInLesson}>
+      {!hidesBackButton && (
+        <Button variant="quiet" className={styles.back} onClick={actions.goToPreviousLessonStep}>
           {lessonPlayerText.back}
         </Button>
       )}
@@ -34,8 +40,8 @@ export function StepFooter({ first = false, children }: { readonly first?: boole
 export function ContinueButton({ openLesson: { lesson, position } }: Pick<LessonPhaseProps, 'openLesson'>) {
   const isLastStep = position.step === lesson.steps.length - 1;
   return (
-    <StepFooter first={position.step === 0}>
-      <Button look="primary" onClick={actions.continueLesson}>
+    <StepFooter hidesBackButton={position.step === 0}>
+      <Button variant="primary" onClick={actions.continueLesson}>
         {isLastStep ? lessonPlayerText.finish : lessonPlayerText.next}
       </Button>
     </StepFooter>

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { startLesson, type LessonPhase } from '../../../content/lessons/player.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
-import { cluster, server, sides } from '../../../narration/testing/clusters.ts';
+import { cluster, server, partitionInto } from '../../../narration/testing/clusters.ts';
 import type { State } from '../../store/index.ts';
 import { spoilerFreeHeadline } from './headlines.ts';
 
 const lesson: Lesson = {
   id: 'minority',
-  part: 'partitions',
+  topic: 'partitions',
   title: 'The smaller side',
   goal: '',
   misconception: '',
   minutes: 3,
   sections: [],
-  teacher: '',
+  instructorNotes: '',
   runs: { main: { scenario: 'minority-partition' } },
   steps: [
     { id: 'read', text: 'The network is cut.' },
@@ -24,13 +24,13 @@ const lesson: Lesson = {
         text: 'Can S1 commit?',
         prompt: { kind: 'choice', answers: [] },
         // After the answer, the run plays to its end.
-        until: 'end',
-        observation: null,
+        decidingMarker: 'end',
+        observationQuestion: null,
         because: '',
       },
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };
 
 /**
@@ -40,32 +40,39 @@ const lesson: Lesson = {
 function stateAt(step: number, phase: LessonPhase | null, hasViolation = false): State {
   const leader = { ...server(1), role: 'leader', currentTerm: 1, lastIndex: 1 } as const;
   const view = cluster([leader, server(2), server(3), server(4, { currentTerm: 2 }), server(5)], {
-    network: sides([1, 2], [3, 4, 5]),
+    network: partitionInto([1, 2], [3, 4, 5]),
     ...(hasViolation && { violations: [{ check: 'electionSafety', term: 2, servers: [1, 4] } as never] }),
   });
-  // In the `going` phase, the run is playing toward the step.
-  const position = { ...startLesson(lesson, step), phase: phase ?? 'going' } as const;
+  const position = { ...startLesson(lesson, step), phase: phase ?? 'movingToStep' } as const;
   return {
     ...view,
-    manual: true,
+    isManualClock: true,
     branches: [],
     branch: 1,
-    end: { now: view.clock + 9000, events: 9 },
-    lesson: phase === null ? null : { lesson, fromScenario: false, position, draft: null, grade: null, handCounts: [] },
+    recordedEnd: { now: view.clock + 9000, events: 9 },
+    lesson:
+      phase === null
+        ? null
+        : { lesson, isFromScenario: false, position, answerDraft: null, grade: null, handCounts: [] },
   } as unknown as State;
 }
 
 test('the headline describes the cluster without mentioning the manual clock or the end of the recording', () => {
   for (const state of [stateAt(0, null), stateAt(0, 'reading'), stateAt(1, 'explaining')]) {
-    const { text, support: subtitle } = spoilerFreeHeadline(state);
+    const { text, detail: subtitle } = spoilerFreeHeadline(state);
     expect(text).toBe('S1 is the leader of term 1 but can’t commit new entries');
     expect(subtitle).not.toMatch(/recorded up to|clock is stopped/);
   }
 });
 
 test("the cluster's status is hidden while playing toward a question, but shown while playing toward other steps", () => {
-  expect(spoilerFreeHeadline(stateAt(1, 'going'))).toMatchObject({ text: 'The smaller side', support: 'Step 2 of 2' });
-  expect(spoilerFreeHeadline(stateAt(0, 'going')).text).toBe('S1 is the leader of term 1 but can’t commit new entries');
+  expect(spoilerFreeHeadline(stateAt(1, 'movingToStep'))).toMatchObject({
+    text: 'The smaller side',
+    detail: 'Step 2 of 2',
+  });
+  expect(spoilerFreeHeadline(stateAt(0, 'movingToStep')).text).toBe(
+    'S1 is the leader of term 1 but can’t commit new entries',
+  );
 });
 
 test("while a question is open, the headline hides the cluster's status and any safety violation", () => {
@@ -74,9 +81,9 @@ test("while a question is open, the headline hides the cluster's status and any 
       expect(spoilerFreeHeadline(stateAt(1, phase, hasViolation))).toEqual({
         term: 2,
         text: 'The smaller side',
-        support: 'Step 2 of 2',
-        broken: false,
+        detail: 'Step 2 of 2',
+        isViolation: false,
       });
-  expect(spoilerFreeHeadline(stateAt(1, 'going', true)).broken).toBe(false);
-  expect(spoilerFreeHeadline(stateAt(1, 'explaining', true)).broken).toBe(true);
+  expect(spoilerFreeHeadline(stateAt(1, 'movingToStep', true)).isViolation).toBe(false);
+  expect(spoilerFreeHeadline(stateAt(1, 'explaining', true)).isViolation).toBe(true);
 });

@@ -11,14 +11,14 @@ type HeadlineText = State['headline'];
  * audience doesn't need them.
  */
 export function runStatusHeadline(state: State): HeadlineText {
-  const { lesson, branch, branches, manual, end, clock } = state;
+  const { lesson, branch, branches, isManualClock, recordedEnd, clock } = state;
   return headlineOf({
     ...state,
-    manual: manual && lesson === null && end.now <= clock,
-    choices: undefined,
-    // The time from the current state to the end of the recording. 0 omits the note about it.
-    behind: 0,
-    branch: branches.length > 1 ? { number: branch, of: branches.length, name: '' } : undefined,
+    isManualClock: isManualClock && lesson === null && recordedEnd.now <= clock,
+    choiceCount: undefined,
+    // 0 omits the note about how far the recording continues.
+    timeBeforeEnd: 0,
+    branch: branches.length > 1 ? { number: branch, branchCount: branches.length, name: '' } : undefined,
   });
 }
 
@@ -32,6 +32,5 @@ export function spoilerFreeHeadline(state: State): HeadlineText {
   const { steps, title } = lesson.lesson;
   const { step } = lesson.position;
   const term = Math.max(0, ...state.servers.slice(1).map(({ currentTerm }) => currentTerm));
-  // `support` is the headline's second line, and `broken` marks a safety violation.
-  return { term, text: title, support: lessonPlayerText.count(step + 1, steps.length), broken: false };
+  return { term, text: title, detail: lessonPlayerText.stepCounter(step + 1, steps.length), isViolation: false };
 }

@@ -18,13 +18,13 @@ import styles from './LessonPanel.module.css';
 
 /** Asks the question. The run stays paused before the deciding event until the user answers. */
 export function QuestionPhase({
-  openLesson: { position, draft },
+  openLesson: { position, answerDraft },
   step: { text, question },
   children,
 }: LessonPhaseProps) {
   const [showsHint, setShowsHint] = useState(false);
   if (!question) return null;
-  const { text: questionText, prompt, hint, ungraded = false } = question;
+  const { text: questionText, prompt, hint, isUngraded = false } = question;
   return (
     <>
       <p className={styles.text}>
@@ -33,20 +33,20 @@ export function QuestionPhase({
       <h3 className={styles.question}>
         <Prose text={questionText} />
       </h3>
-      <AnswerInput prompt={prompt} lettered={ungraded} />
+      <AnswerInput prompt={prompt} usesLetterLabels={isUngraded} />
       {showsHint && hint !== undefined && (
         <p className={styles.hint} role="status">
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
-      <p className={styles.note}>{ungraded ? lessonPlayerText.answerIsPrivate : lessonPlayerText.notGraded}</p>
-      {!ungraded && <ShowOfHands prompt={prompt} />}
+      <p className={styles.note}>{isUngraded ? lessonPlayerText.answerIsPrivate : lessonPlayerText.notGraded}</p>
+      {!isUngraded && <ShowOfHands prompt={prompt} />}
       {children}
-      <StepFooter first={position.step === 0}>
+      <StepFooter hidesBackButton={position.step === 0}>
         <Button
-          look="primary"
-          unavailable={!isCompleteAnswer(prompt, draft)}
-          {...(draft === null && { title: lessonPlayerText.answerFirst })}
+          variant="primary"
+          unavailable={!isCompleteAnswer(prompt, answerDraft)}
+          {...(answerDraft === null && { title: lessonPlayerText.answerFirst })}
           onClick={actions.submitAnswer}
         >
           {lessonPlayerText.submit}
@@ -79,9 +79,9 @@ export function AnsweredPhase({ openLesson: { position }, step: { question } }: 
         </p>
       </div>
       <p className={styles.text}>{lessonPlayerText.noCorrectAnswer}</p>
-      <p className={styles.text}>{lessonPlayerText.tryIt}</p>
-      <StepFooter first={position.step === 0}>
-        <Button look="primary" onClick={continueRun}>
+      <p className={styles.text}>{lessonPlayerText.continueRunHint}</p>
+      <StepFooter hidesBackButton={position.step === 0}>
+        <Button variant="primary" onClick={continueRun}>
           {lessonPlayerText.continueRun}
         </Button>
       </StepFooter>
@@ -91,7 +91,7 @@ export function AnsweredPhase({ openLesson: { position }, step: { question } }: 
 
 function continueRun(): void {
   actions.leaveLesson();
-  if (!useStore.getState().manual) actions.play();
+  if (!useStore.getState().isManualClock) actions.play();
 }
 
 /**
@@ -99,9 +99,9 @@ function continueRun(): void {
  * safety violation that has not been explained yet.
  */
 const selectText = (state: State) => {
-  const { text, broken: hasViolation } = runStatusHeadline(state);
+  const { text, isViolation: hasViolation } = runStatusHeadline(state);
   if (selectShowsVerdicts(state)) return text;
-  return hasViolation || state.lesson?.position.phase === 'going' ? '' : text;
+  return hasViolation || state.lesson?.position.phase === 'movingToStep' ? '' : text;
 };
 
 /** Shows the cluster's status during playback, because the lesson's title has replaced the usual headline. */
@@ -109,8 +109,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
   const { phase, answer } = position;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
-  // In the `going` phase, the run is playing toward the step. In the other phases, it shows the question's outcome.
-  const isApproaching = phase === 'going';
+  const isApproaching = phase === 'movingToStep';
   return (
     <>
       {text !== '' && (
@@ -125,7 +124,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
             ? lessonPlayerText.watching
             : lessonPlayerText.replaying}
       </p>
-      {question && answer && answer.kind !== 'hands' && (
+      {question && answer && answer.kind !== 'classPoll' && (
         <div className={styles.givenAnswer}>
           <p>
             <Prose text={question.text} />
@@ -137,7 +136,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
       )}
       {children}
       {(isApproaching || !playing) && (
-        <StepFooter first>
+        <StepFooter hidesBackButton>
           <Button onClick={actions.continueLesson}>
             {isApproaching ? lessonPlayerText.skipAhead : lessonPlayerText.next}
           </Button>
@@ -154,12 +153,11 @@ const choose = (option: number) => {
 
 /** Asks the user what happened, before showing the explanation. */
 export function ObservationPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
-  if (!question?.observation) return null;
-  // `position.observed` lists the options that the user has already tried.
-  const { text, answers } = question.observation;
+  if (!question?.observationQuestion) return null;
+  const { text, answers } = question.observationQuestion;
   return (
     <>
-      {position.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
+      {position.observationAnswers.length > 0 && <p className={styles.note}>{lessonPlayerText.tryAgainAfterReplay}</p>}
       <h3 className={styles.question}>
         <Prose text={text} />
       </h3>

@@ -6,7 +6,7 @@ import { actions, catalog, useStore } from '../../store/index.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
-import { SettingRow, settingVerdicts } from '../side-panel/shared/SettingRow.tsx';
+import { SettingRow, settingEffectNotes } from '../side-panel/shared/SettingRow.tsx';
 import { loadExplanation, LATEST_KEY_EVENT } from '../side-panel/why/explanation.ts';
 import { ExplanationView } from '../side-panel/why/WhyTab.tsx';
 import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
@@ -18,23 +18,23 @@ const HINT_DELAY_MS = 20_000;
 
 export function ReadingPhase({
   openLesson,
-  step: { text, task, why: showsExplanation, page },
+  step: { text, task, showsWhyPanel: showsExplanation, relatedPage },
   children,
 }: LessonPhaseProps) {
   // This is false if the user skipped the task.
-  const isTaskDone = useStore((state) => state.conditionMet);
+  const isTaskDone = useStore((state) => state.isConditionMet);
   return (
     <>
-      {task && isTaskDone && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}
+      {task && isTaskDone && <AnswerVerdict isCorrect label={lessonPlayerText.done} text={task.instruction} />}
       <p className={styles.text}>
         {/* The user already read the step's text during the task, so show the task's explanation instead. */}
         <Prose text={(isTaskDone && task?.because) || text} />
       </p>
       {showsExplanation && isTaskDone && <LatestExplanation />}
-      {page && (
+      {relatedPage && (
         // The page opens on top of the lesson, which keeps its position.
         <p>
-          <Button onClick={() => actions.setPage(page)}>{lessonPlayerText.pages[page]}</Button>
+          <Button onClick={() => actions.setPage(relatedPage)}>{lessonPlayerText.pages[relatedPage]}</Button>
         </p>
       )}
       {children}
@@ -50,7 +50,7 @@ function LatestExplanation() {
   return (
     <section className={styles.proof} aria-labelledby="why" data-story="">
       <h3 id="why">{lessonPlayerText.why}</h3>
-      <p className={styles.note}>{lessonPlayerText.whyLater}</p>
+      <p className={styles.note}>{lessonPlayerText.whyTabHint}</p>
       <ExplanationView
         explanation={explanation}
         currentEvent={-1}
@@ -85,7 +85,7 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
         )}
       </div>
       {children}
-      <StepFooter first={position.step === 0}>
+      <StepFooter hidesBackButton={position.step === 0}>
         {!showsHint && <Button onClick={() => setShowsHint(true)}>{lessonPlayerText.showHint}</Button>}
         <Button onClick={actions.skipTask}>{lessonPlayerText.skip}</Button>
       </StepFooter>
@@ -95,9 +95,8 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
 
 /** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
 function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
-  const settings = useStore((state) => state.network.dials);
-  // For each setting, a short assessment of its current value.
-  const verdicts = settingVerdicts(settings);
+  const settings = useStore((state) => state.network.settings);
+  const verdicts = settingEffectNotes(settings);
   return catalog.settings
     .filter(({ id }) => ids.includes(id))
     .map((setting) => (
@@ -105,7 +104,7 @@ function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
         key={setting.id}
         setting={setting}
         value={settings[setting.id]}
-        verdict={verdicts[setting.id] ?? ''}
+        effectNote={verdicts[setting.id] ?? ''}
       />
     ));
 }

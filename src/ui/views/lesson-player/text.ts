@@ -7,10 +7,10 @@ const server = (id: number) => `S${id}`;
 export const lessonPlayerText = {
   panel: 'Lesson',
   /** The heading of the panel in each phase. */
-  kickers: {
-    going: 'Watch',
+  phaseHeadings: {
+    movingToStep: 'Watch',
     reading: 'Read',
-    doing: 'Your turn',
+    doingTask: 'Your turn',
     asking: 'Predict',
     watching: 'Watch',
     observing: 'What did you see?',
@@ -20,7 +20,7 @@ export const lessonPlayerText = {
   } satisfies Record<LessonPhase, string>,
 
   title: (number: number, title: string) => (number > 0 ? `Lesson ${number}: ${title}` : title),
-  count: (step: number, total: number) => `Step ${step} of ${total}`,
+  stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
   steps: 'Lesson steps',
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
     `Step ${step}${isCurrent ? ', current step' : isReached ? '' : ', not reached yet'}`,
@@ -29,7 +29,7 @@ export const lessonPlayerText = {
   link: 'Copy link',
   linkField: 'Link to this step',
   copied: 'Link copied',
-  copyByHand: manualCopyHint,
+  manualCopyHint,
   menu: 'Lesson menu',
   leave: 'Exit lesson',
   leaveQuestion: 'Exit question',
@@ -47,7 +47,7 @@ export const lessonPlayerText = {
   answerIsPrivate: 'Your answer stays on this device.',
   submitted: 'Answer submitted',
   noCorrectAnswer: 'This link does not include the correct answer. Ask the person who shared it.',
-  tryIt: 'You can also continue the simulation from here to see what happens.',
+  continueRunHint: 'You can also continue the simulation from here to see what happens.',
   continueRun: 'Continue the simulation',
   answerFirst: 'Choose an answer first.',
   pages: { experiment: 'Open the experiment' },
@@ -68,7 +68,7 @@ export const lessonPlayerText = {
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
   server,
   /** An item in the list of messages in flight. */
-  flight: (label: string, from: number, to: number) =>
+  messageInFlight: (label: string, from: number, to: number) =>
     `${label}, ${from > 0 ? server(from) : 'client'} to ${to > 0 ? server(to) : 'client'}`,
   log: (id: number) => `Terms of the entries in S${id}’s log`,
   logHelp: 'Type the term of each entry (for example, “1 1 4” for three entries), or use the buttons below.',
@@ -77,23 +77,23 @@ export const lessonPlayerText = {
   term: (term: number) => `Term ${term}`,
   removeLast: 'Remove last entry',
   number: 'Your answer',
-  less: 'Decrease by 1',
-  more: 'Increase by 1',
+  decrease: 'Decrease by 1',
+  increase: 'Increase by 1',
 
-  lookAgain: 'Now that you have seen the replay, try again.',
+  tryAgainAfterReplay: 'Now that you have seen the replay, try again.',
   classResults: 'Class results',
   chosen: 'Selected',
   yourAnswer: 'Your answer',
   correctAnswer: 'Correct answer',
-  happened: 'What happened',
-  proves: 'Show the event that proves it',
-  disproves: 'Show why my answer is wrong',
-  proof: 'Event details',
-  quizProof: 'Show an example run',
+  whatHappened: 'What happened',
+  showWhyCorrect: 'Show the event that proves it',
+  showWhyIncorrect: 'Show why my answer is wrong',
+  eventDetails: 'Event details',
+  showExampleRun: 'Show an example run',
 
   done: 'Done',
   why: 'Why?',
-  whyLater: 'After the tour, the Why? tab gives an explanation like this for anything that you select.',
+  whyTabHint: 'After the tour, the Why? tab gives an explanation like this for anything that you select.',
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
@@ -111,7 +111,7 @@ export const lessonPlayerText = {
   view: 'View',
   close: 'Close',
 
-  happenedSince: 'Events since you submitted your answer:',
+  eventsSinceAnswer: 'Events since you submitted your answer:',
 
   claims: {
     title: 'Check this with the model checker',
@@ -119,10 +119,10 @@ export const lessonPlayerText = {
     findCounterexample: 'Search for a counterexample',
   },
 
-  hands: {
+  poll: {
     ask: 'Poll the class',
     title: 'Show of hands',
-    how: 'Count the votes, then reveal the answer.',
+    instructions: 'Count the votes, then reveal the answer.',
     reveal: 'Reveal',
     clear: 'Clear',
     close: 'Close',

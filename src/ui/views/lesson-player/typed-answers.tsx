@@ -16,12 +16,11 @@ const MAX_TERM_BUTTONS = 9;
 
 /**
  * An input for a log, written as the terms of its entries. The length isn't shown, because it is part of the answer.
- * `right` is the correct answer.
  */
-export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
+export function LogAnswerField({ server, correctAnswer }: { readonly server: number; readonly correctAnswer: string }) {
   const id = useId();
   const latestTerm = useStore(selectLatestTerm);
-  const hasSingleDigitTerms = Math.max(latestTerm, ...termsOfLogAnswer(right)) < 10;
+  const hasSingleDigitTerms = Math.max(latestTerm, ...termsOfLogAnswer(correctAnswer)) < 10;
   const [text, setText] = useState('');
   const log = parseLogAnswer(text, hasSingleDigitTerms);
 
@@ -96,7 +95,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
         {lessonPlayerText.number}
       </label>
       <div className={styles.field}>
-        <IconButton label={lessonPlayerText.less} onClick={() => step(-1)}>
+        <IconButton label={lessonPlayerText.decrease} onClick={() => step(-1)}>
           −
         </IconButton>
         <input
@@ -107,7 +106,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
           value={text}
           onChange={({ currentTarget }) => write(currentTarget.value.replaceAll(/\D/g, ''))}
         />
-        <IconButton label={lessonPlayerText.more} onClick={() => step(1)}>
+        <IconButton label={lessonPlayerText.increase} onClick={() => step(1)}>
           +
         </IconButton>
         {unit}

@@ -21,8 +21,7 @@ export function useLessonKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
-      // `singleKeys` is the preference that enables single-character shortcuts.
-      const { lesson, page, singleKeys, dialog } = state;
+      const { lesson, page, characterShortcutsEnabled, dialog } = state;
       if (!lesson || page !== 'run' || dialog !== 'none' || event.defaultPrevented || event.repeat) return;
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || document.querySelector('dialog:modal'))
         return;
@@ -33,7 +32,7 @@ export function useLessonKeys(): void {
           ? (target.closest(ACTIVATABLE) === null || hasPassiveFocus(target)) && advance(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
-            : singleKeys && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
+            : characterShortcutsEnabled && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
       if (!handled) return;
       event.preventDefault();
       event.stopImmediatePropagation();
@@ -45,10 +44,10 @@ export function useLessonKeys(): void {
 
 function advance(lesson: OpenLesson): boolean {
   const { phase } = lesson.position;
-  // Enter doesn't skip a task (`doing`) or the follow-up question (`observing`).
-  if (phase === 'ended' || phase === 'doing' || phase === 'observing') return false;
+  // Enter doesn't skip a task or the follow-up question.
+  if (phase === 'ended' || phase === 'doingTask' || phase === 'observing') return false;
   const { question } = currentLessonStep(lesson);
-  if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.draft))) return false;
+  if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.answerDraft))) return false;
   requestPanelFocus();
   if (phase === 'asking') actions.submitAnswer();
   else actions.continueLesson();
@@ -58,7 +57,7 @@ function advance(lesson: OpenLesson): boolean {
 function goBack({ position }: OpenLesson): boolean {
   if (position.step === 0 && position.phase !== 'ended') return false;
   requestPanelFocus();
-  actions.backInLesson();
+  actions.goToPreviousLessonStep();
   return true;
 }
 
@@ -73,8 +72,8 @@ function choose(lesson: OpenLesson, option: number): boolean {
     if (option < question.prompt.answers.length) actions.draftAnswer({ kind: 'choice', option });
     return true;
   }
-  if (phase !== 'observing' || !question?.observation) return false;
-  if (option < question.observation.answers.length) {
+  if (phase !== 'observing' || !question?.observationQuestion) return false;
+  if (option < question.observationQuestion.answers.length) {
     requestPanelFocus();
     actions.submitObservation(option);
   }

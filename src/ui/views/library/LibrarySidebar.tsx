@@ -10,38 +10,43 @@ import type { LibraryFilter } from './filter.ts';
 import { libraryText } from './text.ts';
 import styles from '../../components/page/Sidebar.module.css';
 
-/** The id of the user's saved scenarios, used in place of a pack id. */
+/** The id of the user's saved scenarios, used in place of a topic id. */
 export const SAVED_SCENARIOS_GROUP_ID = '/saved';
 const MINUTE_LIMITS = [5, 10];
 
 /** Opens the template in the editor, where the previous draft can still be restored. */
-const openEmptyScenario = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
+const openEmptyScenario = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.newScenarioFileName));
 
-/** The search field, the topics (packs), the filters, and buttons that open scenarios from other sources. */
+/** The search field, the topics, the filters, and buttons that open scenarios from other sources. */
 export function LibrarySidebar(props: {
   readonly library: ScenarioLibrary;
   readonly filter: LibraryFilter;
-  /** Each pack, with only the scenarios that match the search and the filters. */
-  readonly packs: readonly ScenarioCardGroup[];
-  /** The id of the selected pack, `SAVED_SCENARIOS_GROUP_ID` for saved scenarios, or '' for all packs. */
-  readonly pack: string;
-  readonly saved: readonly SavedScenario[];
-  readonly field: RefObject<HTMLInputElement | null>;
+  /** Each topic, with only the scenarios that match the search and the filters. */
+  readonly topics: readonly ScenarioCardGroup[];
+  /** The id of the selected topic, `SAVED_SCENARIOS_GROUP_ID` for saved scenarios, or '' for all topics. */
+  readonly selectedTopicId: string;
+  readonly savedScenarios: readonly SavedScenario[];
+  readonly searchFieldRef: RefObject<HTMLInputElement | null>;
   readonly onFilterChange: (change: Partial<LibraryFilter>) => void;
-  readonly onPack: (id: string) => void;
+  readonly onSelectTopic: (id: string) => void;
 }) {
-  const { library, filter, packs, pack, saved, field, onFilterChange, onPack } = props;
+  const { library, filter, topics, selectedTopicId, savedScenarios, searchFieldRef, onFilterChange, onSelectTopic } =
+    props;
   const searching = filter.text.trim() !== '';
   const sizes = [...new Set(library.cards.map(({ servers }) => servers))].sort((a, b) => a - b);
-  const { servers, minutes } = filter;
+  const { clusterSizes, maxMinutes } = filter;
   const filters = [
     {
       title: libraryText.servers,
       chips: sizes.map((size) => ({
         label: String(size),
         name: libraryText.serversName(size),
-        on: servers.includes(size),
-        change: { servers: servers.includes(size) ? servers.filter((other) => other !== size) : [...servers, size] },
+        on: clusterSizes.includes(size),
+        change: {
+          clusterSizes: clusterSizes.includes(size)
+            ? clusterSizes.filter((other) => other !== size)
+            : [...clusterSizes, size],
+        },
       })),
     },
     {
@@ -49,37 +54,37 @@ export function LibrarySidebar(props: {
       chips: MINUTE_LIMITS.map((limit) => ({
         label: libraryText.atMost(limit),
         name: libraryText.atMostName(limit),
-        on: minutes === limit,
-        change: { minutes: minutes === limit ? Infinity : limit },
+        on: maxMinutes === limit,
+        change: { maxMinutes: maxMinutes === limit ? Infinity : limit },
       })),
     },
   ];
   return (
     <nav className={styles.sidebar} aria-label={libraryText.sidebar}>
-      <SearchField field={field} text={filter.text} onSearch={(text) => onFilterChange({ text })} />
+      <SearchField inputRef={searchFieldRef} text={filter.text} onSearch={(text) => onFilterChange({ text })} />
 
       <div className={styles.rows}>
-        <h2>{libraryText.packs}</h2>
+        <h2>{libraryText.topics}</h2>
         <ul className={styles.packs}>
-          {packs.map(({ id, title, cards }) => (
+          {topics.map(({ id, title, cards }) => (
             <SidebarRow
               key={id}
               title={title}
               count={cards.length}
-              name={libraryText.packName(title, cards.length, searching)}
-              isChosen={id === pack}
-              onChoose={() => onPack(id)}
+              accessibleName={libraryText.topicLabel(title, cards.length, searching)}
+              isSelected={id === selectedTopicId}
+              onSelect={() => onSelectTopic(id)}
             />
           ))}
         </ul>
-        <h2>{libraryText.yours}</h2>
+        <h2>{libraryText.myScenarios}</h2>
         <ul className={styles.packs}>
           <SidebarRow
             title={libraryText.saved}
-            count={saved.length}
-            name={libraryText.packName(libraryText.saved, saved.length, false)}
-            isChosen={pack === SAVED_SCENARIOS_GROUP_ID}
-            onChoose={() => onPack(SAVED_SCENARIOS_GROUP_ID)}
+            count={savedScenarios.length}
+            accessibleName={libraryText.topicLabel(libraryText.saved, savedScenarios.length, false)}
+            isSelected={selectedTopicId === SAVED_SCENARIOS_GROUP_ID}
+            onSelect={() => onSelectTopic(SAVED_SCENARIOS_GROUP_ID)}
           />
         </ul>
       </div>
@@ -108,7 +113,7 @@ export function LibrarySidebar(props: {
         <Button onClick={actions.openRandomScenario}>{libraryText.surprise}</Button>
         <Button onClick={() => actions.openModelChecker()}>{libraryText.modelChecker}</Button>
         <FileButton label={libraryText.openFile} />
-        <Button onClick={openEmptyScenario}>{libraryText.empty}</Button>
+        <Button onClick={openEmptyScenario}>{libraryText.newScenario}</Button>
       </div>
     </nav>
   );

@@ -16,14 +16,14 @@ export interface ScenarioCardGroup {
   readonly cards: readonly LibraryCard[];
 }
 
-/** The scenario cards, grouped by pack. They share one tab stop, and the arrow keys move between them. */
+/** The scenario cards, grouped by topic. They share one tab stop, and the arrow keys move between them. */
 export function ScenarioCards(props: {
   readonly groups: readonly ScenarioCardGroup[];
   readonly selectedName: string;
   readonly completedNames: readonly string[];
   readonly terms: readonly string[];
-  /** `byKey` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
-  readonly onOpen: (name: string, byKey: boolean) => void;
+  /** `viaKeyboard` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
+  readonly onOpen: (name: string, viaKeyboard: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
   const { groups, selectedName, completedNames, terms, onOpen, onStart } = props;
@@ -35,9 +35,9 @@ export function ScenarioCards(props: {
         <section key={id} className={styles.group} aria-labelledby={`pack-${id}`}>
           <header className={styles.groupHead}>
             <h2 id={`pack-${id}`}>{title}</h2>
-            <span>{terms.length > 0 ? libraryText.hits(cards.length) : libraryText.inOrder(cards.length)}</span>
+            <span>{terms.length > 0 ? libraryText.resultCount(cards.length) : libraryText.inOrder(cards.length)}</span>
             <span className={styles.count}>
-              {pageText.done(cards.filter(({ name }) => completedNames.includes(name)).length, cards.length)}
+              {pageText.completedCount(cards.filter(({ name }) => completedNames.includes(name)).length, cards.length)}
             </span>
           </header>
           <ul className={styles.cards}>
@@ -45,7 +45,7 @@ export function ScenarioCards(props: {
               <Card
                 key={card.name}
                 card={card}
-                isOpen={card.name === selectedName}
+                isSelected={card.name === selectedName}
                 isDone={completedNames.includes(card.name)}
                 hasTabStop={card.name === tabStop}
                 terms={terms}
@@ -66,7 +66,7 @@ export function ScenarioCards(props: {
  */
 const Card = memo(function Card(props: {
   readonly card: LibraryCard;
-  readonly isOpen: boolean;
+  readonly isSelected: boolean;
   readonly isDone: boolean;
   /** Whether this card is the list's single tab stop. */
   readonly hasTabStop: boolean;
@@ -74,7 +74,7 @@ const Card = memo(function Card(props: {
   readonly onOpen: (name: string, byKey: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
-  const { card, isOpen, isDone, hasTabStop, terms, onOpen, onStart } = props;
+  const { card, isSelected, isDone, hasTabStop, terms, onOpen, onStart } = props;
   // `shows` says whether the preview is the timeline or the final logs.
   const { name, title, minutes, goal, misconception, shows, servers } = card;
   const button = useRef<HTMLButtonElement>(null);
@@ -93,7 +93,7 @@ const Card = memo(function Card(props: {
         type="button"
         className={styles.card}
         data-card={name}
-        aria-current={isOpen}
+        aria-current={isSelected}
         aria-labelledby={`${id}-title ${id}-minutes`}
         aria-describedby={`${id}-about`}
         tabIndex={hasTabStop ? 0 : -1}
@@ -102,7 +102,7 @@ const Card = memo(function Card(props: {
         onKeyDown={onKeyDown}
       >
         <span className={styles.picture}>
-          <PreviewPicture preview={preview} showsLogs={shows === 'logs'} servers={servers} />
+          <PreviewPicture preview={preview} showsLogs={shows === 'logs'} defaultServerCount={servers} />
         </span>
         <span className={styles.body}>
           <span className={styles.head}>
@@ -112,7 +112,7 @@ const Card = memo(function Card(props: {
             <span id={`${id}-minutes`} className={styles.minutes}>
               {isDone && <CompletedMark />}
               <span aria-hidden="true">{pageText.minutes(minutes)}</span>
-              <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
+              <span className="visually-hidden">{pageText.minutesSpelledOut(minutes)}</span>
             </span>
           </span>
           <span id={`${id}-about`} className={styles.about}>
@@ -139,7 +139,14 @@ const Card = memo(function Card(props: {
 /** The check mark for a scenario that the user has watched to the end. */
 function CompletedMark() {
   return (
-    <svg className={styles.tick} width="16" height="16" viewBox="0 0 16 16" role="img" aria-label={libraryText.isDone}>
+    <svg
+      className={styles.tick}
+      width="16"
+      height="16"
+      viewBox="0 0 16 16"
+      role="img"
+      aria-label={libraryText.completed}
+    >
       <path d="M2.5 8.5l3.6 3.8L13.5 4" />
     </svg>
   );

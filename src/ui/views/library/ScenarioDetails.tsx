@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import type { LibraryCard } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
-import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { CopyLink, DescriptionItem, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { ruleLabel } from '../../components/text/rule-label.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
@@ -16,11 +16,11 @@ export function ScenarioDetails(props: {
   /** The scenario's position in the library, such as "Leader election, scenario 3". */
   readonly position: string;
   /** Whether the details fill the whole page, as they do on narrow screens. */
-  readonly isPage: boolean;
+  readonly isFullPage: boolean;
   readonly onStart: (name: string, playing: boolean) => void;
   readonly onBack: () => void;
 }) {
-  const { card, position, isPage, onStart, onBack } = props;
+  const { card, position, isFullPage, onStart, onBack } = props;
   const {
     name,
     title,
@@ -28,7 +28,7 @@ export function ScenarioDetails(props: {
     misconception,
     correction,
     tasks,
-    teacher: teacherNote,
+    instructorNotes: teacherNote,
     minutes,
     sections,
     rules,
@@ -38,17 +38,17 @@ export function ScenarioDetails(props: {
   const backButton = useRef<HTMLButtonElement>(null);
   const preview = usePreview(name, picture);
   useEffect(() => {
-    if (isPage) backButton.current?.focus();
-  }, [isPage]);
+    if (isFullPage) backButton.current?.focus();
+  }, [isFullPage]);
   return (
-    <aside className={styles.open} aria-label={libraryText.details} data-page={isPage || undefined}>
-      {isPage && (
+    <aside className={styles.open} aria-label={libraryText.details} data-page={isFullPage || undefined}>
+      {isFullPage && (
         <Button ref={backButton} className={styles.back} onClick={onBack}>
-          ← {libraryText.toList}
+          ← {libraryText.backToList}
         </Button>
       )}
       <div ref={picture} className={styles.picture}>
-        <PreviewPicture preview={preview} showsLogs={card.shows === 'logs'} servers={servers} />
+        <PreviewPicture preview={preview} showsLogs={card.shows === 'logs'} defaultServerCount={servers} />
       </div>
       <div className={styles.text}>
         <h2>
@@ -56,9 +56,11 @@ export function ScenarioDetails(props: {
         </h2>
         <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, position)}</p>
         <dl>
-          {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
-          {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}
-          {misconception !== '' && correction !== '' && <Fact term={pageText.inFact} text={asSentence(correction)} />}
+          {goal !== '' && <DescriptionItem term={libraryText.goal} text={asSentence(goal)} />}
+          {misconception !== '' && <DescriptionItem term={pageText.misconception} text={asSentence(misconception)} />}
+          {misconception !== '' && correction !== '' && (
+            <DescriptionItem term={pageText.inFact} text={asSentence(correction)} />
+          )}
           {tasks.length > 0 && (
             <>
               <dt>{libraryText.tasks}</dt>
@@ -73,15 +75,15 @@ export function ScenarioDetails(props: {
               </dd>
             </>
           )}
-          {rules.length > 0 && <Fact term={libraryText.rules} text={rules.map(ruleLabel).join(', ')} />}
+          {rules.length > 0 && <DescriptionItem term={libraryText.rules} text={rules.map(ruleLabel).join(', ')} />}
         </dl>
         <div className={styles.actions}>
-          <Button look="primary" onClick={() => onStart(name, true)}>
+          <Button variant="primary" onClick={() => onStart(name, true)}>
             <icons.Play />
             {libraryText.start}
           </Button>
           <Button onClick={() => onStart(name, false)}>{libraryText.startPaused}</Button>
-          <CopyLink key={name} to={name} name={libraryText.link} />
+          <CopyLink key={name} fragment={name} accessibleName={libraryText.link} />
         </div>
         {teacherNote !== '' && <TeacherNote text={teacherNote} />}
       </div>

@@ -7,8 +7,8 @@ import {
   type SavedScenario,
   useStore,
 } from '../../store/index.ts';
-import { useNarrow } from '../../hooks/use-screen.ts';
-import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { useIsNarrowWindow } from '../../hooks/use-screen.ts';
+import { OverlayPage, useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { handleSearchKey } from '../../components/page/search-keys.ts';
 import { searchTermsOf } from '../../components/page/text-search.ts';
 import { openFileInEditor } from '../editor/file-import.tsx';
@@ -27,15 +27,15 @@ const play = (name: string) => start(name, true);
 
 /** The page for browsing and searching the scenarios. */
 export function ScenarioLibrary() {
-  const [library, retry] = useLoaded(actions.fetchLibrary);
-  const sentence = library ? libraryText.sentence(library.cards.length, library.packs.length) : '';
+  const [library, retry] = useAsyncResult(actions.fetchLibrary);
+  const sentence = library ? libraryText.subtitle(library.cards.length, library.topics.length) : '';
   const lessonsButton = (
-    <Button look="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
+    <Button variant="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
       {libraryText.lessons}
     </Button>
   );
   return (
-    <OverlayPage title={libraryText.title} sentence={sentence} navigation={lessonsButton}>
+    <OverlayPage title={libraryText.title} subtitle={sentence} navigation={lessonsButton}>
       {library ? (
         <LibraryContent library={library} />
       ) : (
@@ -49,55 +49,59 @@ export function ScenarioLibrary() {
   );
 }
 
-/** Lays out the packs on the left, their cards in the middle, and the selected scenario's details on the right. */
+/** Lays out the topics on the left, their cards in the middle, and the selected scenario's details on the right. */
 function LibraryContent({ library }: { readonly library: LibraryData }) {
   const [filter, setFilter] = useState<LibraryFilter>(NO_FILTER);
   const [selectedName, setSelectedName] = useState(() => initialScenarioName(library));
-  const packOfSelected = library.cards.find(({ name }) => name === selectedName)?.pack ?? '';
-  const [pack, setPack] = useState(packOfSelected);
+  const topicOfSelectedCard = library.cards.find(({ name }) => name === selectedName)?.topicId ?? '';
+  const [selectedTopicId, setSelectedTopicId] = useState(topicOfSelectedCard);
   /** Whether the details show the first search result instead of the scenario that the user selected. */
-  const [showsFirst, setShowsFirst] = useState(false);
+  const [showsFirstResult, setShowsFirstResult] = useState(false);
   const [isDetailsOpen, setDetailsOpen] = useState(false);
   const completedNames = useStore((state) => state.completedScenarios);
   const { saved } = useSavedScenarios();
-  const isNarrow = useNarrow();
+  const isNarrow = useIsNarrowWindow();
   const searchField = useRef<HTMLInputElement>(null);
   const container = useRef<HTMLDivElement>(null);
 
   const terms = useMemo(() => searchTermsOf(filter.text), [filter.text]);
   const searching = terms.length > 0;
-  const packs = useMemo(() => filterPacks(library, filter), [library, filter]);
-  /** If the selected pack has no matches, show the matches from all packs. */
-  const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
-  const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
+  const filteredTopics = useMemo(() => filterTopics(library, filter), [library, filter]);
+  /** If the selected topic has no matches, show the matches from all topics. */
+  const shownTopicId = filteredTopics.some(({ id, cards }) => id === selectedTopicId && cards.length === 0)
+    ? ''
+    : selectedTopicId;
+  const groups = filteredTopics.filter(
+    ({ id, cards }) => cards.length > 0 && (shownTopicId === '' || id === shownTopicId),
+  );
   const listedCards = groups.flatMap(({ cards }) => cards);
-  const selectedCard = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : listedCards).find(
+  const selectedCard = (selectedTopicId === SAVED_SCENARIOS_GROUP_ID ? library.cards : listedCards).find(
     ({ name }) => name === selectedName,
   );
-  const card = (showsFirst ? undefined : selectedCard) ?? listedCards[0];
+  const card = (showsFirstResult ? undefined : selectedCard) ?? listedCards[0];
 
   /**
-   * Updates the filter. A search covers all packs, and clearing the search returns to the selected scenario's pack.
+   * Updates the filter. A search covers all topics, and clearing the search returns to the selected scenario's topic.
    */
   const updateFilter = (change: Partial<LibraryFilter>) => {
     if (change.text !== undefined) {
       const isSearch = change.text.trim() !== '';
-      setPack(isSearch ? '' : packOfSelected);
-      setShowsFirst(isSearch);
+      setSelectedTopicId(isSearch ? '' : topicOfSelectedCard);
+      setShowsFirstResult(isSearch);
     }
     setFilter({ ...filter, ...change });
   };
-  const choosePack = (id: string) => {
-    const firstCard = packs.find((candidate) => candidate.id === id)?.cards[0];
-    setPack(id);
-    setShowsFirst(false);
+  const selectTopic = (id: string) => {
+    const firstCard = filteredTopics.find((candidate) => candidate.id === id)?.cards[0];
+    setSelectedTopicId(id);
+    setShowsFirstResult(false);
     if (firstCard && !isNarrow) setSelectedName(firstCard.name);
   };
   const openCard = useCallback(
-    (name: string, byKey: boolean) => {
+    (name: string, viaKeyboard: boolean) => {
       setSelectedName(name);
-      setShowsFirst(false);
-      if (isNarrow && !byKey) setDetailsOpen(true);
+      setShowsFirstResult(false);
+      if (isNarrow && !viaKeyboard) setDetailsOpen(true);
     },
     [isNarrow],
   );
@@ -106,20 +110,20 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
     [],
   );
   const focusFirst = () => {
-    setShowsFirst(true);
+    setShowsFirstResult(true);
     container.current?.querySelector<HTMLElement>('[data-card]')?.focus();
   };
   useEffect(focusCard, [focusCard]);
-  const toList = () => {
+  const returnToList = () => {
     setDetailsOpen(false);
     requestAnimationFrame(focusCard);
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
-      field: searchField,
-      escape: (inField) =>
-        isDetailsOpen ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null,
+      inputRef: searchField,
+      getEscapeAction: (inField) =>
+        isDetailsOpen ? returnToList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null,
       focusFirstResult: searching ? focusFirst : focusCard,
     });
   const shownAsPage = isNarrow && isDetailsOpen;
@@ -130,18 +134,18 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
           <LibrarySidebar
             library={library}
             filter={filter}
-            packs={packs}
-            pack={shownPack}
-            saved={saved}
-            field={searchField}
+            topics={filteredTopics}
+            selectedTopicId={shownTopicId}
+            savedScenarios={saved}
+            searchFieldRef={searchField}
             onFilterChange={updateFilter}
-            onPack={choosePack}
+            onSelectTopic={selectTopic}
           />
           <div className={styles.middle}>
             <p role="status" className="visually-hidden">
-              {searching && libraryText.hits(packs.flatMap(({ cards }) => cards).length)}
+              {searching && libraryText.resultCount(filteredTopics.flatMap(({ cards }) => cards).length)}
             </p>
-            {pack === SAVED_SCENARIOS_GROUP_ID ? (
+            {selectedTopicId === SAVED_SCENARIOS_GROUP_ID ? (
               <SavedList saved={saved} />
             ) : groups.length > 0 ? (
               <ScenarioCards
@@ -157,7 +161,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
                 <p>
                   {hasTextMatch(library, filter.text)
                     ? libraryText.noFilterMatches
-                    : libraryText.nothing(filter.text.trim())}
+                    : libraryText.noMatches(filter.text.trim())}
                 </p>
                 <Button onClick={() => updateFilter(NO_FILTER)}>{libraryText.showAll}</Button>
               </div>
@@ -169,9 +173,9 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
         <ScenarioDetails
           card={card}
           position={positionText(library, card)}
-          isPage={shownAsPage}
+          isFullPage={shownAsPage}
           onStart={start}
-          onBack={toList}
+          onBack={returnToList}
         />
       )}
     </div>
@@ -214,12 +218,12 @@ function SavedList({ saved }: { readonly saved: readonly SavedScenario[] }) {
 /** Opens a saved scenario in the editor as if it were an imported file. */
 const edit = ({ name, text }: SavedScenario) => openFileInEditor(new File([text], name));
 
-/** Returns every pack, with only the scenarios that match the filter. */
-const filterPacks = ({ packs, cards }: LibraryData, filter: LibraryFilter): readonly ScenarioCardGroup[] =>
-  packs.map(({ id, title }) => ({
+/** Returns every topic, with only the scenarios that match the filter. */
+const filterTopics = ({ topics, cards }: LibraryData, filter: LibraryFilter): readonly ScenarioCardGroup[] =>
+  topics.map(({ id, title }) => ({
     id,
     title,
-    cards: cards.filter((card) => card.pack === id && scenarioMatches(card, filter)),
+    cards: cards.filter((card) => card.topicId === id && scenarioMatches(card, filter)),
   }));
 
 /** Whether the search text matches any scenario when the other filters are ignored. */
@@ -233,8 +237,8 @@ function initialScenarioName({ cards }: LibraryData): string {
 }
 
 /** Describes a scenario's position: its topic and its number within that topic. */
-function positionText({ packs, cards }: LibraryData, card: LibraryCard): string {
-  const title = packs.find(({ id }) => id === card.pack)?.title;
-  const number = cards.filter(({ pack }) => pack === card.pack).indexOf(card) + 1;
-  return title === undefined ? '' : libraryText.place(title, number);
+function positionText({ topics, cards }: LibraryData, card: LibraryCard): string {
+  const title = topics.find(({ id }) => id === card.topicId)?.title;
+  const number = cards.filter(({ topicId }) => topicId === card.topicId).indexOf(card) + 1;
+  return title === undefined ? '' : libraryText.positionInTopic(title, number);
 }

@@ -6,13 +6,13 @@ import { NO_FILTER, matchingReferences, scenarioMatches } from './filter.ts';
 const card: LibraryCard = {
   name: 'figure-8',
   number: 8,
-  pack: 'failures',
+  topicId: 'failures',
   title: 'Figure 8',
   goal: 'See an entry on a majority be replaced.',
   misconception: 'a majority of copies is always enough (or so).',
   correction: 'Only an entry of its own term counts.',
   tasks: [],
-  teacher: '',
+  instructorNotes: '',
   minutes: 8,
   sections: ['§5.4.2'],
   rules: ['CM-1', 'RV-4'],
@@ -33,10 +33,10 @@ describe('scenario search', () => {
 });
 
 test('filters exclude scenarios that are too long or have a different cluster size', () => {
-  expect(scenarioMatches(card, { ...NO_FILTER, minutes: 5 })).toBe(false);
-  expect(scenarioMatches(card, { ...NO_FILTER, minutes: 8 })).toBe(true);
-  expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 7] })).toBe(false);
-  expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 5] })).toBe(true);
+  expect(scenarioMatches(card, { ...NO_FILTER, maxMinutes: 5 })).toBe(false);
+  expect(scenarioMatches(card, { ...NO_FILTER, maxMinutes: 8 })).toBe(true);
+  expect(scenarioMatches(card, { ...NO_FILTER, clusterSizes: [3, 7] })).toBe(false);
+  expect(scenarioMatches(card, { ...NO_FILTER, clusterSizes: [3, 5] })).toBe(true);
 });
 
 test('lists only the rule ids and sections that match a search term', () => {

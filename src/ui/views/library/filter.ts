@@ -5,18 +5,18 @@ import { containsAllTerms, searchTermsOf } from '../../components/page/text-sear
 export interface LibraryFilter {
   readonly text: string;
   /** The cluster sizes to include. An empty list includes all sizes. */
-  readonly servers: readonly number[];
+  readonly clusterSizes: readonly number[];
   /** The maximum duration in minutes. */
-  readonly minutes: number;
+  readonly maxMinutes: number;
 }
-export const NO_FILTER: LibraryFilter = { text: '', servers: [], minutes: Infinity };
+export const NO_FILTER: LibraryFilter = { text: '', clusterSizes: [], maxMinutes: Infinity };
 
 /**
  * Whether a scenario passes the filters, and every search term appears in its title, goal, misconception, rule ids or
  * sections.
  */
-export function scenarioMatches(card: LibraryCard, { text, servers, minutes }: LibraryFilter): boolean {
-  if (card.minutes > minutes || (servers.length > 0 && !servers.includes(card.servers))) return false;
+export function scenarioMatches(card: LibraryCard, { text, clusterSizes, maxMinutes }: LibraryFilter): boolean {
+  if (card.minutes > maxMinutes || (clusterSizes.length > 0 && !clusterSizes.includes(card.servers))) return false;
   return containsAllTerms(
     [card.title, card.goal, card.misconception, ...card.rules, ...card.sections],
     searchTermsOf(text),

@@ -7,16 +7,16 @@ function scenarios(n: number): string {
 export const libraryText = {
   title: 'Scenarios',
   lessons: 'Lessons',
-  sentence: (cards: number, packs: number) =>
-    `${scenarios(cards)} in ${pluralize(packs, 'topic', 'topics')}. Watch one play out, or step in and change what happens.`,
+  subtitle: (cards: number, topicCount: number) =>
+    `${scenarios(cards)} in ${pluralize(topicCount, 'topic', 'topics')}. Watch one play out, or step in and change what happens.`,
   loading: 'Loading scenarios…',
   failed: 'The scenarios could not be loaded. Check your connection and try again.',
 
   sidebar: 'Topics and filters',
-  packs: 'Topics',
-  packName: (title: string, count: number, searching: boolean) =>
+  topics: 'Topics',
+  topicLabel: (title: string, count: number, searching: boolean) =>
     `${title}, ${searching ? pluralize(count, 'result', 'results') : scenarios(count)}`,
-  yours: 'My scenarios',
+  myScenarios: 'My scenarios',
   saved: 'Saved scenarios',
   scenarios,
   nothingSaved:
@@ -32,26 +32,26 @@ export const libraryText = {
   atMost: (minutes: number) => `Up to ${minutes} min`,
   atMostName: (minutes: number) => `Up to ${minutes} minutes`,
   openFile: 'Open a file',
-  empty: 'New scenario',
+  newScenario: 'New scenario',
   /** The file name that the editor reports when it opens the template. */
-  emptyName: 'Untitled scenario',
+  newScenarioFileName: 'Untitled scenario',
   modelChecker: 'Can this happen?',
   surprise: 'Surprise me',
 
   inOrder: (n: number) => `${scenarios(n)}, in teaching order`,
-  hits: (n: number) => pluralize(n, 'result', 'results'),
-  nothing: (text: string) => `No scenarios match “${text}”. Try “vote”, “snapshot” or “5.4.2”.`,
+  resultCount: (n: number) => pluralize(n, 'result', 'results'),
+  noMatches: (text: string) => `No scenarios match “${text}”. Try “vote”, “snapshot” or “5.4.2”.`,
   noFilterMatches: 'No scenarios match these filters.',
   showAll: 'Show all',
-  isDone: 'completed',
+  completed: 'completed',
 
   details: 'Scenario details',
-  toList: 'All scenarios',
+  backToList: 'All scenarios',
   facts: (servers: number, minutes: number, sections: readonly string[], position: string) =>
     [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), position]
       .filter(Boolean)
       .join(' · '),
-  place: (topic: string, number: number) => `${topic}, scenario ${number}`,
+  positionInTopic: (topic: string, number: number) => `${topic}, scenario ${number}`,
   goal: 'Goal',
   tasks: 'Things to try',
   rules: 'Rules',

@@ -6,16 +6,15 @@ import { analysisLines, logEditorText } from './text.ts';
 const ANNOUNCE_DELAY_MS = 1000;
 
 /** Returns the whole analysis as one paragraph, for screen readers. */
-export function analysisSummary({ answer, problems }: DraftAnalysis): string {
-  if (answer === null) return problems.map(({ text }) => text).join(' ');
-  const { electable: electability, ranges } = answer;
-  // A range's `fate` says whether its entries are safe, may be lost, or will be deleted.
-  const safetyLines = analysisLines(ranges).map(
-    (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.describeRange(range)}`,
+export function analysisSummary({ result, problems }: DraftAnalysis): string {
+  if (result === null) return problems.map(({ text }) => text).join(' ');
+  const { electability, safetyRanges } = result;
+  const safetyLines = analysisLines(safetyRanges).map(
+    (range) => `${logEditorText.safetyStatus[range.status]}: ${logEditorText.describeRange(range)}`,
   );
   return [
     `${logEditorText.winners(electability)}.`,
-    logEditorText.when(electability),
+    logEditorText.electionDetails(electability),
     logEditorText.votes(electability),
     ...safetyLines,
   ]

@@ -9,23 +9,20 @@ import styles from './LogEditor.module.css';
  */
 export function DraftCell(props: {
   readonly term: Term;
-  /**
-   * The analyzed range that contains the entry, or undefined if there is no analysis. Its `fate` says whether the entry
-   * is safe, may be lost, or will be deleted (`removed`).
-   */
-  readonly range: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
+  /** The analyzed range that contains the entry, or undefined if there is no analysis. */
+  readonly range: Pick<EntrySafetyRange, 'status' | 'isOnMajority'> | undefined;
   /** Whether this entry makes the logs impossible. */
-  readonly wrong?: boolean;
+  readonly isInvalid?: boolean;
 }) {
-  const { term, range, wrong = false } = props;
+  const { term, range, isInvalid = false } = props;
   return (
     <EntryBox
       className={styles.cell}
       term={term}
-      state={range && (range.majority ? 'majority' : 'open')}
-      doomed={range?.fate === 'removed'}
-      data-fate={range?.fate}
-      data-wrong={wrong || undefined}
+      state={range && (range.isOnMajority ? 'majority' : 'open')}
+      willBeOverwritten={range?.status === 'removed'}
+      data-fate={range?.status}
+      data-wrong={isInvalid || undefined}
     />
   );
 }

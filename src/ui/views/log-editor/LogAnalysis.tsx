@@ -18,19 +18,19 @@ export function LogAnalysis(props: {
   /** Notices to show above the analysis. */
   readonly children: ReactNode;
 }) {
-  const { answer, problems, logs } = props.analysis;
+  const { result, problems, logs } = props.analysis;
   return (
     <section ref={props.ref} className={styles.analysis} aria-label={logEditorText.analysis} tabIndex={-1}>
       {props.children}
       {problems.length > 0 && <InvalidLogs problems={problems} />}
-      {answer && (
+      {result && (
         <>
-          <h2>{logEditorText.winners(answer.electable)}</h2>
-          <p className={styles.support}>{logEditorText.when(answer.electable)}</p>
-          <Votes electable={answer.electable} logs={logs} />
+          <h2>{logEditorText.winners(result.electability)}</h2>
+          <p className={styles.support}>{logEditorText.electionDetails(result.electability)}</p>
+          <Votes electable={result.electability} logs={logs} />
           <h3>{logEditorText.safetyHeading}</h3>
-          <EntrySafetyList ranges={answer.ranges} />
-          {answer.ranges.length > 0 && (
+          <EntrySafetyList ranges={result.safetyRanges} />
+          {result.safetyRanges.length > 0 && (
             <Button
               className={styles.checkReachable}
               onClick={() => actions.openModelChecker({ start: { kind: 'logs', logs: logs.map(({ log }) => log) } })}
@@ -46,12 +46,11 @@ export function LogAnalysis(props: {
 
 /** Explains why there is no analysis. Each violated rule is listed only once. */
 function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] }) {
-  const unreadableServers = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
-  // The kind `text` means that a log could not be parsed. Every other kind is a Raft rule that the logs violate.
-  const violatedRules = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
+  const unreadableServers = problems.filter(({ kind }) => kind === 'unparsable').map(({ server }) => server);
+  const violatedRules = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'unparsable');
   return (
     <>
-      <h2>{logEditorText.noAnswer}</h2>
+      <h2>{logEditorText.noAnalysis}</h2>
       {unreadableServers.length > 0 && <p className={styles.support}>{logEditorText.unreadable(unreadableServers)}</p>}
       {violatedRules.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
       {violatedRules.map((kind) => (
@@ -69,7 +68,7 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
  * votes.
  */
 function Votes({ electable, logs }: { readonly electable: Electability; readonly logs: readonly ServerLog[] }) {
-  const { candidates, needed: votesNeeded } = electable;
+  const { candidates, majoritySize: votesNeeded } = electable;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
   const denyingVoters = (voters: readonly number[]) => logs.filter(({ id }) => vote(voters, id) === 'no');
@@ -98,13 +97,13 @@ function Votes({ electable, logs }: { readonly electable: Electability; readonly
                 <th scope="row">{logEditorText.candidate(id)}</th>
                 {logs.map((voter) => (
                   <td key={voter.id}>
-                    <Vote is={vote(voters, voter.id)} />
+                    <Vote vote={vote(voters, voter.id)} />
                   </td>
                 ))}
                 <td data-wins={voters.length >= votesNeeded || undefined}>
                   {voters.length >= votesNeeded
                     ? logEditorText.wins(voters.length)
-                    : logEditorText.fails(voters.length, votesNeeded)}
+                    : logEditorText.tooFewVotes(voters.length, votesNeeded)}
                 </td>
               </tr>
               {denyingVoters(voters).length > 0 && (
@@ -119,9 +118,9 @@ function Votes({ electable, logs }: { readonly electable: Electability; readonly
       {candidates.some(({ voters }) => denyingVoters(voters).length > 0) && (
         <p className={styles.restriction}>
           <Button aria-label={logEditorText.openRule} onClick={openRule}>
-            {logEditorText.rule}
+            {logEditorText.electionRestrictionId}
           </Button>
-          {logEditorText.restriction}
+          {logEditorText.electionRestriction}
         </p>
       )}
     </>
@@ -130,7 +129,7 @@ function Votes({ electable, logs }: { readonly electable: Electability; readonly
 
 /** Shows the rule in the side panel. The form keeps its contents while the editor is closed. */
 function openRule(): void {
-  actions.openRule(logEditorText.rule);
+  actions.openRule(logEditorText.electionRestrictionId);
   actions.setPage('run');
 }
 
@@ -140,27 +139,25 @@ const VOTE_ICON_PATHS = {
   isDown: 'M-4,0 4,0',
 };
 
-const Vote = ({ is }: { readonly is: keyof typeof VOTE_ICON_PATHS }) => (
-  <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[is]}>
+const Vote = ({ vote }: { readonly vote: keyof typeof VOTE_ICON_PATHS }) => (
+  <svg className={styles.vote} data-vote={vote} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[vote]}>
     <rect x="-10" y="-10" width="20" height="20" rx="3" />
-    <path d={VOTE_ICON_PATHS[is]} />
+    <path d={VOTE_ICON_PATHS[vote]} />
   </svg>
 );
 
 function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRange[] }) {
-  // A range's `holders` are the servers that store it, and its `fate` says whether it is safe, at risk or will be
-  // deleted.
   if (ranges.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>
       <ul className={styles.safetyList}>
         {analysisLines(ranges).map((range) => (
-          <li key={`${range.first} ${range.holders.join(' ')}`}>
+          <li key={`${range.firstIndex} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
               <DraftCell term={range.term} range={range} />
             </span>
             <p>
-              <b>{logEditorText.fate[range.fate]}:</b> {logEditorText.describeRange(range)}
+              <b>{logEditorText.safetyStatus[range.status]}:</b> {logEditorText.describeRange(range)}
             </p>
           </li>
         ))}

@@ -68,14 +68,14 @@ export function LogEditor() {
     return '';
   };
   return (
-    <OverlayPage title={logEditorText.title} sentence={logEditorText.sentence}>
+    <OverlayPage title={logEditorText.title} subtitle={logEditorText.subtitle}>
       <div className={styles.page}>
         <button
           type="button"
           className={styles.shortSummary}
           onClick={() => scrollToAndFocus(analysisElement.current!)}
         >
-          {logEditorText.shortSummary(analysis.answer?.electable)} <span>{logEditorText.why}</span>
+          {logEditorText.shortSummary(analysis.result?.electability)} <span>{logEditorText.why}</span>
         </button>
         <section
           ref={formElement}
@@ -113,7 +113,7 @@ export function LogEditor() {
                 key={serverLog.id}
                 row={draft[i]!}
                 serverLog={serverLog}
-                ranges={analysis.answer?.ranges ?? []}
+                ranges={analysis.result?.safetyRanges ?? []}
                 firstIndex={firstIndex}
                 problem={problems.find(({ server }) => server === serverLog.id)}
                 note={notes[i]!}
@@ -131,19 +131,19 @@ export function LogEditor() {
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
           {typedCount > 1 && typedCount < draft.length && (
             <p className={styles.notice}>
-              {logEditorText.empty(
+              {logEditorText.emptyLogsNotice(
                 logs.slice(typedCount).map(({ id }) => id),
                 firstIndex,
               )}
               <Button onClick={() => change(resizeForm(form, typedCount))}>
-                {logEditorText.onlyTyped(typedCount)}
+                {logEditorText.shrinkCluster(typedCount)}
               </Button>
             </p>
           )}
         </LogAnalysis>
         <footer className={styles.foot}>
           <Button
-            look="primary"
+            variant="primary"
             unavailable={problems.length > 0}
             aria-describedby="start-note"
             onClick={() => void start(draft, analysis)}
@@ -152,7 +152,7 @@ export function LogEditor() {
           </Button>
           <p id="start-note">
             {problems.length > 0
-              ? logEditorText.changeFirst(problems.map(({ server }) => server))
+              ? logEditorText.fixProblemsFirst(problems.map(({ server }) => server))
               : logEditorText.startNote(logs.some(({ currentTerm }) => currentTerm > 0))}
           </p>
         </footer>
@@ -170,7 +170,7 @@ function scrollToAndFocus(section: HTMLElement): void {
 
 /** Starts a run from the logs, and closes the editor once the run has loaded. */
 async function start(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
-  await actions.startWithLogs(logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.down })));
+  await actions.startWithLogs(logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.isDown })));
   actions.setPage('run');
 }
 

@@ -47,7 +47,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
   return (
     <li className={styles.row} aria-label={`S${id}`}>
       <span className={styles.name}>
-        <RoleGlyph role="follower" status={row.down ? 'down' : 'up'} term={currentTerm} size={24} />S{id}
+        <RoleGlyph role="follower" status={row.isDown ? 'down' : 'up'} term={currentTerm} size={24} />S{id}
       </span>
       <input
         className={styles.log}
@@ -73,7 +73,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
             key={i}
             term={term}
             range={rangeAt(ranges, id, firstIndex + i)}
-            wrong={problem?.index === firstIndex + i}
+            isInvalid={problem?.index === firstIndex + i}
           />
         ))}
       </span>
@@ -82,8 +82,8 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
         className={styles.state}
         label={logEditorText.stateOf(id)}
         choices={STATES}
-        value={row.down ? 'down' : 'up'}
-        onChange={(state) => onChange({ down: state === 'down' })}
+        value={row.isDown ? 'down' : 'up'}
+        onChange={(state) => onChange({ isDown: state === 'down' })}
       />
       <p id={messageId} className={styles.problem} data-invalid={problem !== undefined}>
         {message}
@@ -92,9 +92,11 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
   );
 }
 
-/** Returns the analyzed range that contains a server's entry. `holders` are the servers that store the range. */
+/** Returns the analyzed range that contains a server's entry. */
 const rangeAt = (ranges: readonly EntrySafetyRange[], id: number, index: number) =>
-  ranges.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
+  ranges.find(
+    ({ firstIndex, lastIndex, holders }) => firstIndex <= index && index <= lastIndex && holders.includes(id),
+  );
 
 /** The input for a server's current term. Clearing the field restores the default, which is derived from the logs. */
 function TermField(props: {
@@ -119,7 +121,7 @@ function TermField(props: {
       <span className={styles.termLabel} aria-hidden="true">
         {logEditorText.currentTerm}
       </span>
-      <Button tabIndex={-1} aria-label={logEditorText.lower(id)} onClick={() => stepBy(-1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.decreaseTerm(id)} onClick={() => stepBy(-1)}>
         −
       </Button>
       <input
@@ -141,7 +143,7 @@ function TermField(props: {
           onChange(text === '' ? null : Number(text));
         }}
       />
-      <Button tabIndex={-1} aria-label={logEditorText.raise(id)} onClick={() => stepBy(1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.increaseTerm(id)} onClick={() => stepBy(1)}>
         +
       </Button>
     </span>

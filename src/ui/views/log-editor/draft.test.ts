@@ -36,7 +36,7 @@ test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries w
 
 test('a server that is down is neither a candidate nor a voter', () => {
   const summaryWithDown = (...ids: readonly number[]) =>
-    analysisSummary(analyzeDraft(exampleDrafts.figure8.map((row, i) => ({ ...row, down: ids.includes(i + 1) }))));
+    analysisSummary(analyzeDraft(exampleDrafts.figure8.map((row, i) => ({ ...row, isDown: ids.includes(i + 1) }))));
   expect(summaryWithDown(1, 4)).toMatch(
     /^Only S5 can win an election now\. The election would be in term 5, .* S5 can get votes from S2, S3 and S5\. Safe/,
   );
@@ -49,24 +49,27 @@ test('derives each current term from the logs unless the user sets it', () => {
   const draft = withLogs('1 3', '1', '1');
   expect(analyzeDraft(draft).logs.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [firstRow, ...otherRows] = draft;
-  // `ahead` means that an entry's term is higher than the server's current term.
   expect(analyzeDraft([{ ...firstRow!, term: 2 }, ...otherRows]).problems).toEqual([
-    { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.' },
+    {
+      kind: 'termAboveCurrentTerm',
+      server: 1,
+      index: 2,
+      text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.',
+    },
   ]);
 });
 
 test('raises the default current term if the logs are possible only with a later term', () => {
-  const { logs, answer, problems } = analyzeDraft(withLogs('1 2 2', '1 2', '1 3'));
+  const { logs, result, problems } = analyzeDraft(withLogs('1 2 2', '1 2', '1 3'));
   expect(problems).toEqual([]);
   expect(logs.map(({ currentTerm }) => currentTerm)).toEqual([4, 4, 4]);
-  expect(answer?.electable).toMatchObject({ term: 5, winners: [1, 3] });
+  expect(result?.electability).toMatchObject({ term: 5, winners: [1, 3] });
 });
 
 test('unreadable and impossible logs are marked together', () => {
-  // `falls` means that the terms in a log decrease, and `text` means that the log could not be parsed.
   expect(analyzeDraft(withLogs('2 1', '1 a', '')).problems).toMatchObject([
-    { kind: 'falls', server: 1 },
-    { kind: 'text', server: 2 },
+    { kind: 'termDecreases', server: 1 },
+    { kind: 'unparsable', server: 2 },
   ]);
 });
 
@@ -75,9 +78,9 @@ test('given the leader in the first row, exactly the impossible follower logs ar
     withLogs('1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'),
   );
   expect(analysis.problems).toMatchObject([
-    { kind: 'mismatch', server: 2, index: 3 },
-    { kind: 'mismatch', server: 3, index: 3 },
-    { kind: 'falls', server: 5, index: 5 },
+    { kind: 'logMatching', server: 2, index: 3 },
+    { kind: 'logMatching', server: 3, index: 3 },
+    { kind: 'termDecreases', server: 5, index: 5 },
   ]);
   expect(analysisSummary(analysis)).toMatch(/S1 and S2 .* S1 and S3 .* S5’s entry/);
 });

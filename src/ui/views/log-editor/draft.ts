@@ -23,7 +23,7 @@ export interface DraftRow {
    * the logs are possible.
    */
   readonly term: Term | null;
-  readonly down: boolean;
+  readonly isDown: boolean;
 }
 
 /** One row for each server, starting with S1. */
@@ -34,7 +34,7 @@ export const DRAFT_SIZES = { min: 1, max: 9 };
 /** The number of entries that fit in a row. */
 export const MAX_DRAFT_ENTRIES = 12;
 
-export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, down: false });
+export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, isDown: false });
 const example = (logs: readonly string[]): LogsDraft =>
   logs.map((text) => ({ ...createDraftRow(text), isExample: true }));
 
@@ -57,20 +57,20 @@ export const exampleDrafts = {
 export interface LogEditorForm {
   readonly draft: LogsDraft;
   /** The rows of servers that were removed from the form. They are restored if the cluster grows again. */
-  readonly spare: LogsDraft;
+  readonly removedRows: LogsDraft;
   /** The index of the first entry in each row. */
   readonly firstIndex: Index;
 }
 
-export const createEditorForm = (draft: LogsDraft): LogEditorForm => ({ draft, spare: [], firstIndex: 1 });
+export const createEditorForm = (draft: LogsDraft): LogEditorForm => ({ draft, removedRows: [], firstIndex: 1 });
 export const createEmptyForm = (size: number): LogEditorForm => resizeForm(createEditorForm([]), size);
 
 /** Adds or removes servers at the end of the list. */
-export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: number): LogEditorForm {
-  const allRows = [...draft, ...spare];
+export function resizeForm({ draft, removedRows, firstIndex }: LogEditorForm, size: number): LogEditorForm {
+  const allRows = [...draft, ...removedRows];
   return {
     draft: Array.from({ length: size }, (_, i) => allRows[i] ?? createDraftRow('')),
-    spare: allRows.slice(size),
+    removedRows: allRows.slice(size),
     firstIndex,
   };
 }
@@ -78,16 +78,15 @@ export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: nu
 /** The analysis of the logs, or the problems that prevent an analysis. */
 export interface DraftAnalysis {
   readonly logs: readonly ServerLog[];
-  readonly answer: { readonly electable: Electability; readonly ranges: readonly EntrySafetyRange[] } | null;
-  /** At most one problem for each server, in server order. `answer` is null unless this list is empty. */
+  readonly result: { readonly electability: Electability; readonly safetyRanges: readonly EntrySafetyRange[] } | null;
+  /** At most one problem for each server, in server order. `result` is null unless this list is empty. */
   readonly problems: readonly DraftProblem[];
   /** For each server, a note on how ambiguous text was interpreted, or ''. */
   readonly notes: readonly string[];
 }
 
 export interface DraftProblem {
-  /** The kind `text` means that the log could not be parsed. */
-  readonly kind: StartingLogProblem['kind'] | 'text';
+  readonly kind: StartingLogProblem['kind'] | 'unparsable';
   readonly text: string;
   readonly server: ServerId;
   /** The index of the entry to highlight, or 0 for none. */
@@ -105,28 +104,29 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
     currentTerms,
   );
   const notes = parsedLogs.map(({ note }) => note);
-  // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won (the `unwon`
-  // problem) needs the complete logs.
+  // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the
+  // complete logs.
   const isReadable = parsedLogs.every(({ problem }) => problem === '');
   const logProblems = findLogProblems(logs)
-    .filter(({ kind }) => isReadable || kind !== 'unwon')
+    .filter(({ kind }) => isReadable || kind !== 'unwinnableTerm')
     .map(toLogProblem);
   const problems = parsedLogs.flatMap(({ problem: text }, i): readonly DraftProblem[] =>
     text === ''
       ? logProblems.filter(({ server }) => server === i + 1)
-      : [{ kind: 'text', text, server: i + 1, index: 0 }],
+      : [{ kind: 'unparsable', text, server: i + 1, index: 0 }],
   );
-  if (problems.length > 0) return { logs, answer: null, problems, notes };
-  const electable = electabilityOf(logs, (id) => draft[id - 1]!.down);
-  return { logs, answer: { electable, ranges: entrySafetyRanges(logs) }, problems, notes };
+  if (problems.length > 0) return { logs, result: null, problems, notes };
+  const electability = electabilityOf(logs, (id) => draft[id - 1]!.isDown);
+  return { logs, result: { electability, safetyRanges: entrySafetyRanges(logs) }, problems, notes };
 }
 
 /** A conflict between two logs is reported on the second server's row. */
 function toLogProblem(problem: StartingLogProblem): DraftProblem {
   const commonFields = { kind: problem.kind, text: impossibleLogsText(problem) };
-  // `differs` is the index at which the logs disagree. `begins` has the index at which the term starts in each log.
-  if (problem.kind === 'mismatch') return { ...commonFields, server: problem.servers[1], index: problem.differs };
-  if (problem.kind === 'twoLeaders') return { ...commonFields, server: problem.servers[1], index: problem.begins[1] };
+  if (problem.kind === 'logMatching')
+    return { ...commonFields, server: problem.servers[1], index: problem.differingIndex };
+  if (problem.kind === 'twoLeaders')
+    return { ...commonFields, server: problem.servers[1], index: problem.termStartIndexes[1] };
   return { ...commonFields, server: problem.server, index: problem.index };
 }
 

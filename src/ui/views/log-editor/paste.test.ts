@@ -3,7 +3,7 @@ import { createEmptyForm, exampleDrafts, type LogEditorForm, analyzeDraft } from
 import { pasteLogs } from './paste.ts';
 
 const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
-const winners = ({ draft, firstIndex }: LogEditorForm) => analyzeDraft(draft, firstIndex).answer?.electable.winners;
+const winners = ({ draft, firstIndex }: LogEditorForm) => analyzeDraft(draft, firstIndex).result?.electability.winners;
 // Pastes into the first row (index 0). The last argument of `pasteLogs` says that the row's whole text is selected.
 const pasteAtS1 = (text: string, form = createEmptyForm(3)) => pasteLogs(form, 0, text, true)!;
 
@@ -23,7 +23,10 @@ test('offers to treat the first row as a header if it could be a list of indexes
   expect(texts(paste.form)).toEqual(['7 8 9', '2', '2 2 3', '2 2 4']);
   const { form } = paste.alternative!.paste;
   expect([texts(form), form.firstIndex, winners(form)]).toEqual([['2', '2 2 3', '2 2 4'], 7, [2, 3]]);
-  expect(analyzeDraft(form.draft, form.firstIndex).answer!.ranges.at(-1)).toMatchObject({ first: 9, term: 4 });
+  expect(analyzeDraft(form.draft, form.firstIndex).result!.safetyRanges.at(-1)).toMatchObject({
+    firstIndex: 9,
+    term: 4,
+  });
   expect(pasteAtS1('1 1\n1 1\n1', form).form.firstIndex).toBe(1);
 });
 

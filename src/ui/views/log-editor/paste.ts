@@ -67,19 +67,19 @@ function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const lastServer = firstServer + rows.length - 1;
   if (lastServer > DRAFT_SIZES.max) return rejected(form, logEditorText.tooManyRows(lastServer, DRAFT_SIZES.max));
   const firstIndex = table.firstIndex ?? (firstServer === 1 && rows.length > 1 ? 1 : form.firstIndex);
-  const { draft, spare } = resizeForm(form, Math.max(form.draft.length, lastServer));
+  const { draft, removedRows } = resizeForm(form, Math.max(form.draft.length, lastServer));
   const pastedRows = draft.map((row, i) => {
     const text = rows[i + 1 - firstServer];
-    return text === undefined ? row : { ...row, text: tidy(text), isExample: false };
+    return text === undefined ? row : { ...row, text: normalizeLogText(text), isExample: false };
   });
-  return { form: { draft: pastedRows, spare, firstIndex }, problem: '', notes, alternative: null };
+  return { form: { draft: pastedRows, removedRows, firstIndex }, problem: '', notes, alternative: null };
 }
 
 /**
  * Removes table borders and padding. Text with a problem or a note is left unchanged, so that its row can show the
  * message.
  */
-function tidy(text: string): string {
+function normalizeLogText(text: string): string {
   const { log, problem, note } = parseLogs([text], { maxEntries: MAX_DRAFT_ENTRIES, firstIndex: 1 })[0]!;
   return problem === '' && note === '' ? formatLog(log) : text;
 }

@@ -9,14 +9,18 @@ export const serverNames = (ids: readonly number[], conjunction: 'and' | 'or' = 
     conjunction,
   );
 
-const entries = ({ first, last, term }: Pick<EntrySafetyRange, 'first' | 'last' | 'term'>): string => {
-  if (first === last) return `entry ${first} from term ${term}`;
-  return `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+const describeEntries = ({
+  firstIndex,
+  lastIndex,
+  term,
+}: Pick<EntrySafetyRange, 'firstIndex' | 'lastIndex' | 'term'>): string => {
+  if (firstIndex === lastIndex) return `entry ${firstIndex} from term ${term}`;
+  return `entries ${firstIndex} ${lastIndex === firstIndex + 1 ? 'and' : 'to'} ${lastIndex}`;
 };
 
 export const logEditorText = {
   title: 'Log editor',
-  sentence: 'Type the term of each entry. The analysis updates as you type.',
+  subtitle: 'Type the term of each entry. The analysis updates as you type.',
   startWith: 'Start with',
   examples: { figure7: 'Figure 7', figure8: 'Figure 8(c)' },
   emptyLogs: 'Empty logs',
@@ -30,8 +34,8 @@ export const logEditorText = {
   logOf: (id: number) => `Log of S${id} (entry terms)`,
   termOf: (id: number) => `Current term of S${id}`,
   stateOf: (id: number) => `State of S${id}`,
-  lower: (id: number) => `Decrease the current term of S${id}`,
-  raise: (id: number) => `Increase the current term of S${id}`,
+  decreaseTerm: (id: number) => `Decrease the current term of S${id}`,
+  increaseTerm: (id: number) => `Increase the current term of S${id}`,
   help: '“1 2 2” means three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
   firstIndex: 'First index',
   firstIndexRange: (max: number) => `The first index must be a whole number from 1 to ${max}.`,
@@ -47,29 +51,32 @@ export const logEditorText = {
 
   checkReachable: 'Can Raft produce these logs?',
   start: 'Start from here',
-  /** `voted` is false if every server is in term 0, which has no election. */
-  startNote: (voted: boolean) =>
-    `The run starts paused. Every server is a follower${voted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,
-  changeFirst: (ids: readonly number[]) =>
+  /** `hasVoted` is false if every server is in term 0, which has no election. */
+  startNote: (hasVoted: boolean) =>
+    `The run starts paused. Every server is a follower${hasVoted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,
+  fixProblemsFirst: (ids: readonly number[]) =>
     `Fix the ${plural(ids.length, 'problem', 'problems')} shown for ${serverNames(ids)} first.`,
 
-  empty: (ids: readonly number[], firstIndex: number) => {
+  emptyLogsNotice: (ids: readonly number[], firstIndex: number) => {
     const logs =
       firstIndex > 1 ? `no entries after index ${firstIndex - 1}` : plural(ids.length, 'an empty log', 'empty logs');
     return `${serverNames(ids)} ${plural(ids.length, 'is', 'are')} included in the cluster with ${logs}.`;
   },
-  onlyTyped: (servers: number) => `Use only ${servers} servers`,
-  noAnswer: 'No analysis yet',
+  shrinkCluster: (servers: number) => `Use only ${servers} servers`,
+  noAnalysis: 'No analysis yet',
   unreadable: (ids: readonly number[]) =>
     `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
   impossible: 'Raft can’t produce these logs and current terms.',
   rules: {
-    falls: [
+    termDecreases: [
       'Terms (§5.1)',
       'A leader appends entries only with its current term, so the terms in a log never decrease.',
     ],
-    ahead: ['Terms (§5.1)', 'A server’s current term is at least as high as the term of every entry in its log.'],
-    mismatch: [
+    termAboveCurrentTerm: [
+      'Terms (§5.1)',
+      'A server’s current term is at least as high as the term of every entry in its log.',
+    ],
+    logMatching: [
       'Log Matching (§5.3)',
       'Two logs that have an entry with the same index and term are identical up to and including that entry.',
     ],
@@ -77,11 +84,11 @@ export const logEditorText = {
       'Election Safety (§5.2)',
       'Each term has at most one leader, so the entries from one term start at the same index in every log.',
     ],
-    unwon: [
+    unwinnableTerm: [
       'Election restriction (§5.4.1)',
       'A leader needs votes from a majority, and a server never votes for a candidate whose log is less up-to-date than its own.',
     ],
-  } satisfies Record<Exclude<DraftProblem['kind'], 'text'>, readonly [string, string]>,
+  } satisfies Record<Exclude<DraftProblem['kind'], 'unparsable'>, readonly [string, string]>,
 
   winners: ({ winners }: Electability) => {
     if (winners.length === 0) return 'No server can win an election now';
@@ -89,13 +96,13 @@ export const logEditorText = {
   },
   /** The one-line summary that stays visible on narrow screens while the user types. */
   shortSummary: (electable: Electability | undefined) => {
-    if (electable === undefined) return logEditorText.noAnswer;
+    if (electable === undefined) return logEditorText.noAnalysis;
     const { winners } = electable;
     if (winners.length === 0) return 'No server can win';
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners, 'or')} can win`;
   },
   why: 'Why?',
-  when: ({ winners, candidates, needed: votesNeeded, term }: Electability) =>
+  electionDetails: ({ winners, candidates, majoritySize: votesNeeded, term }: Electability) =>
     winners.length === 0
       ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and a candidate needs ${pluralize(votesNeeded, 'vote', 'votes')}.`
       : `The election would be in term ${term}, in which no server has voted yet.`,
@@ -111,32 +118,35 @@ export const logEditorText = {
   no: 'no',
   isDown: 'down',
   wins: (votes: number) => `Wins with ${pluralize(votes, 'vote', 'votes')}`,
-  fails: (votes: number, votesNeeded: number) => `Has ${votes}, needs ${votesNeeded}`,
+  tooFewVotes: (votes: number, votesNeeded: number) => `Has ${votes}, needs ${votesNeeded}`,
 
-  rule: 'RV-3',
+  electionRestrictionId: 'RV-3',
   openRule: 'Show the election restriction (RV-3)',
-  restriction:
+  electionRestriction:
     'Election restriction (§5.4.1): a server doesn’t vote for a candidate whose log is less up-to-date than its own.',
 
   analysis: 'Analysis',
   safetyHeading: 'Which entries are safe',
-  fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<EntrySafetyStatus, string>,
+  safetyStatus: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<
+    EntrySafetyStatus,
+    string
+  >,
   legend:
     'An entry is safe if no future leader can overwrite it. A colored bottom edge marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
   noEntries: 'There are no entries yet.',
   describeRange: (range: EntrySafetyRange) => {
-    const { fate, first, last, holders, majority, rivals } = range;
-    if (fate === 'safe')
-      return `${entries(range)}. Every future leader will have ${first === last ? 'this entry' : 'these entries'}.`;
-    const location = `${entries(range)}, stored on ${serverNames(holders)}.`;
-    if (fate === 'removed') return `${location} A different entry at index ${range.parts} is safe.`;
-    if (!majority) return location;
-    const entryNoun = first === last ? 'the entry' : 'the entries';
+    const { status, firstIndex, lastIndex, holders, isOnMajority, electableWithoutEntries } = range;
+    if (status === 'safe')
+      return `${describeEntries(range)}. Every future leader will have ${firstIndex === lastIndex ? 'this entry' : 'these entries'}.`;
+    const location = `${describeEntries(range)}, stored on ${serverNames(holders)}.`;
+    if (status === 'removed') return `${location} A different entry at index ${range.conflictIndex} is safe.`;
+    if (!isOnMajority) return location;
+    const entryNoun = firstIndex === lastIndex ? 'the entry' : 'the entries';
     const rivalClause =
-      rivals.length === 1
+      electableWithoutEntries.length === 1
         ? `is missing ${entryNoun} and has a log that ends`
         : `are missing ${entryNoun} and have logs that end`;
-    return `${location} Those servers are a majority, but ${serverNames(rivals)} ${rivalClause} in a later term.`;
+    return `${location} Those servers are a majority, but ${serverNames(electableWithoutEntries)} ${rivalClause} in a later term.`;
   },
 } as const;
 
@@ -145,10 +155,10 @@ export const logEditorText = {
  * one line.
  */
 export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
-  const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.fate === fate);
+  const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.status === fate);
   const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
   return [
-    ...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, first: firstSafeRange.first }] : []),
+    ...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, firstIndex: firstSafeRange.firstIndex }] : []),
     ...withStatus('open'),
     ...withStatus('removed'),
   ];

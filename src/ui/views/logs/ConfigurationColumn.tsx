@@ -10,7 +10,7 @@ import { logsText } from './text.ts';
 export const CONFIGURATION_COLUMN_WIDTH = 74;
 
 export interface LogSideColumnProps {
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   readonly headerHeight: number;
   readonly rowHeight: number;
 }
@@ -20,21 +20,21 @@ export interface LogSideColumnProps {
  * Screen readers get the same information from the grid's row headers.
  */
 export const ConfigurationColumn = memo(function ConfigurationColumn({
-  ids,
+  serverIds,
   headerHeight,
   rowHeight,
 }: LogSideColumnProps) {
-  const members = useStore((state) => state.members);
-  // `known` lists the configurations in use, and `configurationByServer` has each server's position in that list.
-  const newestIndex = Math.max(...members.known.map(({ index }) => index));
+  const members = useStore((state) => state.membership);
+  // `configurationByServer` has each server's position in `configurationsInUse`.
+  const newestIndex = Math.max(...members.configurationsInUse.map(({ index }) => index));
   const isNewest = (id: number) => {
-    const serverConfig = members.known[members.configurationByServer[id] ?? -1];
+    const serverConfig = members.configurationsInUse[members.configurationByServer[id] ?? -1];
     return serverConfig?.index === newestIndex && serverConfig.configuration.voters.length > 0;
   };
   return (
     <div className={styles.sideColumn} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
       <span style={{ height: headerHeight }}>{logsText.configurationColumn}</span>
-      {ids.map((id) => (
+      {serverIds.map((id) => (
         <span key={id} style={{ height: rowHeight }} data-newest={isNewest(id) || undefined}>
           <SubscriptText text={shortConfiguration(configurationName(members, id))} />
         </span>

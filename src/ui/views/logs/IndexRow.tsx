@@ -1,6 +1,6 @@
 import type { RovingGrid } from '../../hooks/use-roving-grid.ts';
 import { CELL_GAP } from '../../geometry/logs/cells.ts';
-import { formatUpTo } from '../../../narration/index.ts';
+import { formatEntryRange } from '../../../narration/index.ts';
 import { columnIndexes } from '../../geometry/logs/table.ts';
 import styles from './Logs.module.css';
 import type { VisibleLogs } from './use-visible-logs.ts';
@@ -22,7 +22,7 @@ const DIGIT_WIDTH = 9;
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
 export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, cellProps }: IndexRowProps) {
   // `mergedColumnCount` is the number of columns at the left that summarize all earlier entries as one block.
-  const { first: firstIndex, last: lastIndex, mergedColumnCount, pitch: columnPitch } = visible;
+  const { first: firstIndex, last: lastIndex, mergedColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   const firstColumn = mergedColumnCount > 0 ? 2 : 1;
@@ -45,10 +45,10 @@ export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, 
             width: mergedColumnCount * columnPitch - CELL_GAP,
             height,
           }}
-          aria-label={formatUpTo(firstIndex - 1)}
+          aria-label={formatEntryRange(firstIndex - 1)}
           {...cellProps(0, 1)}
         >
-          {logsText.folded}
+          {logsText.mergedColumns}
         </span>
       )}
       {columnIndexes({ first: drawnFirst, last: lastIndex }).map((index) => (

@@ -12,11 +12,11 @@ import styles from './Logs.module.css';
 
 export interface LogGridProps {
   readonly visible: VisibleLogs;
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   readonly layout: LogColumns;
   readonly rowHeight: number;
   /** The height of a cell in pixels. By default, it is derived from the row height. */
-  readonly cell?: number;
+  readonly cellHeight?: number;
   readonly headerHeight: number;
   readonly left: number;
   readonly availableWidth: number;
@@ -25,7 +25,8 @@ export interface LogGridProps {
 }
 
 /** Whether to show if each log is on disk. That is useful only when disk writes wait for the user to complete them. */
-export const selectShowsDiskStatus = (state: State): boolean => state.manual && state.network.dials.diskLatency > 0;
+export const selectShowsDiskStatus = (state: State): boolean =>
+  state.isManualClock && state.network.settings.diskLatency > 0;
 /** The pixels reserved for "in memory, not on disk" after the last entry. */
 export const DISK_STATUS_WIDTH = 160;
 
@@ -36,60 +37,59 @@ const MARGIN = CELL_GAP;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
-  // `mergedColumnCount` is the number of columns at the left into which all earlier entries are folded.
-  const { window, first, last, mergedColumnCount, snapshots } = visible;
-  // `pitch` is the distance in pixels from one column to the next.
-  const { columns, pitch, cell: cellWidth } = layout;
-  /** All folded entries together count as one cell at the start of the row. */
+  const { visible, serverIds, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
+  // `mergedColumnCount` is the number of columns at the left into which all earlier entries are merged.
+  const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
+  const { columnCount, columnPitch, cellWidth } = layout;
+  /** All merged entries together count as one cell at the start of the row. */
   const prefixCells = mergedColumnCount > 0 ? 1 : 0;
   const cellCount = Math.max(0, last - first + 1) + prefixCells;
   const view = useRef<HTMLDivElement>(null);
-  const scrollHandlers = useLogScroll(view, pitch, columns);
+  const scrollHandlers = useLogScroll(view, columnPitch, columnCount);
   const isFastPlayback = useStore((state) => state.playing && state.speed > 1);
   // A snapshot block stays fixed at the left, so the entries after it jump instead of sliding.
-  const shouldSlide = !isFastPlayback && snapshots.every((snapshotIndex) => snapshotIndex === 0);
+  const shouldSlide = !isFastPlayback && snapshotIndexes.every((snapshotIndex) => snapshotIndex === 0);
   const showsDiskStatus =
     useStore(selectShowsDiskStatus) &&
-    availableWidth - (last - first + 1 + mergedColumnCount) * pitch > DISK_STATUS_WIDTH;
+    availableWidth - (last - first + 1 + mergedColumnCount) * columnPitch > DISK_STATUS_WIDTH;
 
   const selectCell = (at: RovingCell) => {
-    const server = ids[at.row - 1];
+    const server = serverIds[at.row - 1];
     if (server === undefined) return;
     const index = first + at.column - 1 - prefixCells;
     const entry = index < first ? undefined : entryAt(window, server, index);
     actions.select(entry ? { kind: 'entry', server, index, term: entry.term } : { kind: 'server', server });
   };
-  const { at, gridProps, cellProps } = useRovingGrid(
-    ids.length + 1,
+  const { activeCell, gridProps, cellProps } = useRovingGrid(
+    serverIds.length + 1,
     () => cellCount + 1,
     ({ key }, current) => {
       if (key === 'Enter' || key === ' ') {
         selectCell(current);
         return true;
       }
-      const newLastIndex = lastIndexAfterKey(key, current, cellCount, visible, columns);
+      const newLastIndex = lastIndexAfterKey(key, current, cellCount, visible, columnCount);
       if (newLastIndex === null) return false;
-      scrollLogsTo(newLastIndex, columns);
+      scrollLogsTo(newLastIndex, columnCount);
       return key === 'Home' ? { ...current, column: 1 } : key === 'End' ? { ...current, column: cellCount } : true;
     },
   );
 
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
-  // Keep drawing the column that is sliding out of view, unless it would slide under the folded entries.
+  // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
   const drawnFirst = mergedColumnCount > 0 ? first : Math.max(window.first, first - 1);
-  const slideStyle = { transform: `translateX(${MARGIN - (first - mergedColumnCount - originIndex) * pitch}px)` };
+  const slideStyle = { transform: `translateX(${MARGIN - (first - mergedColumnCount - originIndex) * columnPitch}px)` };
   const rowProps = {
     visible,
     drawnFirst,
     originIndex,
     layout,
     leader,
-    disk: showsDiskStatus,
+    hasDiskStatusColumn: showsDiskStatus,
     height: rowHeight,
-    cell: props.cell ?? cellHeight(rowHeight),
+    cellHeight: props.cellHeight ?? defaultCellHeight(rowHeight),
   };
-  const sizeStyle = { '--cell-height': `${rowProps.cell}px` };
+  const sizeStyle = { '--cell-height': `${rowProps.cellHeight}px` };
   return (
     <div
       ref={view}
@@ -111,8 +111,14 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         }}
       >
         <IndexRow {...{ visible, drawnFirst, originIndex, cellWidth, height: headerHeight, cellProps }} />
-        {ids.map((id, i) => (
-          <LogRow key={id} id={id} rowNumber={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...rowProps} />
+        {serverIds.map((id, i) => (
+          <LogRow
+            key={id}
+            id={id}
+            rowNumber={i + 1}
+            tabStopColumn={activeCell.row === i + 1 ? activeCell.column : -1}
+            {...rowProps}
+          />
         ))}
       </div>
     </div>
@@ -141,4 +147,5 @@ function lastIndexAfterKey(
 }
 
 /** Leaves room for the applied marker below the cell and a small gap above it. */
-const cellHeight = (rowHeight: number): number => Math.min(30, Math.round(rowHeight * (rowHeight < 30 ? 0.62 : 0.667)));
+const defaultCellHeight = (rowHeight: number): number =>
+  Math.min(30, Math.round(rowHeight * (rowHeight < 30 ? 0.62 : 0.667)));

@@ -16,7 +16,7 @@ import { logsText } from './text.ts';
 
 // A symbol in the legend. `open` is an uncommitted entry, `known` is the commitIndex bar, `members` is a configuration
 // entry, `arriving` is an incoming snapshot, `copy` is a duplicate command, and `register` starts a client session.
-type Item =
+type LegendItem =
   | EntryState
   | 'known'
   | 'applied'
@@ -29,7 +29,7 @@ type Item =
   | 'register';
 
 /** The width of a swatch plus the gap after it, for items that differ from the default. */
-const SWATCH_WIDTHS: Readonly<Partial<Record<Item, number>>> = {
+const SWATCH_WIDTHS: Readonly<Partial<Record<LegendItem, number>>> = {
   noop: 0,
 
   copy: 0,
@@ -42,17 +42,17 @@ const DEFAULT_SWATCH_WIDTH = 24;
 
 /** The font size, the gap between items and the number of lines. These must match the style sheet. */
 interface LegendMetrics {
-  readonly size: number;
+  readonly fontSize: number;
   readonly gap: number;
-  readonly lines: number;
+  readonly lineCount: number;
 }
-const DESKTOP_LEGEND: LegendMetrics = { size: 12.5, gap: 9, lines: 1 };
+const DESKTOP_LEGEND: LegendMetrics = { fontSize: 12.5, gap: 9, lineCount: 1 };
 
 const POINTERS = ['match', 'next'] as const;
 
 interface LegendProps {
   readonly visible: VisibleLogs;
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader: number;
   readonly width: number;
@@ -63,13 +63,13 @@ interface LegendProps {
 
 /** The legend below the logs. It explains only the symbols that are currently visible. */
 export const LogLegend = memo(function LogLegend(props: LegendProps) {
-  const { ids, leader, width, height, metrics = DESKTOP_LEGEND } = props;
+  const { serverIds, leader, width, height, metrics = DESKTOP_LEGEND } = props;
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasCommitIndex = useStore(selectReachesVisible(props, 'commitIndex'));
   const hasApplied = useStore(selectReachesVisible(props, 'lastApplied'));
-  const hasIncomingSnapshot = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
+  const hasIncomingSnapshot = useStore((state) => serverIds.some((id) => findIncomingSnapshot(state, id) !== null));
   const termByItem = findLegendItems(props, showsVerdicts);
-  const markers: Partial<Record<Item, boolean>> = {
+  const markers: Partial<Record<LegendItem, boolean>> = {
     known: hasCommitIndex,
     applied: hasApplied,
     arriving: hasIncomingSnapshot,
@@ -88,7 +88,7 @@ export const LogLegend = memo(function LogLegend(props: LegendProps) {
             <span key={item}>
               {SWATCH_WIDTHS[item] !== 0 && (
                 <i data-item={item} data-term={termColorSlot(termByItem.get(item) ?? 0)}>
-                  {item === 'removed' && <FaultGlyph kind="stop" size={11} />}
+                  {item === 'removed' && <FaultGlyph kind="circledCross" size={11} />}
                   {item === 'snapshot' && <Hatching />}
                   {item === 'members' && <ConfigurationSwatch />}
                 </i>
@@ -108,33 +108,33 @@ const ConfigurationSwatch = () => (
 );
 
 /** Most important first, because items that don't fit are dropped. */
-const ITEM_ORDER: readonly Item[] = [
+const ITEM_ORDER: readonly LegendItem[] = [
   ...(['copy', 'register', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
   ...(['snapshot', 'applied', 'noop', 'missing'] as const),
 ];
 
 /** Selects whether any server's commitIndex or lastApplied reaches the visible entries. */
 const selectReachesVisible =
-  ({ ids, visible }: LegendProps, field: 'commitIndex' | 'lastApplied') =>
+  ({ serverIds, visible }: LegendProps, field: 'commitIndex' | 'lastApplied') =>
   ({ servers }: State): boolean =>
-    ids.some((id) => (servers[id]?.[field] ?? 0) >= visible.first);
+    serverIds.some((id) => (servers[id]?.[field] ?? 0) >= visible.first);
 
 /**
  * Returns the legend items that appear in the visible cells, each with the highest term that is drawn in that style.
  */
-function findLegendItems({ ids, visible }: LegendProps, showsVerdicts: boolean): ReadonlyMap<Item, number> {
-  const { window, snapshots, first } = visible;
-  const termByItem = new Map<Item, number>();
-  const addItem = (item: Item, term: number) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
-  for (const id of ids) {
-    const snapshotIndex = snapshots[id] ?? 0;
+function findLegendItems({ serverIds, visible }: LegendProps, showsVerdicts: boolean): ReadonlyMap<LegendItem, number> {
+  const { window, snapshotIndexes, first } = visible;
+  const termByItem = new Map<LegendItem, number>();
+  const addItem = (item: LegendItem, term: number) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
+  for (const id of serverIds) {
+    const snapshotIndex = snapshotIndexes[id] ?? 0;
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, first) : null;
-    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.size).whole) addItem('snapshot', 0);
+    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).whole) addItem('snapshot', 0);
     for (const { state, entry } of logRowCells(logOfServer(window, id, snapshotIndex), visible, showsVerdicts)) {
       if (state !== 'covered') addItem(state, entry?.term ?? 0);
       if (entry?.command === '') addItem('noop', entry.term);
       if (entry?.command === 'register') addItem('register', 0);
-      if (entry?.repeats !== undefined) addItem('copy', 0);
+      if (entry?.duplicateOfIndex !== undefined) addItem('copy', 0);
       if (entry?.kind === 'configuration') addItem('members', 0);
     }
   }
@@ -143,14 +143,14 @@ function findLegendItems({ ids, visible }: LegendProps, showsVerdicts: boolean):
 
 /** Returns the items that fit in the given width and number of lines, in order. */
 export function legendItemsThatFit(
-  items: readonly Item[],
+  items: readonly LegendItem[],
   width: number,
-  { size, gap, lines }: LegendMetrics,
-): readonly Item[] {
-  let [widthLeft, linesLeft] = [width + gap, lines - 1];
+  { fontSize, gap, lineCount }: LegendMetrics,
+): readonly LegendItem[] {
+  let [widthLeft, linesLeft] = [width + gap, lineCount - 1];
   return items.filter((item) => {
     const itemWidth =
-      headerTextWidth(logsText.legend[item], size) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
+      headerTextWidth(logsText.legend[item], fontSize) + (SWATCH_WIDTHS[item] ?? DEFAULT_SWATCH_WIDTH) + gap;
     if (itemWidth > widthLeft && linesLeft > 0) [widthLeft, linesLeft] = [width + gap, linesLeft - 1];
     if (itemWidth > widthLeft) return false;
     widthLeft -= itemWidth;

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { markedEntries, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { createEntryMarksSelector, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import {
@@ -26,9 +26,9 @@ import { logsText } from './text.ts';
 interface LogRowProps {
   readonly visible: VisibleLogs;
   readonly id: number;
-  /** The row's position in the grid. `tabColumn` is the column with the tab stop, or -1 if another row has it. */
+  /** The row's position in the grid. `tabStopColumn` is -1 if another row has the tab stop. */
   readonly rowNumber: number;
-  readonly tabColumn: number;
+  readonly tabStopColumn: number;
   /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
   /** The log index of the cell at x = 0 of the strip. */
@@ -36,11 +36,11 @@ interface LogRowProps {
   readonly layout: LogColumns;
   readonly height: number;
   /** The height of a cell, in pixels. */
-  readonly cell: number;
+  readonly cellHeight: number;
   /** The leader whose nextIndex and matchIndex for this server are shown, or 0 for none. */
   readonly leader: number;
   /** Whether to show the disk status after the last entry. */
-  readonly disk: boolean;
+  readonly hasDiskStatusColumn: boolean;
 }
 
 const selectReplication = (leader: number, id: number) => (state: State) => {
@@ -51,38 +51,37 @@ const selectReplication = (leader: number, id: number) => (state: State) => {
 const selectDurability = (id: number) => (state: State) => {
   const server = state.servers[id];
   if (!server || server.status === 'down') return '';
-  // `sameTo` is the last index up to which the log on disk matches the log in memory.
-  return server.durable.sameTo < server.lastIndex ? logsText.inMemory : logsText.onDisk;
+  return server.durable.lastIndexMatchingMemory < server.lastIndex ? logsText.inMemory : logsText.onDisk;
 };
-// Selects whether the view shows another server's perspective, from which this server's log is unknown.
-const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
+const selectIsHiddenByPerspective = (id: number) => (state: State) =>
+  state.viewAsServer > 0 && state.viewAsServer !== id;
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { visible, id, rowNumber, tabColumn, drawnFirst, originIndex, layout, height, leader } = props;
-  const { window, first, last, mergedColumnCount, snapshots } = visible;
+  const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, height, leader } = props;
+  const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, window);
-  const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = progress;
+  const { commitIndex, lastApplied, status, isCommitUnsafe } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
   const diskStatus = useStore(selectDurability(id));
   // A lesson's marks: "log" highlights the row, "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
-  const marks = useStore(markedEntries(id)).split(',');
+  const marks = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const showsDiskStatus = props.disk && diskStatus !== '';
-  const { pitch, cell: cellWidth } = layout;
+  const showsDiskStatus = props.hasDiskStatusColumn && diskStatus !== '';
+  const { columnPitch, cellWidth } = layout;
   const isDown = status === 'down';
-  const xOfIndex = (index: number) => (index - originIndex) * pitch;
-  const snapshot = snapshots[id] ?? 0;
-  const cells = logRowCells(logOfServer(window, id, snapshot), { first: drawnFirst, last }, showsVerdicts);
-  const tabIndexFor = (column: number) => (tabColumn === column ? 0 : -1);
+  const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
+  const snapshotIndex = snapshotIndexes[id] ?? 0;
+  const cells = logRowCells(logOfServer(window, id, snapshotIndex), { first: drawnFirst, last }, showsVerdicts);
+  const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
     <div
       role="row"
       className={styles.row}
       style={{ height }}
-      data-unknown={useStore(selectIsUnknown(id)) || undefined}
+      data-unknown={useStore(selectIsHiddenByPerspective(id)) || undefined}
       data-lit={marks.includes('log') || undefined}
     >
       <span
@@ -92,11 +91,16 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(0)}
         style={{ left: xOfIndex(first - mergedColumnCount) }}
       >
-        <RowName id={id} progress={progress} snapshot={snapshot} diskStatus={showsDiskStatus ? diskStatus : ''} />
+        <RowName
+          id={id}
+          progress={progress}
+          snapshotIndex={snapshotIndex}
+          diskStatus={showsDiskStatus ? diskStatus : ''}
+        />
       </span>
       <LogPrefix
-        {...{ id, visible, originIndex, progress, snapshot }}
-        place={`${rowNumber}:1`}
+        {...{ id, visible, originIndex, progress, snapshotIndex }}
+        gridPosition={`${rowNumber}:1`}
         tabIndex={tabIndexFor(1)}
       />
       {cells.map(({ index, state, entry }) => {
@@ -104,12 +108,12 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         const cellProps = {
           left: xOfIndex(index),
           width: cellWidth,
-          place: index < first ? '' : `${rowNumber}:${column}`,
+          gridPosition: index < first ? '' : `${rowNumber}:${column}`,
           tabIndex: tabIndexFor(column),
         };
         const applied = index > lastApplied ? 'no' : isDown ? 'hollow' : 'yes';
         const styleProps = {
-          ...({ applied, lit: marks.includes(`hi ${index}`) } as const),
+          ...({ applied, isHighlighted: marks.includes(`hi ${index}`) } as const),
           selected:
             marks.includes(`pick ${index}`) ||
             (index >= first &&
@@ -122,17 +126,24 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               key={index}
               {...cellProps}
               {...styleProps}
-              name={logsText.compactedEntry(index, id, snapshot)}
+              accessibleName={logsText.compactedEntry(index, id, snapshotIndex)}
             />
           );
         if (!entry)
-          return <MissingCell key={index} {...cellProps} height={props.cell} name={logsText.missing(index, id)} />;
+          return (
+            <MissingCell
+              key={index}
+              {...cellProps}
+              height={props.cellHeight}
+              accessibleName={logsText.missing(index, id)}
+            />
+          );
         return (
           <EntryCell
             key={index}
             {...cellProps}
             {...styleProps}
-            name={logsText.entry(
+            accessibleName={logsText.entry(
               index,
               id,
               entry.term,
@@ -143,7 +154,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             term={entry.term}
             command={commandText(entry, layout)}
             isConfiguration={entry.kind === 'configuration'}
-            height={props.cell}
+            height={props.cellHeight}
             state={state}
           />
         );
@@ -175,12 +186,12 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
 interface RowNameProps {
   readonly id: number;
   readonly progress: LogProgress;
-  readonly snapshot: number;
+  readonly snapshotIndex: number;
   readonly diskStatus: string;
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, progress, snapshot, diskStatus }: RowNameProps) {
+function RowName({ id, progress, snapshotIndex, diskStatus }: RowNameProps) {
   const incomingSnapshot = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
@@ -190,20 +201,20 @@ function RowName({ id, progress, snapshot, diskStatus }: RowNameProps) {
     logsText.server(id, progress.commitIndex, progress.lastApplied, progress.status),
     members && logsText.usesConfiguration(members),
     storedValue && logsText.stateMachineValue(storedValue),
-    snapshot > 0 && logsText.inSnapshot(snapshot),
-    incomingSnapshot && logsText.arriving(incomingSnapshot),
+    snapshotIndex > 0 && logsText.inSnapshot(snapshotIndex),
+    incomingSnapshot && logsText.incomingSnapshot(incomingSnapshot),
     diskStatus && `${diskStatus}.`,
   ];
   return <span className="visually-hidden">{sentences.filter(Boolean).join(' ')}</span>;
 }
 
-/** Describes an entry's content for screen readers. `repeats` is set if the entry duplicates an earlier command. */
-const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): string =>
+/** Describes an entry's content for screen readers. */
+const spokenContent = ({ kind, command, duplicateOfIndex, jointPhase }: LogEntryData): string =>
   kind === 'configuration'
     ? logsText.members(jointPhase ? `${JOINT_ENTRY_NAMES[jointPhase]}: ${command}` : command)
-    : repeats === undefined
+    : duplicateOfIndex === undefined
       ? command
-      : logsText.repeats(repeats);
+      : logsText.duplicateOf(duplicateOfIndex);
 
 /** Returns the longest form of the entry's command that fits in a column. */
 function commandText(entry: LogEntryData, { termsOnly, fitsFullCommands }: LogColumns): string {

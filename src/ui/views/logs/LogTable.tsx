@@ -26,30 +26,30 @@ interface LogTableProps extends LogGridProps {
   /** Drawn under the table. */
   readonly backdrop?: ReactNode;
   /** Draws the label at the left of a row. Screen readers get the row's name from the grid instead. */
-  readonly renderHead?: ((id: number) => ReactNode) | undefined;
+  readonly renderRowLabel?: ((id: number) => ReactNode) | undefined;
   readonly sideColumn?: LogSideColumn;
   /** Drawn over the table: the legend, or a note. */
   readonly children?: ReactNode;
 }
 
 /** The logs of the current run: row labels, the grid of entries and a side column. The caller chooses the sizes. */
-export function LogTable({ className, style, backdrop, renderHead, sideColumn, children, ...grid }: LogTableProps) {
-  const { ids, headerHeight, rowHeight } = grid;
+export function LogTable({ className, style, backdrop, renderRowLabel, sideColumn, children, ...grid }: LogTableProps) {
+  const { serverIds, headerHeight, rowHeight } = grid;
   const Column = sideColumn && SIDE_COLUMNS[sideColumn].Column;
   return (
     <div className={className} style={style}>
       {backdrop}
-      {renderHead && (
+      {renderRowLabel && (
         <div className={styles.heads} style={{ top: headerHeight }} aria-hidden="true">
-          {ids.map((id) => (
+          {serverIds.map((id) => (
             <div key={id} style={{ height: rowHeight }}>
-              {renderHead(id)}
+              {renderRowLabel(id)}
             </div>
           ))}
         </div>
       )}
       <LogGrid {...grid} />
-      {Column && <Column ids={ids} headerHeight={headerHeight} rowHeight={rowHeight} />}
+      {Column && <Column serverIds={serverIds} headerHeight={headerHeight} rowHeight={rowHeight} />}
       {children}
     </div>
   );

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
-import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
+import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { Logs } from './Logs.tsx';
 import { spokenCommand } from './text.ts';
@@ -29,8 +29,10 @@ describe('the logs', () => {
   });
 
   test('mark an entry on a majority that is not committed', () => {
-    const entries = scene.logs.entries.map((entry) => (entry.index === 6 ? { ...entry, majority: true } : entry));
-    show({ logs: { ...scene.logs, entries } });
+    const entries = sampleState.logs.entries.map((entry) =>
+      entry.index === 6 ? { ...entry, isOnMajority: true } : entry,
+    );
+    show({ logs: { ...sampleState.logs, entries } });
     expect(count('[data-state="majority"]')).toBe(2);
     expect(cell('Entry 6 on S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
   });
@@ -51,7 +53,7 @@ describe('the logs', () => {
     ]);
     // Every commitIndex is still 0.
     show({
-      servers: sceneServers.map((server, id) =>
+      servers: sampleServers.map((server, id) =>
         id === 0 ? server : makeServer(id, { commitIndex: 0, lastApplied: 0 }),
       ),
     });
@@ -69,7 +71,7 @@ describe('the logs', () => {
 
   test('draw the commitIndex and applied markers of a crashed server as outlines', () => {
     show({
-      servers: sceneServers.map((server, id) =>
+      servers: sampleServers.map((server, id) =>
         id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : server,
       ),
     });
@@ -82,7 +84,7 @@ describe('the logs', () => {
     show();
     expect(count('[data-danger]')).toBe(0);
     show({
-      servers: sceneServers.map((server, id) =>
+      servers: sampleServers.map((server, id) =>
         id === 1 ? makeServer(1, { role: 'leader', commitIndex: 6 }) : server,
       ),
     });
@@ -116,9 +118,9 @@ describe('the logs', () => {
         revision: 9,
         first: 1,
         last: 0,
-        longest: 0,
+        longestLogLength: 0,
         entries: [],
-        rows: scene.servers.map(() => new Int16Array()),
+        rows: sampleState.servers.map(() => new Int16Array()),
       },
     });
     expect(shownText()).toContain('No entries yet. Send a client write to add one.');
@@ -126,11 +128,10 @@ describe('the logs', () => {
   });
 
   test('mark an entry as overwritten only if a conflicting entry is committed and no lesson question is open', () => {
-    // An entry is `doomed` if it is at or after a conflict with a committed entry, so that it will be overwritten.
     const showConflictingEntry = (committed: boolean, phase?: 'asking' | 'explaining') =>
       show({
         lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,
-        servers: sceneServers.map((server, id) =>
+        servers: sampleServers.map((server, id) =>
           id === 4
             ? makeServer(4, { role: 'leader', currentTerm: 4 })
             : id === 0
@@ -138,12 +139,23 @@ describe('the logs', () => {
               : makeServer(id, { lastIndex: 6 }),
         ),
         logs: {
-          ...scene.logs,
+          ...sampleState.logs,
           entries: [
-            ...scene.logs.entries.map((entry) => ({ ...entry, doomed: committed && entry.index === 6 })),
-            { index: 6, term: 4, command: 'y=1', kind: 'command', committed, majority: committed, doomed: false },
+            ...sampleState.logs.entries.map((entry) => ({
+              ...entry,
+              willBeOverwritten: committed && entry.index === 6,
+            })),
+            {
+              index: 6,
+              term: 4,
+              command: 'y=1',
+              kind: 'command',
+              committed,
+              isOnMajority: committed,
+              willBeOverwritten: false,
+            },
           ],
-          rows: scene.logs.rows.map((row, id) => (id === 4 ? Int16Array.of(0, 1, 2, 3, 4, 7, -1) : row)),
+          rows: sampleState.logs.rows.map((row, id) => (id === 4 ? Int16Array.of(0, 1, 2, 3, 4, 7, -1) : row)),
         },
       });
     // A newer leader's conflicting entry isn't committed yet, so S2's entry could still survive.
@@ -162,11 +174,11 @@ describe('the logs', () => {
 });
 
 describe('a log with a snapshot', () => {
-  const leader = (sending: (typeof sceneServers)[number]['sending'] = []) =>
-    makeServer(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, sending });
-  const showWithServers = (...others: (typeof sceneServers)[number][]) =>
+  const leader = (outgoingSnapshots: (typeof sampleServers)[number]['outgoingSnapshots'] = []) =>
+    makeServer(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, outgoingSnapshots });
+  const showWithServers = (...others: (typeof sampleServers)[number][]) =>
     show({
-      servers: sceneServers.map((server, id) => [leader(), ...others].findLast((other) => other.id === id) ?? server),
+      servers: sampleServers.map((server, id) => [leader(), ...others].findLast((other) => other.id === id) ?? server),
     });
 
   test('draws the compacted entries as one labeled block, and names each entry for screen readers', () => {
@@ -183,7 +195,7 @@ describe('a log with a snapshot', () => {
   test('turns off the sliding animation', () => {
     showWithServers();
     expect(count('[data-slide]')).toBe(0);
-    show({ servers: sceneServers });
+    show({ servers: sampleServers });
     expect(count('[data-slide]')).toBeGreaterThan(0);
   });
 
@@ -204,10 +216,12 @@ describe('a log with a snapshot', () => {
   });
 
   test('shows how many chunks a lagging follower has received', () => {
-    // The leader is sending S5 chunk 3 of 4, with 20 characters per chunk. S5 has received 40 characters.
-    const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
+    const sending = [{ to: 5, last: 4, chunkNumber: 3, chunkCount: 4, chunkSize: 20 }];
     const laggingState = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
-    showWithServers(leader(sending), makeServer(5, { ...laggingState, receiving: { last: 4, size: 40 } }));
+    showWithServers(
+      leader(sending),
+      makeServer(5, { ...laggingState, incomingSnapshot: { lastIncludedIndex: 4, receivedLength: 40 } }),
+    );
     expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving: 2 of 4 chunks received.');
     expect(count('[style*="width: 50%"]')).toBe(1);
     expect(screen.getByText('snapshot arriving')).toBeVisible();
@@ -227,11 +241,18 @@ function longLog(length: number): LogWindow {
     command: 'x=1',
     kind: 'command',
     committed: true,
-    majority: true,
-    doomed: false,
+    isOnMajority: true,
+    willBeOverwritten: false,
   }));
   const row = Int16Array.from(entries.keys());
-  return { revision: 7, first, last: length, longest: length, entries, rows: scene.servers.map(() => row) };
+  return {
+    revision: 7,
+    first,
+    last: length,
+    longestLogLength: length,
+    entries,
+    rows: sampleState.servers.map(() => row),
+  };
 }
 
 test.each([
@@ -250,7 +271,7 @@ describe('the logs with branches, the manual clock or one server’s perspective
     fork: { events: 100, now: 1_200_000 },
     firstCommand: null,
     end: { events: 141, now: 1_288_000 },
-    leader: null,
+    firstLeader: null,
   });
 
   test('show the branch number only when there are several branches', () => {
@@ -261,27 +282,30 @@ describe('the logs with branches, the manual clock or one server’s perspective
   });
 
   test('show whether each log is on disk when disk writes wait for the user', () => {
-    const logs = { ...scene.logs, last: 2, longest: 2 };
-    const slowDiskNetwork = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
+    const logs = { ...sampleState.logs, last: 2, longestLogLength: 2 };
+    const slowDiskNetwork = {
+      ...sampleState.network,
+      settings: { ...sampleState.network.settings, diskLatency: 2000 },
+    };
     // S2 has two entries in memory, but its disk (`durable`) matches them only up to index 1.
     const writingServer = makeServer(2, {
       lastIndex: 2,
-      durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 },
+      durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, lastIndexMatchingMemory: 1 },
     });
     show({
       logs,
       network: slowDiskNetwork,
-      manual: true,
-      servers: sceneServers.map((server, id) => (id === 2 ? writingServer : server)),
+      isManualClock: true,
+      servers: sampleServers.map((server, id) => (id === 2 ? writingServer : server)),
     });
     expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
     expect(screen.getAllByText('on disk')).toHaveLength(4);
-    show({ logs, network: slowDiskNetwork, manual: false });
+    show({ logs, network: slowDiskNetwork, isManualClock: false });
     expect(document.body.innerHTML).not.toContain('on disk');
   });
 
   test('dim the other rows and show matchIndex when viewing as the leader', () => {
-    show({ viewAs: 1 });
+    show({ viewAsServer: 1 });
     expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-unknown'))).toHaveLength(4);
     expect(shownText()).toContain('S1’s matchIndex');
   });

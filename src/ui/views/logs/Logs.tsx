@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { memo, useMemo, useRef } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
-import { useLogsPlacement, useScreen } from '../../hooks/use-screen.ts';
+import { useLogsPlacement, useScreenClass } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { RowHeader, useServerRows } from '../../components/timeline/server-rows.tsx';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
@@ -27,9 +27,9 @@ import { LogTable, selectSideColumn, sideColumnWidth } from './LogTable.tsx';
  * current leader if the Inspect tab is open with nothing selected.
  */
 const selectInspectedLeader = (state: State): number => {
-  const { selection, servers, viewAs } = state;
+  const { selection, servers, viewAsServer } = state;
   // When viewing as one server, show these indexes only if that server is a leader.
-  if (viewAs !== 0) return servers[viewAs]?.role === 'leader' ? viewAs : 0;
+  if (viewAsServer !== 0) return servers[viewAsServer]?.role === 'leader' ? viewAsServer : 0;
   const selectedServer = selection.kind === 'server' ? servers[selection.server] : undefined;
   if (selectedServer?.role === 'leader' && selectedServer.status !== 'down') return selectedServer.id;
   const isInspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
@@ -48,27 +48,27 @@ const MIN_WIDTH_FOR_COMMANDS = 370;
 const INDEX_COLUMNS_WIDTH = 176;
 /** Row sizes for layouts without a timeline next to the logs. On their own page, the rows are tall enough to tap. */
 const STANDALONE_ROWS = {
-  page: { rowHeight: 48, headerHeight: 30, axisHeight: 34 },
-  foot: { rowHeight: 25, headerHeight: 18, axisHeight: 0 },
+  ownPage: { rowHeight: 48, headerHeight: 30, axisHeight: 34 },
+  panelFooter: { rowHeight: 25, headerHeight: 18, axisHeight: 0 },
 };
 
 /**
- * The logs of all servers. In the dock, their rows line up with the timeline next to them. Phones, tablet sheets and
+ * The logs of all servers. Their rows normally line up with the timeline next to them. Phones, tablet sheets and
  * short windows have no timeline there, so the logs label their own rows.
  */
 export const Logs = memo(function Logs() {
-  const screen = useScreen();
-  // `page` or `foot` if the logs have no timeline next to them. It is not set in the dock.
+  const screen = useScreenClass();
+  // Set only if the logs have no timeline next to them.
   const placement = useLogsPlacement();
-  const dockRows = useServerRows(screen);
-  const { size, logs: window } = useStoreFields('size', 'logs');
-  const allIds = useMemo(() => range(1, size + 1), [size]);
-  const ids = placement ? allIds : dockRows.ids;
+  const timelineRows = useServerRows(screen);
+  const { serverCount, logs: window } = useStoreFields('serverCount', 'logs');
+  const allIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
+  const serverIds = placement ? allIds : timelineRows.ids;
   const {
     rowHeight,
     headerHeight,
     axisHeight: legendHeight,
-  } = placement ? STANDALONE_ROWS[placement] : dockRows.layout;
+  } = placement ? STANDALONE_ROWS[placement] : timelineRows.layout;
 
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, DEFAULT_WIDTH);
@@ -82,13 +82,13 @@ export const Logs = memo(function Logs() {
   const diskStatusWidth = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => logColumns(availableWidth, window, isNarrow, { beside: diskStatusWidth, hasSnapshot }),
+    () => logColumns(availableWidth, window, isNarrow, { reservedWidth: diskStatusWidth, hasSnapshot }),
     [availableWidth, window, isNarrow, diskStatusWidth, hasSnapshot],
   );
   const visible = useVisibleLogs(window, layout);
 
   const leader = useStore(selectInspectedLeader);
-  const rowsHeight = (placement ? ids.length : dockRows.layout.visibleRowCount) * rowHeight;
+  const rowsHeight = (placement ? serverIds.length : timelineRows.layout.visibleRowCount) * rowHeight;
   const height = headerHeight + rowsHeight + legendHeight;
   const separatorYs = range(1, Math.round(rowsHeight / rowHeight)).map((i) => headerHeight + i * rowHeight);
 
@@ -102,13 +102,13 @@ export const Logs = memo(function Logs() {
     >
       <LogsHeader
         termsOnly={layout.termsOnly}
-        columns={layout.columns}
-        folded={visible.mergedColumnCount}
-        last={visible.last}
-        longest={window.longest}
+        columns={layout.columnCount}
+        mergedColumnCount={visible.mergedColumnCount}
+        lastVisibleIndex={visible.last}
+        longestLogLength={window.longestLogLength}
       />
       <LogTable
-        {...{ visible, ids, layout, rowHeight, headerHeight, left, availableWidth, leader, sideColumn }}
+        {...{ visible, serverIds, layout, rowHeight, headerHeight, left, availableWidth, leader, sideColumn }}
         className={styles.body}
         style={{ height }}
         backdrop={
@@ -118,22 +118,32 @@ export const Logs = memo(function Logs() {
             ))}
           </svg>
         }
-        renderHead={placement ? (id) => <RowHeader id={id} small={placement === 'foot'} letters={false} /> : undefined}
+        renderRowLabel={
+          placement
+            ? (id) => <RowHeader id={id} isSmall={placement === 'panelFooter'} showsPartitionSide={false} />
+            : undefined
+        }
       >
         {hasViolation && sideColumn === null && (
-          <IndexColumns ids={ids} headerHeight={headerHeight} rowHeight={rowHeight} window={window} />
+          <IndexColumns serverIds={serverIds} headerHeight={headerHeight} rowHeight={rowHeight} window={window} />
         )}
-        {window.longest === 0 && size > 0 ? (
+        {window.longestLogLength === 0 && serverCount > 0 ? (
           <p className={styles.empty} style={{ top: headerHeight + rowsHeight / 2 - 15 }}>
             {logsText.empty}
           </p>
         ) : (
           legendHeight >= 20 && (
-            <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={legendHeight} />
+            <LogLegend
+              visible={visible}
+              serverIds={serverIds}
+              leader={leader}
+              width={width - 18}
+              height={legendHeight}
+            />
           )
         )}
       </LogTable>
-      {!placement && dockRows.layout.clientRowCount > 0 && (
+      {!placement && timelineRows.layout.clientRowCount > 0 && (
         <div className={styles.bars}>
           <BarLegend />
         </div>
@@ -146,11 +156,9 @@ interface LogsHeaderProps {
   readonly termsOnly: boolean;
   readonly columns: number;
   /** The number of columns that summarize the entries that have scrolled out of view. */
-  readonly folded: number;
-  /** The last visible index. */
-  readonly last: number;
-  /** The length of the longest log. */
-  readonly longest: number;
+  readonly mergedColumnCount: number;
+  readonly lastVisibleIndex: number;
+  readonly longestLogLength: number;
 }
 
 const selectNote =
@@ -167,33 +175,39 @@ const selectNote =
   };
 
 /** The header: the current time, and either a note or the buttons that scroll through long logs. */
-const LogsHeader = memo(function LogsHeader({ termsOnly, columns, folded, last, longest }: LogsHeaderProps) {
+const LogsHeader = memo(function LogsHeader({
+  termsOnly,
+  columns,
+  mergedColumnCount,
+  lastVisibleIndex,
+  longestLogLength,
+}: LogsHeaderProps) {
   const note = useStore(selectNote(termsOnly));
-  const pageSize = Math.max(1, columns - folded - 1);
+  const pageSize = Math.max(1, columns - mergedColumnCount - 1);
   return (
     <div className={styles.head}>
       <Title />
-      {longest <= columns ? (
+      {longestLogLength <= columns ? (
         <span className={styles.note}>{note}</span>
       ) : (
         <span className={styles.scroll}>
           <IconButton
-            look="quiet"
+            variant="quiet"
             label={logsText.earlier}
-            unavailable={last <= columns}
-            onClick={() => scrollLogsTo(last - pageSize, columns)}
+            unavailable={lastVisibleIndex <= columns}
+            onClick={() => scrollLogsTo(lastVisibleIndex - pageSize, columns)}
           >
-            <icons.Left />
+            <icons.ChevronLeft />
           </IconButton>
           <IconButton
-            look="quiet"
+            variant="quiet"
             label={logsText.later}
-            unavailable={last >= longest}
-            onClick={() => scrollLogsTo(last + pageSize, columns)}
+            unavailable={lastVisibleIndex >= longestLogLength}
+            onClick={() => scrollLogsTo(lastVisibleIndex + pageSize, columns)}
           >
-            <icons.Right />
+            <icons.ChevronRight />
           </IconButton>
-          <Button unavailable={last >= longest} onClick={() => scrollLogsTo(Infinity, columns)}>
+          <Button unavailable={lastVisibleIndex >= longestLogLength} onClick={() => scrollLogsTo(Infinity, columns)}>
             {logsText.newest}
           </Button>
         </span>
@@ -208,7 +222,7 @@ function Title() {
 
 /** The commitIndex and lastApplied of each server as numbers. Shown after a safety violation. */
 const IndexColumns = memo(function IndexColumns({
-  ids,
+  serverIds,
   headerHeight,
   rowHeight,
   window,
@@ -219,7 +233,7 @@ const IndexColumns = memo(function IndexColumns({
         <span>{logsText.commitIndex}</span>
         <span>{logsText.lastApplied}</span>
       </div>
-      {ids.map((id) => (
+      {serverIds.map((id) => (
         <IndexColumnsRow key={id} id={id} height={rowHeight} window={window} />
       ))}
     </div>
@@ -227,7 +241,7 @@ const IndexColumns = memo(function IndexColumns({
 });
 
 function IndexColumnsRow({ id, height, window }: { id: number; height: number; window: LogWindow }) {
-  const { commitIndex, lastApplied, status, danger: isCommitUnsafe } = useLogProgress(id, window);
+  const { commitIndex, lastApplied, status, isCommitUnsafe } = useLogProgress(id, window);
   const isDown = status === 'down';
   return (
     <div

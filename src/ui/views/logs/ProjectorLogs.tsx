@@ -18,7 +18,7 @@ const HEADER_HEIGHT = 26;
 const legendSize = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
 /** The width of the row labels, in pixels. */
 const ROW_LABEL_WIDTH = 82;
-const LEGEND = { size: 14, gap: 12, inset: 14 };
+const LEGEND = { fontSize: 14, gap: 12, inset: 14 };
 const RIGHT_MARGIN = 14;
 
 const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className={styles.head} />;
@@ -27,47 +27,46 @@ const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className=
 export const ProjectorLogs = memo(function ProjectorLogs() {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, DEFAULT_SIZE);
-  const { size, logs: window } = useStoreFields('size', 'logs');
-  const ids = useMemo(() => range(1, size + 1), [size]);
+  const { serverCount, logs: window } = useStoreFields('serverCount', 'logs');
+  const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const legend = legendSize(width);
   const sideColumn = useStore(selectSideColumn);
   const showsStateMachines = sideColumn === 'stateMachine';
   const availableWidth = Math.max(60, width - ROW_LABEL_WIDTH - RIGHT_MARGIN - sideColumnWidth(sideColumn));
-  // The row and cell heights and the font sizes of terms and commands, all in pixels.
   const rows = useMemo(
     () =>
       fitCommandFont(
         availableWidth,
         window,
-        projectorRows(height - HEADER_HEIGHT - legend.height, size),
+        projectorRows(height - HEADER_HEIGHT - legend.height, serverCount),
         showsStateMachines,
       ),
-    [availableWidth, window, height, legend.height, size, showsStateMachines],
+    [availableWidth, window, height, legend.height, serverCount, showsStateMachines],
   );
   const layout = useMemo(() => projectorColumns(availableWidth, window, rows), [availableWidth, window, rows]);
-  const visible = useVisibleLogs(window, layout, rows.command);
-  const fontSizes = { '--term-size': `${rows.term}px`, '--command-size': `${rows.command}px` };
+  const visible = useVisibleLogs(window, layout, rows.commandFontSize);
+  const fontSizes = { '--term-size': `${rows.termFontSize}px`, '--command-size': `${rows.commandFontSize}px` };
   return (
     <section ref={element} className={styles.logs} aria-label={logsText.logs}>
       <LogTable
-        {...{ visible, ids, layout, availableWidth, sideColumn, renderHead }}
+        {...{ visible, serverIds, layout, availableWidth, sideColumn, renderRowLabel: renderHead }}
         className={styles.rows}
-        style={{ height: HEADER_HEIGHT + size * rows.row + legend.height, ...fontSizes } as CSSProperties}
-        rowHeight={rows.row}
-        cell={rows.cell}
+        style={{ height: HEADER_HEIGHT + serverCount * rows.rowHeight + legend.height, ...fontSizes } as CSSProperties}
+        rowHeight={rows.rowHeight}
+        cellHeight={rows.cellHeight}
         headerHeight={HEADER_HEIGHT}
         left={ROW_LABEL_WIDTH}
       >
-        {window.longest === 0 ? (
+        {window.longestLogLength === 0 ? (
           <p className={styles.empty}>{logsText.empty}</p>
         ) : (
           <LogLegend
             visible={visible}
-            ids={ids}
+            serverIds={serverIds}
             leader={0}
             width={width - LEGEND.inset}
             height={legend.height}
-            metrics={{ ...LEGEND, lines: legend.lines }}
+            metrics={{ ...LEGEND, lineCount: legend.lines }}
           />
         )}
       </LogTable>

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { selectConflict } from '../../components/clients/client-status.ts';
+import { selectLinearizabilityConflict } from '../../components/clients/client-status.ts';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import { type State, useStore } from '../../store/index.ts';
@@ -12,15 +12,15 @@ import { logsText } from './text.ts';
 export const STATE_MACHINE_COLUMN_WIDTH = 52;
 
 /**
- * Whether to show the state machine column. It matters only when client responses are checked (`verdict.clients` is not
- * 0), and the columns for configurations and safety violations take priority.
+ * Whether to show the state machine column. It matters only when client responses are checked, and
+ * the columns for configurations and safety violations take priority.
  */
 export const selectShowsStateMachines = (state: State): boolean =>
-  state.verdict.clients > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
+  state.clientVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 
 /** Returns the key to show: the key of a linearizability violation, or otherwise the last key in a manual command. */
 const selectKey = (state: State): string =>
-  selectConflict(state)?.wrong.key ??
+  selectLinearizabilityConflict(state)?.offendingOperation.key ??
   String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
 
 /**
@@ -29,7 +29,7 @@ const selectKey = (state: State): string =>
  */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
-  if (!server || server.status === 'down' || (state.viewAs !== 0 && state.viewAs !== id)) return '';
+  if (!server || server.status === 'down' || (state.viewAsServer !== 0 && state.viewAsServer !== id)) return '';
   // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
   const key = selectKey(state);
@@ -42,15 +42,15 @@ export function storedValueText(state: State, id: number): string {
  * Shows the value in each server's state machine. Screen readers get the same information from the grid's row headers.
  */
 export const StateMachineColumn = memo(function StateMachineColumn({
-  ids,
+  serverIds,
   headerHeight,
   rowHeight,
 }: LogSideColumnProps) {
-  const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
+  const texts = useStore(useShallow((state) => serverIds.map((id) => storedValueText(state, id))));
   return (
     <div className={styles.sideColumn} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">
-      <span style={{ height: headerHeight }}>{logsText.store}</span>
-      {ids.map((id, i) => (
+      <span style={{ height: headerHeight }}>{logsText.stateMachineColumn}</span>
+      {serverIds.map((id, i) => (
         <span key={id} style={{ height: rowHeight }}>
           <b className={styles.stored} style={{ maxWidth: STATE_MACHINE_COLUMN_WIDTH }}>
             {texts[i]}

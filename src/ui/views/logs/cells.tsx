@@ -4,21 +4,21 @@ import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './cells.module.css';
 
 export interface GridCellProps {
-  readonly name: string;
+  readonly accessibleName: string;
   readonly left: number;
   readonly width: number;
   /** The cell's position for keyboard navigation, as "row:column", or '' if it can't be focused. */
-  readonly place: string;
+  readonly gridPosition: string;
   readonly tabIndex: number;
 }
 
 /** Returns the attributes that every grid cell has. */
-const gridCell = ({ name, left, width, place, tabIndex }: GridCellProps) => ({
+const gridCell = ({ accessibleName, left, width, gridPosition, tabIndex }: GridCellProps) => ({
   role: 'gridcell',
   className: styles.cell,
   style: { left, width },
-  'aria-label': name,
-  'data-cell': place,
+  'aria-label': accessibleName,
+  'data-cell': gridPosition,
   tabIndex,
 });
 
@@ -34,16 +34,16 @@ interface EntryCellProps extends GridCellProps {
   /** Whether the user selected the entry, either to inspect it or to answer a question. */
   readonly selected: boolean;
   /** Whether a lesson highlights the entry. */
-  readonly lit: boolean;
+  readonly isHighlighted: boolean;
 }
 
 export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
-  const { term, command, isConfiguration, width, height, state, applied, selected, lit } = props;
+  const { term, command, isConfiguration, width, height, state, applied, selected, isHighlighted } = props;
   return (
     <div
       {...gridCell(props)}
       aria-selected={selected}
-      data-lit={lit || undefined}
+      data-lit={isHighlighted || undefined}
       data-state={state}
       data-applied={applied}
     >
@@ -51,24 +51,24 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
         className={styles.box}
         aria-hidden="true"
         {...{ term, command, state }}
-        cutCorners={isConfiguration ? { width, height } : undefined}
+        cutCornersSize={isConfiguration ? { width, height } : undefined}
       />
     </div>
   );
 });
 
-interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'lit'>> {}
+interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'isHighlighted'>> {}
 
 /**
  * A transparent cell for entries that are in a snapshot or scrolled out of view. `LogPrefix` draws the block under it.
  */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
-  const { applied, selected = false, lit = false } = props;
+  const { applied, selected = false, isHighlighted = false } = props;
   return (
     <div
       {...gridCell(props)}
       aria-selected={selected}
-      data-lit={lit || undefined}
+      data-lit={isHighlighted || undefined}
       data-state="covered"
       data-applied={applied}
     >

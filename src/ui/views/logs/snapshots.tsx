@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
-import { formatUpTo } from '../../../narration/index.ts';
+import { formatEntryRange } from '../../../narration/index.ts';
 import { textWidth } from '../../geometry/text-width.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { CoveredCell, type GridCellProps } from './cells.tsx';
@@ -13,10 +13,10 @@ import { logsText } from './text.ts';
 /** The width of hatching that must stay visible around the label, as a multiple of the font size. */
 const LABEL_PADDING = 1.7;
 
-/** Returns the label for a snapshot block of the given width. `whole` is true if the word "snapshot" fits too. */
+/** Returns the label for a snapshot block of the given width. `fitsFullLabel` is true if the word "snapshot" fits too. */
 export function snapshotBlockText(lastIndex: number, width: number, fontSize: number) {
-  const whole = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
-  return { text: whole ? logsText.snapshot(lastIndex) : formatUpTo(lastIndex), whole };
+  const fitsFullLabel = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
+  return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), whole: fitsFullLabel };
 }
 
 /** Fills its positioned parent with diagonal lines. */
@@ -33,37 +33,37 @@ interface RowPosition {
   readonly originIndex: number;
 }
 
-interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tabIndex'> {
+interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'gridPosition' | 'tabIndex'> {
   readonly progress: LogProgress;
   /** The last index in the server's snapshot, or 0 if it has none. */
-  readonly snapshot: number;
+  readonly snapshotIndex: number;
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, originIndex, progress, snapshot, ...cell }: LogPrefixProps) {
+export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, ...cell }: LogPrefixProps) {
   // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
-  const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, originIndex) : null;
+  const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
   if (mergedColumnCount === 0)
-    return block && <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />;
+    return block && <Block text={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text} {...block} />;
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
   const isApplied = lastHidden > 0 && lastApplied >= lastHidden;
-  const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlier(id);
+  const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
   return (
     <>
       {block ? (
-        <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />
+        <Block text={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text} {...block} />
       ) : (
         <span className={styles.entries} style={bounds} aria-hidden="true">
-          {lastHidden > 0 && formatUpTo(lastHidden)}
+          {lastHidden > 0 && formatEntryRange(lastHidden)}
         </span>
       )}
       <CoveredCell
         {...cell}
         {...bounds}
-        name={block ? logsText.inSnapshot(snapshot) : name}
+        accessibleName={block ? logsText.inSnapshot(snapshotIndex) : name}
         applied={isApplied ? (status === 'down' ? 'hollow' : 'yes') : 'no'}
       />
     </>
@@ -92,7 +92,7 @@ export const useIncomingSnapshot = (id: number) =>
 /** A progress bar for an incoming snapshot, drawn below the entries that the snapshot covers. */
 export function IncomingSnapshotBar({ id, visible, originIndex }: RowPosition) {
   const incomingSnapshot = useIncomingSnapshot(id);
-  const bounds = incomingSnapshot && placeLogPrefix(visible, incomingSnapshot.last, originIndex);
+  const bounds = incomingSnapshot && placeLogPrefix(visible, incomingSnapshot.lastIncludedIndex, originIndex);
   return (
     bounds && (
       <span className={styles.arriving} style={bounds} aria-hidden="true">

@@ -1,6 +1,6 @@
 /** The text of the logs view. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
-import { formatCount, formatUpTo, pluralize } from '../../../narration/index.ts';
+import { formatCount, formatEntryRange, pluralize } from '../../../narration/index.ts';
 
 const SPOKEN_FORMS = [
   { form: /^get (\S+)$/, spoken: 'read $1' },
@@ -43,9 +43,9 @@ export const logsText = {
   earlier: 'Earlier entries',
   later: 'Later entries',
   newest: 'Newest',
-  members: (members: string) => `configuration ${members}`,
-  repeats: (index: number) => `duplicate of entry ${index}, not executed`,
-  store: 'state',
+  members: (configurationEntry: string) => `configuration ${configurationEntry}`,
+  duplicateOf: (index: number) => `duplicate of entry ${index}, not executed`,
+  stateMachineColumn: 'state',
   noValue: (key: string) => `no ${key}`,
   stateMachineValue: (text: string) => `Its state machine has ${text}.`,
   configurationColumn: 'config',
@@ -62,14 +62,14 @@ export const logsText = {
   entry: (index: number, id: number, term: number, command: string, state: keyof typeof states, applied: boolean) =>
     `Entry ${index} on S${id}, term ${term}, ${spokenCommand(command)}, ${states[state]}${applied ? ', applied' : ''}${state === 'removed' ? ', will be overwritten' : ''}.`,
   missing: (index: number, id: number) => `S${id} has no entry ${index}.`,
-  snapshot: (lastIndex: number) => `snapshot ${formatUpTo(lastIndex)}`,
+  snapshot: (lastIndex: number) => `snapshot ${formatEntryRange(lastIndex)}`,
   inSnapshot: (lastIndex: number) => `${entriesUpTo(lastIndex)}, in a snapshot.`,
   compactedEntry: (index: number, id: number, lastIndex: number) =>
     `Entry ${index} on S${id}, in a snapshot of ${entriesUpTo(lastIndex).toLowerCase()}.`,
-  folded: '…',
+  mergedColumns: '…',
   earlierEntries: (lastIndex: number, id: number) => `${entriesUpTo(lastIndex)} on S${id}, scrolled out of view.`,
-  noEarlier: (id: number) => `S${id} has no earlier entries.`,
-  arriving: ({ last: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
+  noEarlierEntries: (id: number) => `S${id} has no earlier entries.`,
+  incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
     `A snapshot of ${entriesUpTo(lastIndex).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
   legend: {
     committed: 'committed',

@@ -10,10 +10,10 @@ const selectProgress = (id: number) => (state: State) => {
   return { commitIndex, lastApplied, lastIndex, status };
 };
 
-/** Returns a server's log indexes and status. `danger` is true if its commitIndex covers an uncommitted entry. */
+/** Returns a server's log indexes and status. `isCommitUnsafe` is true if its commitIndex covers an uncommitted entry. */
 export function useLogProgress(id: number, window: LogWindow) {
   const progress = useStore(useShallow(selectProgress(id)));
   const { commitIndex } = progress;
-  const danger = useMemo(() => hasUnsafeCommitIndex(window, id, commitIndex), [window, id, commitIndex]);
-  return { ...progress, danger };
+  const isCommitUnsafe = useMemo(() => hasUnsafeCommitIndex(window, id, commitIndex), [window, id, commitIndex]);
+  return { ...progress, isCommitUnsafe };
 }

@@ -5,10 +5,10 @@ import { actions, useStore } from '../../store/index.ts';
  * Scrolls so that index `end` is in the last column. At the end of the longest log, the view follows new entries again.
  */
 export function scrollLogsTo(end: number, columns: number): void {
-  const { longest } = useStore.getState().logs;
-  const clampedEnd = Math.max(Math.min(columns, longest), end);
+  const { longestLogLength } = useStore.getState().logs;
+  const clampedEnd = Math.max(Math.min(columns, longestLogLength), end);
   // 0 makes the view follow the newest entries.
-  actions.setLogEnd(clampedEnd >= longest ? 0 : clampedEnd);
+  actions.setLastVisibleLogIndex(clampedEnd >= longestLogLength ? 0 : clampedEnd);
 }
 
 /** Scrolls the logs horizontally with the wheel or by dragging. Returns the pointer handlers for the view. */
@@ -21,9 +21,9 @@ export function useLogScroll(view: RefObject<HTMLElement | null>, columnPitch: n
     let remainder = 0;
     // The listener isn't passive, so that it can stop a horizontal swipe from triggering the browser's Back.
     const onWheel = (event: WheelEvent) => {
-      const { last, longest } = useStore.getState().logs;
+      const { last, longestLogLength } = useStore.getState().logs;
       const delta = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
-      if (delta === 0 || longest <= columns) return;
+      if (delta === 0 || longestLogLength <= columns) return;
       event.preventDefault();
       remainder += delta;
       const columnCount = Math.trunc(remainder / columnPitch);

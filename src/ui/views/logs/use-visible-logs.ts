@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { foldedColumns, type VisibleColumns } from '../../geometry/logs/snapshots.ts';
+import { visibleColumnsWithSnapshots, type VisibleColumns } from '../../geometry/logs/snapshots.ts';
 import type { LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
@@ -8,9 +8,9 @@ import { type LogWindow, type State, useStore } from '../../store/index.ts';
 export interface VisibleLogs extends VisibleColumns {
   readonly window: LogWindow;
   /** The last index in each server's snapshot, indexed by server id. 0 means no snapshot. */
-  readonly snapshots: readonly number[];
+  readonly snapshotIndexes: readonly number[];
   /** The font size of commands and index ranges, in pixels. */
-  readonly size: number;
+  readonly fontSize: number;
 }
 
 /** Whether any server has a snapshot. */
@@ -28,12 +28,17 @@ const selectSnapshots = ({ servers }: State): readonly number[] =>
 export function useVisibleLogs(
   window: LogWindow,
   layout: LogColumnLayout,
-  size = DEFAULT_FONT_SIZE,
-  minSnapshotWidth = SNAPSHOT_LABEL_WIDTH * size,
+  fontSize = DEFAULT_FONT_SIZE,
+  minSnapshotWidth = SNAPSHOT_LABEL_WIDTH * fontSize,
 ): VisibleLogs {
-  const snapshots = useStore(useShallow(selectSnapshots));
+  const snapshotIndexes = useStore(useShallow(selectSnapshots));
   return useMemo(
-    () => ({ window, snapshots, size, ...foldedColumns(window, layout, snapshots, minSnapshotWidth) }),
-    [window, layout, snapshots, size, minSnapshotWidth],
+    () => ({
+      window,
+      snapshotIndexes,
+      fontSize,
+      ...visibleColumnsWithSnapshots(window, layout, snapshotIndexes, minSnapshotWidth),
+    }),
+    [window, layout, snapshotIndexes, fontSize, minSnapshotWidth],
   );
 }

@@ -36,7 +36,7 @@ export function Coverage({ search: { query, assumptions } }: { readonly search: 
       `Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`,
       ...assumptions,
     ],
-    [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyond],
+    [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyondBounds],
   };
   return (
     <div className={styles.coverage}>

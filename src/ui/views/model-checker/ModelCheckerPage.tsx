@@ -21,33 +21,33 @@ import styles from './model-checker.module.css';
 export function ModelCheckerPage() {
   const preset = useStore((state) => state.modelCheckPreset);
   useEffect(() => {
-    void queryFormActions.ask(preset);
+    void queryFormActions.applyPreset(preset);
     return () => void queryFormActions.leave();
   }, [preset]);
   const { form, output } = useQueryForm();
   // The id of the search whose result is shown, or 0 for none.
-  const id = output.kind === 'answer' ? output.id : 0;
+  const searchId = output.kind === 'searchResult' ? output.id : 0;
   const page = useRef<HTMLDivElement>(null);
   const resultSection = useRef<HTMLElement>(null);
   useEffect(() => {
     if (output.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
     else if (output.kind !== 'waiting') revealResult(resultSection.current!, page.current!);
-  }, [output.kind, id]);
+  }, [output.kind, searchId]);
   return (
     <OverlayPage
       title={modelCheckerText.title}
-      sentence={modelCheckerText.sentence}
+      subtitle={modelCheckerText.subtitle}
       onEscape={modelCheckResults.stopAll}
     >
       <div ref={page} className={styles.page}>
-        <div className={styles.side}>{form && <QueryForm form={form} hasSearched={id !== 0} />}</div>
-        <section ref={resultSection} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
-          <Content shown={output} />
-          <PreviousSearches except={id} />
+        <div className={styles.side}>{form && <QueryForm form={form} hasSearched={searchId !== 0} />}</div>
+        <section ref={resultSection} className={styles.main} aria-label={modelCheckerText.resultLabel} tabIndex={-1}>
+          <Content output={output} />
+          <PreviousSearches currentSearchId={searchId} />
           {form && <SuggestedQueries />}
         </section>
       </div>
-      <ResultAnnouncement id={id} />
+      <ResultAnnouncement id={searchId} />
     </OverlayPage>
   );
 }
@@ -62,8 +62,8 @@ function revealResult(resultSection: HTMLElement, page: HTMLElement): void {
   if (!document.activeElement?.closest('form') || page.scrollTop > 0) resultSection.focus({ preventScroll: true });
 }
 
-function Content({ shown }: { readonly shown: ModelCheckOutput }) {
-  switch (shown.kind) {
+function Content({ output }: { readonly output: ModelCheckOutput }) {
+  switch (output.kind) {
     case 'waiting':
       return <p role="status">{modelCheckerText.waiting}</p>;
     case 'nothing':
@@ -71,26 +71,25 @@ function Content({ shown }: { readonly shown: ModelCheckOutput }) {
     case 'problem':
       return (
         <div role="alert">
-          <ResultHeading title={modelCheckerText.noSearch} detail={shown.problem} />
+          <ResultHeading title={modelCheckerText.unsupportedQuestion} detail={output.problem} />
         </div>
       );
-    case 'answer':
-      return <SearchResult key={shown.id} id={shown.id} />;
-    // The changes that can happen within the next steps.
-    case 'next':
-      return <NextSteps {...shown} />;
+    case 'searchResult':
+      return <SearchResult key={output.id} id={output.id} />;
+    case 'nextOutcomes':
+      return <NextSteps {...output} />;
     // Why a rule is needed, explained without a search.
-    case 'need': {
-      const { kind, why: reason, scenario } = shown.need;
+    case 'ruleNecessity': {
+      const { kind, reason, exampleScenario } = output.necessity;
       return (
         <ResultHeading
-          kicker={modelCheckerText.needed(shown.rule)}
-          title={modelCheckerText.need[kind]}
-          detail={modelCheckerText.withoutIt(reason)}
+          overline={modelCheckerText.isRuleNeeded(output.rule)}
+          title={modelCheckerText.whyRuleIsNeeded[kind]}
+          detail={modelCheckerText.withoutRule(reason)}
         >
-          {scenario !== null && (
-            <Button look="primary" onClick={() => void actions.openScenario(scenario, { playing: true })}>
-              {modelCheckerText.scenario}
+          {exampleScenario !== null && (
+            <Button variant="primary" onClick={() => void actions.openScenario(exampleScenario, { playing: true })}>
+              {modelCheckerText.playScenario}
             </Button>
           )}
         </ResultHeading>

@@ -8,25 +8,31 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 /** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
-export function NextSteps({ start, outcomes, chosen: selection }: Extract<ModelCheckOutput, { kind: 'next' }>) {
-  // Each outcome (a `prospect`) is one possible change, and its `change` field is the text that describes it.
+export function NextSteps({
+  start,
+  outcomes,
+  selectedPath: selection,
+}: Extract<ModelCheckOutput, { kind: 'nextOutcomes' }>) {
   return (
     <>
-      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.changeCount(outcomes.length)}>
-        {selection && <RunActions start={start} run={selection.run} title={selection.prospect.change} />}
+      <ResultHeading
+        overline={modelCheckerText.whatCouldHappenNext}
+        title={modelCheckerText.changeCount(outcomes.length)}
+      >
+        {selection && <RunActions start={start} run={selection.run} title={selection.outcome.change} />}
       </ResultHeading>
-      {selection && <RunPicture run={selection.run} isOpen />}
+      {selection && <RunPicture run={selection.run} isUnfinished />}
       <div className={styles.groups}>
-        {groups(outcomes, ({ about: topic }) => topic).map(([topic, group]) => (
-          <div key={topic} role="group" aria-label={modelCheckerText.about[topic]}>
-            <h3>{modelCheckerText.about[topic]}</h3>
-            {group.map((prospect) => (
+        {groups(outcomes, ({ category: topic }) => topic).map(([topic, group]) => (
+          <div key={topic} role="group" aria-label={modelCheckerText.topics[topic]}>
+            <h3>{modelCheckerText.topics[topic]}</h3>
+            {group.map((outcome) => (
               <Button
-                key={prospect.change}
-                aria-pressed={prospect === selection?.prospect}
-                onClick={() => void queryFormActions.choose(prospect)}
+                key={outcome.change}
+                aria-pressed={outcome === selection?.outcome}
+                onClick={() => void queryFormActions.selectOutcome(outcome)}
               >
-                {prospect.change}
+                {outcome.change}
               </Button>
             ))}
           </div>

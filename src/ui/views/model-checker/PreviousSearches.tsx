@@ -15,25 +15,25 @@ const ICON_PATHS = {
 };
 
 /** A card for each of the other searches since the page loaded. Unfinished searches keep running in the background. */
-export function PreviousSearches({ except }: { readonly except: number }) {
-  const otherSearches = useModelCheckResults((state) => state.answers).filter(({ id }) => id !== except);
+export function PreviousSearches({ currentSearchId }: { readonly currentSearchId: number }) {
+  const otherSearches = useModelCheckResults((state) => state.searches).filter(({ id }) => id !== currentSearchId);
   if (otherSearches.length === 0) return null;
   return (
     <div className={styles.part}>
       <h3>{modelCheckerText.previousSearches}</h3>
       <ul className={styles.cards} aria-label={modelCheckerText.previousSearches}>
-        {otherSearches.map((answer) => (
-          <Card key={answer.id} answer={answer} />
+        {otherSearches.map((search) => (
+          <Card key={search.id} search={search} />
         ))}
       </ul>
     </div>
   );
 }
 
-function Card({ answer }: { readonly answer: ModelCheckEntry }) {
-  const { query } = answer;
-  const { kind, title } = describeOutcome(answer);
-  const [followUp] = followUpsFor(answer);
+function Card({ search }: { readonly search: ModelCheckEntry }) {
+  const { query } = search;
+  const { kind, title } = describeOutcome(search);
+  const [followUp] = followUpsFor(search);
   return (
     <li>
       <h4>
@@ -46,12 +46,12 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
         </svg>
         {title}
       </b>
-      <DepthProgress search={answer} />
+      <DepthProgress search={search} />
       <small>
         Started from {startText(query.start)}. Bounds: {boundsText(query.bounds)}.
       </small>
       <div className={styles.buttons}>
-        <Button onClick={() => void queryFormActions.recall(answer)}>{modelCheckerText.show}</Button>
+        <Button onClick={() => void queryFormActions.restoreSearch(search)}>{modelCheckerText.show}</Button>
         {followUp && <Button onClick={followUp.run}>{followUp.label}</Button>}
       </div>
     </li>

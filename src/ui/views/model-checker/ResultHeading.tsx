@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './model-checker.module.css';
 
-/** Shows the question (`kicker`) above the answer (`title`), with any action buttons beside them. */
+/** Shows the question (`overline`) above the answer (`title`), with any action buttons beside them. */
 export function ResultHeading(props: {
-  readonly kicker?: string;
+  readonly overline?: string;
   readonly title: string;
   readonly detail?: string;
   readonly children?: ReactNode;
@@ -12,9 +12,9 @@ export function ResultHeading(props: {
   return (
     <div className={styles.heading}>
       <hgroup>
-        {props.kicker && (
+        {props.overline && (
           <p>
-            <SubscriptText text={props.kicker} />
+            <SubscriptText text={props.overline} />
           </p>
         )}
         <h2>{props.title}</h2>

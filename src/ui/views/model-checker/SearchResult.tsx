@@ -16,21 +16,20 @@ import { RunPicture } from './run/RunPicture.tsx';
 import { countsText, describeOutcome, requestText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-const useAnswer = (id: number): ModelCheckEntry | undefined =>
-  useModelCheckResults(({ answers }) => answers.find((answer) => answer.id === id));
+const useSearch = (id: number): ModelCheckEntry | undefined =>
+  useModelCheckResults(({ searches }) => searches.find((search) => search.id === id));
 
 /** Shows a search's progress while it runs, and then its result. */
 export function SearchResult({ id }: { readonly id: number }) {
-  const answer = useAnswer(id);
+  const answer = useSearch(id);
   const form = useQueryForm((state) => state.form);
   if (answer === undefined) return null;
-  const { query, found: foundRun, phase } = answer;
-  // A start of kind `rule` tests one rule, with that rule turned off unless `start.on` is set.
+  const { query, foundRun, phase } = answer;
   const { start } = query;
   const { title, detail } = describeOutcome(answer);
   return (
     <>
-      <ResultHeading kicker={requestText(query)} title={title} detail={detail}>
+      <ResultHeading overline={requestText(query)} title={title} detail={detail}>
         {foundRun && foundRun.steps.length > 0 ? (
           <RunActions start={start} run={foundRun} title={requestText(query)} />
         ) : (
@@ -54,9 +53,11 @@ export function SearchResult({ id }: { readonly id: number }) {
             <p>
               {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumptions.join(' ')}
             </p>
-            {start.kind === 'rule' && !start.on && (
-              <Button onClick={() => void queryFormActions.ask({ start: { ...start, on: true } })}>
-                {modelCheckerText.withRule}
+            {start.kind === 'rule' && !start.keepsRuleEnabled && (
+              <Button
+                onClick={() => void queryFormActions.applyPreset({ start: { ...start, keepsRuleEnabled: true } })}
+              >
+                {modelCheckerText.searchWithRuleOn}
               </Button>
             )}
           </div>
@@ -74,7 +75,7 @@ export function SearchResult({ id }: { readonly id: number }) {
 
 /** Announces the result to screen readers, but not the changing statistics. */
 export function ResultAnnouncement({ id }: { readonly id: number }) {
-  const answer = useAnswer(id);
+  const answer = useSearch(id);
   const outcome = answer && describeOutcome(answer);
   return (
     <p role="status" className="visually-hidden">

@@ -5,19 +5,19 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 const SUGGESTIONS = [
-  { label: modelCheckerText.next, run: queryFormActions.lookAhead },
+  { label: modelCheckerText.whatCouldHappenNext, run: queryFormActions.listNextOutcomes },
   {
     label: 'Can a term have two leaders?',
-    run: () => queryFormActions.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
+    run: () => queryFormActions.applyPreset({ question: { kind: 'violatesProperty', property: 'electionSafety' } }),
   },
   {
     label: 'Is the commit rule from Figure 8 needed?',
     // Searches for a violation when leaders commit entries from earlier terms by counting replicas.
-    run: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
+    run: () => queryFormActions.applyPreset({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
   {
     label: 'Check the safety of a three-server cluster',
-    run: () => queryFormActions.ask({ start: { kind: 'small' } }),
+    run: () => queryFormActions.applyPreset({ start: { kind: 'smallCluster' } }),
   },
   { label: 'Play “Break it”', run: () => actions.setPage('game') },
 ];

@@ -13,17 +13,17 @@ export interface SearchFollowUp {
   readonly run: () => void;
 }
 
-export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[] {
-  const { id, phase, progress, query } = answer;
+export function followUpsFor(search: ModelCheckEntry): readonly SearchFollowUp[] {
+  const { id, phase, progress, query } = search;
   const { bounds } = query;
   const searchAgainWith = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
     label,
-    run: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
+    run: () => void queryFormActions.restoreSearch(search, { ...bounds, ...changes }),
   });
   const raisedBound = (name: keyof ModelCheckBounds, increment: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + increment, BOUNDS.find((bound) => bound.id === name)!.max));
   const lowerBoundsActions =
-    progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
+    progress.depth > 0 ? [searchAgainWith(modelCheckerText.lowerBounds, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
     return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lowerBoundsActions];
@@ -31,12 +31,12 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lowerBoundsActions;
-  const raiseBoundsAction = searchAgainWith(modelCheckerText.raise, {
+  const raiseBoundsAction = searchAgainWith(modelCheckerText.raiseBounds, {
     steps: raisedBound('steps', 2),
     term: raisedBound('term', 1),
   });
-  // `flights` is the number of messages that may stay in flight between steps. With 0, no message is delayed.
-  return bounds.flights === 0
-    ? [raiseBoundsAction, searchAgainWith(modelCheckerText.overlap, { flights: 1 })]
+  // If no message may stay in flight between steps, no message is delayed.
+  return bounds.messagesInFlight === 0
+    ? [raiseBoundsAction, searchAgainWith(modelCheckerText.allowDelayedMessages, { messagesInFlight: 1 })]
     : [raiseBoundsAction];
 }

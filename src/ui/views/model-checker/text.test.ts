@@ -6,14 +6,13 @@ import { countsText, describeOutcome } from './text.ts';
 const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null): ModelCheckState => ({
   phase,
   query: {
-    start: { kind: 'small' },
+    start: { kind: 'smallCluster' },
     question: SMALL_CLUSTER_PROBLEM.query,
     bounds: { ...SMALL_CLUSTER_PROBLEM.bounds, steps: 12 },
   },
-  progress: { states: 40_671, depth: 8, depthFraction: 0.5, result },
-  // In milliseconds.
-  took: 900,
-  found: null,
+  progress: { stateCount: 40_671, depth: 8, depthFraction: 0.5, result },
+  elapsedMs: 900,
+  foundRun: null,
   assumptions: [],
   problem: '',
 });
@@ -31,11 +30,10 @@ test.each([
 });
 
 test('a "no" says whether longer runs could change it', () => {
-  // `exhausted` is true if the search visited every reachable state, so that longer runs would add none.
-  expect(describeOutcome(search('ended', { kind: 'none', exhausted: false })).detail).toMatch(
+  expect(describeOutcome(search('ended', { kind: 'none', isExhaustive: false })).detail).toMatch(
     /12 steps.*could be different for longer runs/,
   );
-  expect(describeOutcome(search('ended', { kind: 'none', exhausted: true })).detail).toMatch(
+  expect(describeOutcome(search('ended', { kind: 'none', isExhaustive: true })).detail).toMatch(
     /could be different with larger bounds/,
   );
 });

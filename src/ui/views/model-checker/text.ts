@@ -1,6 +1,6 @@
 /** The text of the model checker page. A "no" always states what was checked, and never says "impossible". */
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
-import { brokenRuleText } from '../../../narration/rules/broken-rule-text.ts';
+import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
 import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type {
@@ -12,16 +12,17 @@ import type {
 
 export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
 /** Returns a name such as "election restriction (RV-3)", which can follow "the" in a sentence. */
-export const ruleName = (id: MutantId): string => `${brokenRuleText(id).short} (${brokenRuleText(id).rule})`;
+export const ruleName = (id: MutantId): string =>
+  `${disabledRuleText(id).requirementName} (${disabledRuleText(id).rule})`;
 
 export const modelCheckerText = {
   title: 'Model checker',
-  sentence: 'Can this happen? Check every order of events, within the bounds that you set.',
+  subtitle: 'Can this happen? Check every order of events, within the bounds that you set.',
   suggestions: 'Suggested questions',
   searching: 'Searching. Press Escape to stop.',
-  answer: 'Result',
+  resultLabel: 'Result',
   waiting: 'Loading the cluster state…',
-  noSearch: 'The model checker cannot answer this question.',
+  unsupportedQuestion: 'The model checker cannot answer this question.',
   intro: 'A run shows one possible order of events. The model checker explores all of them.',
   introDetail:
     'The model checker runs the same Raft code as the simulation. The search tries shorter runs first, so it finds the shortest example. You can then play or share the example run.',
@@ -29,52 +30,52 @@ export const modelCheckerText = {
   stop: 'Stop',
   resume: 'Continue',
   startOver: 'Start over',
-  raise: 'Raise the bounds',
-  lower: 'Lower the bounds',
-  overlap: 'Allow delayed messages',
-  withRule: 'Search with the rule turned on',
+  raiseBounds: 'Raise the bounds',
+  lowerBounds: 'Lower the bounds',
+  allowDelayedMessages: 'Allow delayed messages',
+  searchWithRuleOn: 'Search with the rule turned on',
   show: 'Show',
   outdated: 'The form has changed since this search. Search again to update the result.',
   covered: 'Covered by this search',
   notCovered: 'Not covered',
-  beyond: 'Runs that exceed these bounds, and failures that require a slow disk or a faulty clock.',
-  delivery: ({ flights: maxDelayedMessages }: ModelCheckBounds) =>
+  beyondBounds: 'Runs that exceed these bounds, and failures that require a slow disk or a faulty clock.',
+  delivery: ({ messagesInFlight: maxDelayedMessages }: ModelCheckBounds) =>
     maxDelayedMessages === 0
       ? 'Delayed messages, such as a reply that arrives in a later term.'
       : `Runs in which more than ${pluralize(maxDelayedMessages, 'message is', 'messages are')} delayed at the same time.`,
-  needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
-  need: {
-    progress: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
-    beyond:
+  isRuleNeeded: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
+  whyRuleIsNeeded: {
+    livenessOnly: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
+    outsideModel:
       'Yes. Turning off this rule can violate safety, but the model checker does not cover the runs in which that happens.',
   },
-  withoutIt: (reason: string) => `Without this rule: ${reason}`,
-  scenario: 'Play an example scenario',
-  next: 'What could happen next?',
+  withoutRule: (reason: string) => `Without this rule: ${reason}`,
+  playScenario: 'Play an example scenario',
+  whatCouldHappenNext: 'What could happen next?',
   changeCount: (count: number) =>
     count === 0
       ? 'Nothing can change within two steps.'
       : `${pluralize(count, 'change is', 'changes are')} possible within two steps.`,
-  about: { leader: 'Leadership', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
+  topics: { leader: 'Leadership', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
 } as const;
 
 export function startText(start: ModelCheckStart): string {
   switch (start.kind) {
     case 'moment':
       return `the run at ${formatClock(start.moment.now)} s`;
-    case 'small':
+    case 'smallCluster':
       return 'a new three-server cluster';
     case 'logs':
       return pluralize(start.logs.length, 'server with an empty log', 'servers with empty logs');
     case 'claim':
       return 'the claim’s starting state';
     case 'rule':
-      return start.on ? 'a cluster with all rules on' : 'a cluster with one rule off';
+      return start.keepsRuleEnabled ? 'a cluster with all rules on' : 'a cluster with one rule off';
   }
 }
 
 export function requestText({ start, question }: ModelCheckRequest): string {
-  const disabledRule = start.kind === 'rule' && !start.on ? start.rule : start.off;
+  const disabledRule = start.kind === 'rule' && !start.keepsRuleEnabled ? start.rule : start.disabledRule;
   return disabledRule ? `Without the ${ruleName(disabledRule)}: ${queryText(question)}` : queryText(question);
 }
 
@@ -84,13 +85,7 @@ export interface SearchOutcomeText {
   readonly detail: string;
 }
 
-export function describeOutcome({
-  phase,
-  progress,
-  query,
-  problem,
-  found: foundRun,
-}: ModelCheckState): SearchOutcomeText {
+export function describeOutcome({ phase, progress, query, problem, foundRun }: ModelCheckState): SearchOutcomeText {
   const { result, depth } = progress;
   const maxSteps = query.bounds.steps;
   const step = maxSteps === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${maxSteps}`;
@@ -104,9 +99,9 @@ export function describeOutcome({
     detail: `${reason} ${coverageText}`,
   });
   if (phase === 'failed')
-    return progress.states > 0
+    return progress.stateCount > 0
       ? inconclusiveOutcome(problem)
-      : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
+      : { kind: 'unfinished', title: modelCheckerText.unsupportedQuestion, detail: problem };
   if (phase === 'searching')
     return { kind: 'searching', title: `Searching: ${step}`, detail: 'No matching run has been found yet.' };
   if (result === null) return inconclusiveOutcome(`The search was stopped at ${step}.`);
@@ -114,21 +109,23 @@ export function describeOutcome({
     case 'unfinished':
       return inconclusiveOutcome(`The search ran out of memory at ${step}.`);
     case 'none': {
-      const detail = result.exhausted
+      const detail = result.isExhaustive
         ? 'The model checker explored every state that is reachable within the bounds. The answer could be different with larger bounds.'
         : `The model checker explored every run of up to ${stepCountText(maxSteps)}. The answer could be different for longer runs.`;
       return { kind: 'none', title: 'No, not within these bounds.', detail };
     }
     case 'found': {
       const { length } = result.witness.steps;
-      const run = result.shortest ? 'The shortest run' : 'This run';
+      const run = result.isShortest ? 'The shortest run' : 'This run';
       return {
         kind: 'found',
         title:
           length === 0
             ? 'Yes. This is already true in the starting state.'
             : `Yes. ${run} takes ${stepCountText(length)}.`,
-        detail: foundRun?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter run.'),
+        detail:
+          foundRun?.violationText ||
+          (result.isShortest ? definitionFor(query.question) : 'There may be a shorter run.'),
       };
     }
   }
@@ -138,8 +135,8 @@ export function describeOutcome({
  * Returns text such as "40,671 states in 0.9 s, 45,000 per second". The rate is omitted for searches under a quarter of
  * a second.
  */
-export function countsText({ progress, took: elapsedMs }: ModelCheckState): string {
-  const summary = `${statesText(progress.states)} in ${elapsedMs < 100 ? 'less than 0.1' : (elapsedMs / 1000).toFixed(1)} s`;
-  const rate = Number(((progress.states / elapsedMs) * 1000).toPrecision(2));
+export function countsText({ progress, elapsedMs }: ModelCheckState): string {
+  const summary = `${statesText(progress.stateCount)} in ${elapsedMs < 100 ? 'less than 0.1' : (elapsedMs / 1000).toFixed(1)} s`;
+  const rate = Number(((progress.stateCount / elapsedMs) * 1000).toPrecision(2));
   return elapsedMs < 250 ? summary : `${summary}, ${formatCount(Math.round(rate))} per second`;
 }

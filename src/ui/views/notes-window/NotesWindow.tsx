@@ -22,11 +22,11 @@ export function connectNotesWindow(presentation: string): ReactNode {
     return (
       <main>
         <h1>{notesWindowText.title}</h1>
-        <p role="alert">{notesWindowText.broken}</p>
+        <p role="alert">{notesWindowText.invalidLink}</p>
       </main>
     );
   const connection = createNotesConnection(channel, () => performance.now());
-  window.setInterval(connection.tick, POLL_INTERVAL_MS);
+  window.setInterval(connection.poll, POLL_INTERVAL_MS);
   window.addEventListener('pagehide', connection.leave);
   return <NotesWindow connection={connection} />;
 }
@@ -35,11 +35,11 @@ export function connectNotesWindow(presentation: string): ReactNode {
  * The speaker's private view: notes, the next step, clocks and poll counts, plus remote controls for the presentation.
  */
 function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
-  const { presentation, note } = useSyncExternalStore(connection.onChange, connection.getState);
+  const { presentationStatus, speakerNotes } = useSyncExternalStore(connection.onChange, connection.getState);
   useEffect(() => {
-    document.title = notesWindowText.documentTitle(note?.title ?? '');
-  }, [note?.title]);
-  const theme = note?.theme ?? 'system';
+    document.title = notesWindowText.documentTitle(speakerNotes?.title ?? '');
+  }, [speakerNotes?.title]);
+  const theme = speakerNotes?.theme ?? 'system';
   useEffect(() => {
     const { dataset } = document.documentElement;
     if (theme === 'system') delete dataset['theme'];
@@ -47,14 +47,14 @@ function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
   }, [theme]);
   useClicker(connection);
   return (
-    <main className={styles.speaker} data-presentation={presentation}>
-      {presentation !== 'open' && (
+    <main className={styles.speaker} data-presentation={presentationStatus}>
+      {presentationStatus !== 'open' && (
         <p className={styles.notice} role="status">
-          {presentation === 'closed' ? notesWindowText.closed : notesWindowText.waiting}
+          {presentationStatus === 'closed' ? notesWindowText.closed : notesWindowText.waiting}
         </p>
       )}
-      {note ? (
-        <Notes note={note} connection={connection} isConnected={presentation === 'open'} />
+      {speakerNotes ? (
+        <Notes notes={speakerNotes} connection={connection} isConnected={presentationStatus === 'open'} />
       ) : (
         <h1>{notesWindowText.title}</h1>
       )}
@@ -63,13 +63,13 @@ function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
 }
 
 interface Props {
-  readonly note: SpeakerNotes;
+  readonly notes: SpeakerNotes;
   readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
   readonly isConnected: boolean;
 }
 
-function Notes({ note, connection, isConnected }: Props) {
+function Notes({ notes, connection, isConnected }: Props) {
   const {
     title,
     step,
@@ -82,9 +82,9 @@ function Notes({ note, connection, isConnected }: Props) {
     nextAsks: nextQuestion,
     question,
     seen: observation,
-  } = note;
+  } = notes;
   // In the `free` phase, no lesson is open, and the remote's buttons move between key events.
-  const { headline, support: subtitle, clock, blank: isBlank } = note;
+  const { headline, support: subtitle, clock, blank: isBlank } = notes;
   return (
     <>
       <header className={styles.head}>
@@ -92,28 +92,28 @@ function Notes({ note, connection, isConnected }: Props) {
           <SubscriptText text={title || notesWindowText.title} />
         </h1>
         <p>{notesWindowText.step(step, stepCount)}</p>
-        <Clocks note={note} connection={connection} isConnected={isConnected} />
+        <Clocks notes={notes} connection={connection} isConnected={isConnected} />
       </header>
       <div className={styles.columns}>
         <div>
-          <section aria-label={notesWindowText.now}>
-            <h2>{notesWindowText.now}</h2>
+          <section aria-label={notesWindowText.currentStep}>
+            <h2>{notesWindowText.currentStep}</h2>
             <p>
               <SubscriptText text={text || headline} />
             </p>
             {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
           </section>
           {stepNotes !== '' && (
-            <section className={styles.stepNotes} aria-label={notesWindowText.notes}>
-              <h2>{notesWindowText.notes}</h2>
+            <section className={styles.stepNotes} aria-label={notesWindowText.stepNotes}>
+              <h2>{notesWindowText.stepNotes}</h2>
               <p>
                 <SubscriptText text={stepNotes} />
               </p>
             </section>
           )}
           {(nextStepText !== '' || nextQuestion !== '') && (
-            <section className={styles.next} aria-label={notesWindowText.next}>
-              <h2>{notesWindowText.next}</h2>
+            <section className={styles.next} aria-label={notesWindowText.upNext}>
+              <h2>{notesWindowText.upNext}</h2>
               {nextStepText !== '' && nextStepText !== nextQuestion && (
                 <p>
                   <SubscriptText text={nextStepText} />
@@ -127,8 +127,8 @@ function Notes({ note, connection, isConnected }: Props) {
             </section>
           )}
           {teacherNotes !== '' && (
-            <section className={styles.next} aria-label={notesWindowText.teacher}>
-              <h2>{notesWindowText.teacher}</h2>
+            <section className={styles.next} aria-label={notesWindowText.lessonNotes}>
+              <h2>{notesWindowText.lessonNotes}</h2>
               <p>
                 <SubscriptText text={teacherNotes} />
               </p>
@@ -151,20 +151,20 @@ function Notes({ note, connection, isConnected }: Props) {
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
         <Button unavailable={!isConnected} onClick={() => connection.sendCommand('previous')}>
-          {phase === 'free' ? notesWindowText.previousKey : notesWindowText.previous}
+          {phase === 'free' ? notesWindowText.previousKeyEvent : notesWindowText.previous}
         </Button>
-        <Button look="primary" unavailable={!isConnected} onClick={() => connection.sendCommand('next')}>
+        <Button variant="primary" unavailable={!isConnected} onClick={() => connection.sendCommand('next')}>
           {phase === 'free'
-            ? notesWindowText.nextKey
+            ? notesWindowText.nextKeyEvent
             : phase === 'ended'
               ? notesWindowText.nextLesson
-              : notesWindowText.forward}
+              : notesWindowText.nextStep}
         </Button>
         <Button aria-pressed={isBlank} unavailable={!isConnected} onClick={() => connection.sendCommand('blank')}>
-          {isBlank ? notesWindowText.show : notesWindowText.hide}
+          {isBlank ? notesWindowText.showScreen : notesWindowText.blankScreen}
         </Button>
         <Button unavailable={!isConnected} onClick={() => connection.sendCommand('code')}>
-          {notesWindowText.code}
+          {notesWindowText.qrCode}
         </Button>
       </nav>
     </>
@@ -175,21 +175,21 @@ function Notes({ note, connection, isConnected }: Props) {
  * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
  * closes.
  */
-function Clocks({ note: { talk: talkTimer }, connection, isConnected }: Props) {
+function Clocks({ notes: { talk: talkTimer }, connection, isConnected }: Props) {
   const now = useNow();
   const { since: startedAt, before: earlierElapsedMs } = talkTimer;
   const timerCommand = startedAt === null ? 'start' : 'stop';
   return (
     <section className={styles.clocks} aria-label={notesWindowText.clocks}>
       <p>
-        {notesWindowText.time} <b>{notesWindowText.hour(new Date(now))}</b>
+        {notesWindowText.time} <b>{notesWindowText.timeOfDay(new Date(now))}</b>
       </p>
       <p>
-        {notesWindowText.talk}{' '}
+        {notesWindowText.elapsedLabel}{' '}
         <b>{notesWindowText.elapsed(earlierElapsedMs + (startedAt === null ? 0 : now - startedAt))}</b>
       </p>
       <Button
-        look={timerCommand === 'start' ? 'primary' : 'plain'}
+        variant={timerCommand === 'start' ? 'primary' : 'plain'}
         unavailable={!isConnected}
         onClick={() => connection.sendCommand(timerCommand)}
       >

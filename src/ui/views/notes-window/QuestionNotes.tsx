@@ -19,7 +19,7 @@ type Options = Props['question']['options'];
 /** Names the options as the presentation does: short answers such as "S1" by their text, and others by letters. */
 const namesOf = (options: Options): readonly string[] => {
   const areAllShort = options.every(({ text }) => text.length < 4);
-  return options.map(({ text }, i) => (areAllShort ? text : notesWindowText.letter(i)));
+  return options.map(({ text }, i) => (areAllShort ? text : notesWindowText.optionLetter(i)));
 };
 
 /**
@@ -47,9 +47,9 @@ export function QuestionNotes({
       />
       {isCounting && (
         <>
-          <VoteSteppers options={names} hands={voteCounts} onSet={connection.setHandCount} />
+          <VoteSteppers options={names} voteCounts={voteCounts} onCountChange={connection.setHandCount} />
           <p className={styles.row}>
-            <Button look="primary" onClick={() => connection.sendCommand('reveal')}>
+            <Button variant="primary" onClick={() => connection.sendCommand('reveal')}>
               {notesWindowText.reveal}
             </Button>
             {options.length > 0 && <span role="status">{notesWindowText.total(sum(voteCounts))}</span>}
@@ -81,8 +81,8 @@ function OptionList({ options, names, voteCounts }: ListProps) {
       {options.map(({ text, right: isCorrect }, i) => (
         <li key={i}>
           {names && <b>{names[i]}</b>} {names?.[i] !== text && <SubscriptText text={text} />}
-          {voteCounts && `: ${notesWindowText.hands(voteCounts[i] ?? 0)}`}
-          {isCorrect && <b className={styles.right}> ✓ {notesWindowText.right}</b>}
+          {voteCounts && `: ${notesWindowText.voteCount(voteCounts[i] ?? 0)}`}
+          {isCorrect && <b className={styles.right}> ✓ {notesWindowText.correct}</b>}
         </li>
       ))}
     </ol>

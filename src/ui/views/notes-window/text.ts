@@ -6,26 +6,27 @@ export const notesWindowText = {
   waiting: 'Waiting for the presentation to start. Press F in the main window to present.',
   closed:
     'The presentation has closed, so these notes are no longer updating. Restart the presentation in the same tab, or reopen the speaker notes.',
-  broken: 'This link does not belong to a presentation. To open the speaker notes, press Shift + N while presenting.',
+  invalidLink:
+    'This link does not belong to a presentation. To open the speaker notes, press Shift + N while presenting.',
   presentation: 'On screen',
   blank: 'The screen is blank.',
   step: (step: number, total: number) =>
     total === 0
       ? 'This run has no steps, so the presentation moves from one key event to the next.'
       : `Step ${step} of ${total}`,
-  now: 'Current step',
-  notes: 'Notes for this step',
-  teacher: 'Notes for the whole lesson',
+  currentStep: 'Current step',
+  stepNotes: 'Notes for this step',
+  lessonNotes: 'Notes for the whole lesson',
   nextQuestion: (question: string) => `Question: ${question}`,
-  next: 'Up next',
+  upNext: 'Up next',
   clocks: 'Clocks',
   time: 'Time',
-  talk: 'Elapsed',
+  elapsedLabel: 'Elapsed',
   start: 'Start',
   stop: 'Stop',
   reset: 'Reset',
   question: 'Question',
-  right: 'correct',
+  correct: 'correct',
   reveal: 'Reveal',
   phase: {
     free: '',
@@ -41,24 +42,24 @@ export const notesWindowText = {
     ended: 'The lesson is over.',
   },
   followUp: 'Follow-up question',
-  hands: (n: number) => `${n} ${n === 1 ? 'vote' : 'votes'}`,
+  voteCount: (n: number) => `${n} ${n === 1 ? 'vote' : 'votes'}`,
   total: (n: number) =>
     `${n} ${n === 1 ? 'vote' : 'votes'}. The class sees only this total until you reveal the answer.`,
   remote: 'Presentation controls',
   previous: 'Previous',
-  forward: 'Next step',
-  previousKey: 'Previous key event',
-  nextKey: 'Next key event',
+  nextStep: 'Next step',
+  previousKeyEvent: 'Previous key event',
+  nextKeyEvent: 'Next key event',
   nextLesson: 'Next lesson',
-  hide: 'Blank screen',
-  show: 'Show screen',
-  code: 'QR code',
-  letter: (option: number) => String.fromCharCode(65 + option),
+  blankScreen: 'Blank screen',
+  showScreen: 'Show screen',
+  qrCode: 'QR code',
+  optionLetter: (option: number) => String.fromCharCode(65 + option),
   /** Formats a duration as 0:05, 12:34 or 1:02:03. */
   elapsed(milliseconds: number): string {
     const seconds = Math.max(0, Math.floor(milliseconds / 1000));
     const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
     return hours > 0 ? `${hours}:${pad(minutes)}:${pad(seconds % 60)}` : `${minutes}:${pad(seconds % 60)}`;
   },
-  hour: (date: Date) => `${pad(date.getHours())}:${pad(date.getMinutes())}`,
+  timeOfDay: (date: Date) => `${pad(date.getHours())}:${pad(date.getMinutes())}`,
 } as const;

@@ -11,7 +11,7 @@ export function LatestEvent({ row }: { readonly row: EventRow }) {
         <NarrationText parts={headline} />
       </h2>
       <p>
-        <NarrationText parts={reason} bullets />
+        <NarrationText parts={reason} showsTermBullets />
       </p>
     </>
   );

@@ -28,7 +28,7 @@ export function SelectionSheet() {
         <>
           {hasScenario && <ScenarioSheet />}
           {hasViolation && (
-            <Button look="primary" className={styles.showMe} onClick={showFirstViolation}>
+            <Button variant="primary" className={styles.showMe} onClick={showFirstViolation}>
               {phoneText.showMe}
             </Button>
           )}
@@ -57,7 +57,7 @@ export function SelectionSheet() {
 function LatestEventAndActions({ children }: { readonly children: ReactNode }) {
   const row = useWorkerQuery(actions.fetchLatestKeyEvent, NO_ARGUMENTS);
   // The membership tool is toggled here, because the cluster view has no room for another button on a phone.
-  const isMembershipTool = useStore(({ tool }) => tool === 'members');
+  const isMembershipTool = useStore(({ pointerTool }) => pointerTool === 'members');
   return (
     <>
       <div className={styles.latest}>{row ? <LatestEvent row={row} /> : <h2>{phoneText.nothingYet}</h2>}</div>
@@ -66,7 +66,7 @@ function LatestEventAndActions({ children }: { readonly children: ReactNode }) {
         <Button onClick={() => actions.openDialog('read')}>{phoneText.read}</Button>
         <Button
           aria-pressed={isMembershipTool}
-          onClick={() => actions.setTool(isMembershipTool ? 'select' : 'members')}
+          onClick={() => actions.setPointerTool(isMembershipTool ? 'select' : 'members')}
         >
           {phoneText.members}
         </Button>

@@ -11,20 +11,20 @@ import { handoutText } from './text.ts';
  * The answer key, with every step and the explanation of each answer. A blank page before it keeps it on a separate
  * sheet in double-sided printing.
  */
-export function AnswerSheet({ title, subject, steps, link, linkTarget }: HandoutProps) {
-  const { goal, misconception, correction, teacher: teacherNotes } = subject;
+export function AnswerSheet({ title, metadata, steps, link, linkTarget }: HandoutProps) {
+  const { goal, misconception, correction, instructorNotes: teacherNotes } = metadata;
   const questionSteps = steps.filter(({ question }) => question !== null);
   const lines = [
     [handoutText.goal, goal],
     [handoutText.misconception, misconception],
     [handoutText.correction, correction],
-    [handoutText.teacher, teacherNotes],
+    [handoutText.teacherNotes, teacherNotes],
   ] as const;
   return (
     <>
       <p className={styles.newPage}>{handoutText.blankPage}</p>
       <section className={styles.newPage}>
-        <h1>{handoutText.answers}</h1>
+        <h1>{handoutText.answerKey}</h1>
         <p>
           <SubscriptText text={title} />
         </p>
@@ -56,7 +56,10 @@ export function AnswerSheet({ title, subject, steps, link, linkTarget }: Handout
                     <ul className={styles.answers}>
                       {step.question.answers.map(({ text, right: isCorrect, because: explanation }, i) => (
                         <li key={i}>
-                          <TickOrCross right={isCorrect} label={isCorrect ? questionText.right : questionText.wrong} />
+                          <TickOrCross
+                            isCorrect={isCorrect}
+                            label={isCorrect ? questionText.correct : questionText.incorrect}
+                          />
                           <p>
                             {isCorrect ? (
                               <b>

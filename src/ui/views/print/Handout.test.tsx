@@ -4,36 +4,35 @@ import { readMetadata, type FileMetadata } from '../../../formats/scenario/metad
 import { LESSONS, tour } from '../../../content/lessons/index.ts';
 import { runScenario } from '../../../formats/scenario/index.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
-import { scenarioOf } from '../../../formats/scenario/testing/scenarios.ts';
-import { scene } from '../../testing/scene.ts';
+import { parseValidScenario } from '../../../formats/scenario/testing/scenarios.ts';
+import { sampleState } from '../../testing/scene.ts';
 import type { State } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
-import { type HandoutSubject, Handout } from './Handout.tsx';
+import { type HandoutMetadata, Handout } from './Handout.tsx';
 import { PrintedLogs } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
-const emptySubject: HandoutSubject = {
+const emptyMetadata: HandoutMetadata = {
   goal: '',
   misconception: '',
   correction: '',
-  // Notes for the teacher.
-  teacher: '',
+  instructorNotes: '',
   minutes: 0,
   sections: [],
 };
 
 /** Renders a handout and returns its text, split into the students' sheets and the answer key. */
-function sheets(steps: readonly HandoutStep[], subject: HandoutSubject = emptySubject) {
+function sheets(steps: readonly HandoutStep[], metadata: HandoutMetadata = emptyMetadata) {
   const markup = renderToStaticMarkup(
     <Handout
       title="A run"
-      subject={subject}
+      metadata={metadata}
       steps={steps}
       headline="S4 is about to win"
-      cluster={scene}
+      cluster={sampleState}
       diagram={null}
-      logs={scene}
+      logs={sampleState}
       link="https://example.org/raft/#run"
       linkTarget="start"
     />,
@@ -53,11 +52,11 @@ const textOf = (markup: string): string =>
     .replaceAll(/<[^>]*>/g, ' ')
     .replaceAll(/&([^;]+);/g, (_, name: string) => ENTITIES[name] ?? '');
 
-function expectAnswersOnlyInKey(steps: readonly HandoutStep[], subject: HandoutSubject): void {
-  const { studentText, answerKeyText, hasGraphics } = sheets(steps, subject);
+function expectAnswersOnlyInKey(steps: readonly HandoutStep[], metadata: HandoutMetadata): void {
+  const { studentText, answerKeyText, hasGraphics } = sheets(steps, metadata);
   const firstQuestionIndex = steps.findIndex(({ question }) => question !== null);
-  expect(answerKeyText).toContain(handoutText.answers);
-  expect(studentText).not.toContain(handoutText.answers);
+  expect(answerKeyText).toContain(handoutText.answerKey);
+  expect(studentText).not.toContain(handoutText.answerKey);
   for (const { question } of steps) {
     if (question === null) continue;
     for (const text of [question.text, ...question.options]) expect(studentText).toContain(text);
@@ -72,7 +71,7 @@ function expectAnswersOnlyInKey(steps: readonly HandoutStep[], subject: HandoutS
     expect(answerKeyText).toContain(note);
     if (!earlyNotes.join(' ').includes(note)) expect(studentText).not.toContain(note);
   }
-  for (const text of [subject.goal, asSentence(subject.misconception)]) {
+  for (const text of [metadata.goal, asSentence(metadata.misconception)]) {
     expect(answerKeyText).toContain(text);
     expect(studentText).not.toContain(text);
   }
@@ -88,7 +87,7 @@ describe('students get the questions, and only the answer key has the answers', 
   const scenariosWithQuestions = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));
   test.each(scenariosWithQuestions.map(({ name, text }) => [name, text] as const))('scenario %s', (_, text) =>
     expectAnswersOnlyInKey(
-      handoutStepsOfScenario(runScenario(scenarioOf(text)).story),
+      handoutStepsOfScenario(runScenario(parseValidScenario(text)).story),
       readMetadata(JSON.parse(text) as FileMetadata),
     ),
   );
@@ -96,7 +95,7 @@ describe('students get the questions, and only the answer key has the answers', 
 
 test('a handout without questions has no answer key and prints every step', () => {
   const steps = handoutStepsOfLesson(tour);
-  const { studentText, answerKeyText } = sheets(steps, { ...emptySubject, goal: 'See it.' });
+  const { studentText, answerKeyText } = sheets(steps, { ...emptyMetadata, goal: 'See it.' });
   expect(answerKeyText).toBe('');
   for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
     expect(studentText).toContain(text);
@@ -108,9 +107,9 @@ test('printed questions have no click instructions or markup', () => {
 });
 
 test('a compacted log shows its snapshot and stays aligned with the other logs', () => {
-  const servers = scene.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
+  const servers = sampleState.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
   const cells = (logs: State['logs']) =>
-    renderToStaticMarkup(<PrintedLogs {...scene} servers={servers} logs={logs} />)
+    renderToStaticMarkup(<PrintedLogs {...sampleState} servers={servers} logs={logs} />)
       .split('<tr>')
       .slice(2)
       .map((row) =>
@@ -119,14 +118,14 @@ test('a compacted log shows its snapshot and stays aligned with the other logs',
           textOf(text),
         ]),
       );
-  const [firstRow, secondRow] = cells(scene.logs);
+  const [firstRow, secondRow] = cells(sampleState.logs);
   expect(firstRow![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);
   expect([firstRow!.length, secondRow!.length]).toEqual([5, 7]);
   // A snapshot that ends before the first printed index gets a column of its own.
   const [withSnapshot, withoutSnapshot] = cells({
-    ...scene.logs,
+    ...sampleState.logs,
     first: 5,
-    rows: scene.logs.rows.map((row) => row.slice(4)),
+    rows: sampleState.logs.rows.map((row) => row.slice(4)),
   });
   expect(withSnapshot![0]).toEqual([' data-snapshot="" colSpan="1"', 'snapshot 1–3']);
   expect(withoutSnapshot![0]).toEqual(['', '1–4']);

@@ -11,14 +11,14 @@ import { type StudentSheet, studentSheetOf, type HandoutStep } from './sheets.ts
 import { handoutText } from './text.ts';
 
 /** The metadata of the open scenario or lesson that a handout prints. */
-export type HandoutSubject = Pick<
+export type HandoutMetadata = Pick<
   LibraryCard,
-  'goal' | 'misconception' | 'correction' | 'teacher' | 'minutes' | 'sections'
+  'goal' | 'misconception' | 'correction' | 'instructorNotes' | 'minutes' | 'sections'
 >;
 
 export interface HandoutProps extends HandoutLink {
   readonly title: string;
-  readonly subject: HandoutSubject;
+  readonly metadata: HandoutMetadata;
   readonly steps: readonly HandoutStep[];
   /** The headline at the current time. It is omitted from handouts with questions. */
   readonly headline: string;
@@ -35,8 +35,8 @@ export interface HandoutProps extends HandoutLink {
 
 /** A printable sheet for students. If it has questions, an answer key follows on a separate sheet. */
 export function Handout(props: HandoutProps) {
-  const { title, subject, steps } = props;
-  const { minutes, sections } = subject;
+  const { title, metadata, steps } = props;
+  const { minutes, sections } = metadata;
   const sheet = studentSheetOf(steps);
   const hasQuestions = sheet.questions.length > 0;
   return (
@@ -83,7 +83,7 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
             ))}
           </ul>
           {options.length === 0 && <WritingLines title={handoutText.answer} lines={1} />}
-          <WritingLines title={handoutText.why} lines={2} />
+          <WritingLines title={handoutText.explanation} lines={2} />
         </section>
       ))}
     </>
@@ -91,7 +91,7 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
 }
 
 function ExplanationSheet({
-  subject,
+  metadata,
   headline,
   cluster,
   diagram,
@@ -100,7 +100,7 @@ function ExplanationSheet({
   link,
   linkTarget,
 }: HandoutProps & Pick<StudentSheet, 'notes'>) {
-  const { goal, misconception, correction } = subject;
+  const { goal, misconception, correction } = metadata;
   return (
     <>
       {goal !== '' && (

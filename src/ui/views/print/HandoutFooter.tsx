@@ -5,7 +5,7 @@ import { handoutText } from './text.ts';
 export interface HandoutLink {
   /** The URL, or '' if it would work only on this device. */
   readonly link: string;
-  readonly linkTarget: keyof typeof handoutText.opens;
+  readonly linkTarget: keyof typeof handoutText.linkDescriptions;
 }
 
 /** Prints the link to the run, with a QR code. */
@@ -19,13 +19,13 @@ export function HandoutFooter({ link, linkTarget }: HandoutLink) {
           viewBox={`0 0 ${code.size} ${code.size}`}
           shapeRendering="crispEdges"
           role="img"
-          aria-label={handoutText.code}
+          aria-label={handoutText.qrCode}
         >
           <path d={code.path} />
         </svg>
       )}
       <p>
-        {handoutText.opens[linkTarget]}
+        {handoutText.linkDescriptions[linkTarget]}
         <br />
         <span>{link}</span>
       </p>

@@ -11,13 +11,20 @@ const LINE_HEIGHT = 18;
 /** Larger clusters are not printed, because their labels don't fit. */
 const MAX_SERVERS = 9;
 
-export type PrintedClusterState = Pick<State, 'servers' | 'size' | 'network'>;
+export type PrintedClusterState = Pick<State, 'servers' | 'serverCount' | 'network'>;
 
 /** Draws each server's role and term, and the links that work in both directions. */
-export function PrintedCluster({ servers, size, network }: PrintedClusterState) {
-  if (size > MAX_SERVERS) return null;
-  const { positions, radius, centre } = layOutRing(size, { left: 0, top: 0, right: WIDTH, bottom: HEIGHT });
-  const links = range(1, size + 1).flatMap((from) => range(from + 1, size + 1).map((to) => [from, to] as const));
+export function PrintedCluster({ servers, serverCount, network }: PrintedClusterState) {
+  if (serverCount > MAX_SERVERS) return null;
+  const { positions, serverRadius, center } = layOutRing(serverCount, {
+    left: 0,
+    top: 0,
+    right: WIDTH,
+    bottom: HEIGHT,
+  });
+  const links = range(1, serverCount + 1).flatMap((from) =>
+    range(from + 1, serverCount + 1).map((to) => [from, to] as const),
+  );
   return (
     <svg className={styles.cluster} width={WIDTH} height={HEIGHT} viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
       {links
@@ -28,16 +35,16 @@ export function PrintedCluster({ servers, size, network }: PrintedClusterState) 
         })}
       {servers.slice(1).map((server) => {
         const { x, y } = positions[server.id]!;
-        const side = x < centre.x - 1 ? -1 : 1;
+        const side = x < center.x - 1 ? -1 : 1;
         return (
           <g key={server.id} transform={`translate(${x} ${y})`} data-role={roleOf(server)}>
-            <circle r={radius} />
+            <circle r={serverRadius} />
             <text className={styles.id} y="7">
               S{server.id}
             </text>
-            <text x={side * (radius + 9)} y={-3} textAnchor={side < 0 ? 'end' : 'start'}>
+            <text x={side * (serverRadius + 9)} y={-3} textAnchor={side < 0 ? 'end' : 'start'}>
               <tspan>{handoutText.role[roleOf(server)]}</tspan>
-              <tspan x={side * (radius + 9)} dy={LINE_HEIGHT}>
+              <tspan x={side * (serverRadius + 9)} dy={LINE_HEIGHT}>
                 {handoutText.term(server.currentTerm)}
               </tspan>
             </text>

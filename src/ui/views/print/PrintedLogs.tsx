@@ -1,7 +1,7 @@
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { fullEntryText } from '../../geometry/logs/cells.ts';
-import { formatClock, formatUpTo } from '../../../narration/core/numbers.ts';
+import { formatClock, formatEntryRange } from '../../../narration/core/numbers.ts';
 import type { State } from '../../store/index.ts';
 import {
   columnIndexes,
@@ -14,7 +14,7 @@ import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
 /** The parts of the state that are needed to print the logs. */
-export type PrintedLogsState = Pick<State, 'logs' | 'servers' | 'clock' | 'members' | 'run' | 'size'>;
+export type PrintedLogsState = Pick<State, 'logs' | 'servers' | 'clock' | 'membership' | 'run' | 'serverCount'>;
 
 /** The number of columns that fit with commands, and with only terms. */
 const MAX_COLUMNS_WITH_COMMANDS = 11;
@@ -26,7 +26,7 @@ const MAX_COMMAND_LENGTH = 5;
  * reveal an answer.
  */
 export function PrintedLogs({ logs, servers, clock, ...membershipState }: PrintedLogsState) {
-  if (logs.longest === 0) return null;
+  if (logs.longestLogLength === 0) return null;
   // An entry in the `covered` state is in a snapshot, so it gets no cell of its own.
   const columns = lastColumns(logs, MAX_COLUMNS);
   const { first: firstIndex } = columns;
@@ -62,7 +62,7 @@ export function PrintedLogs({ logs, servers, clock, ...membershipState }: Printe
                   {handoutText.snapshot(snapshotIndex)}
                 </td>
               ) : (
-                hasLeadingColumn && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, firstIndex - 1))}</td>
+                hasLeadingColumn && <td>{lastIndex > 0 && formatEntryRange(Math.min(lastIndex, firstIndex - 1))}</td>
               )}
               {logRowCells(logOfServer(logs, id, snapshotIndex), columns).map(
                 ({ index, state, entry }) =>
@@ -77,7 +77,7 @@ export function PrintedLogs({ logs, servers, clock, ...membershipState }: Printe
               )}
               {showsConfiguration && (
                 <td>
-                  <SubscriptText text={configurationName(membershipState.members, id)} />
+                  <SubscriptText text={configurationName(membershipState.membership, id)} />
                 </td>
               )}
             </tr>

@@ -6,10 +6,10 @@ import { toPlainText } from '../../../formats/scenario/values/plain-text.ts';
 import { actionName, formatClock } from '../../../narration/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import { actions, isLocalUrl, type OpenLesson, type OpenScenario, type State, useStore } from '../../store/index.ts';
-import { drawPicture } from '../../components/image-export/composition.ts';
+import { drawExportImage } from '../../components/image-export/composition.ts';
 import { firstQuestionMoment, isAtMoment, fetchLogsAt } from './question-moment.ts';
 import type { HandoutLink } from './HandoutFooter.tsx';
-import { type HandoutSubject, Handout } from './Handout.tsx';
+import { type HandoutMetadata, Handout } from './Handout.tsx';
 import type { PrintedLogsState } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
@@ -17,12 +17,12 @@ import { handoutText } from './text.ts';
 /** Gathers the handout's data, and then opens the browser's print dialog. */
 export async function printHandout(): Promise<void> {
   const { scenario, lesson } = useStore.getState();
-  const [subject, link] = await Promise.all([
-    lesson ? subjectOfLesson(lesson) : scenario ? subjectOfScenario(scenario) : subjectFromScenarioText(''),
+  const [metadata, link] = await Promise.all([
+    lesson ? metadataOfLesson(lesson) : scenario ? metadataOfScenario(scenario) : metadataFromScenarioText(''),
     linkToStart().catch(() => NO_LINK),
   ]);
   const questionMoment = firstQuestionMoment(useStore.getState());
-  renderHandout(subject, link, questionMoment && (await fetchLogsAt(questionMoment)));
+  renderHandout(metadata, link, questionMoment && (await fetchLogsAt(questionMoment)));
   window.print();
 }
 
@@ -38,8 +38,8 @@ export function prepareBrowserPrint(): () => void {
     const { scenario, lesson, run } = state;
     if (!run) return;
     const questionMoment = firstQuestionMoment(state);
-    const subject = lesson ? subjectOfLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
-    renderHandout(subject, linkFromState(state), questionMoment && isAtMoment(state, questionMoment) ? state : null);
+    const metadata = lesson ? metadataOfLesson(lesson) : metadataFromScenarioText(scenario?.text ?? '');
+    renderHandout(metadata, linkFromState(state), questionMoment && isAtMoment(state, questionMoment) ? state : null);
   };
   window.addEventListener('beforeprint', onBeforePrint);
   return () => window.removeEventListener('beforeprint', onBeforePrint);
@@ -49,11 +49,11 @@ const NO_LINK: HandoutLink = { link: '', linkTarget: 'start' };
 
 async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
-  if (lesson && !lesson.fromScenario) return linkToLesson(lesson);
+  if (lesson && !lesson.isFromScenario) return linkToLesson(lesson);
   const linkTarget = scenario ? 'start' : 'moment';
   const link = await actions.fetchLink(linkTarget);
   // A local link points to this machine or to a file, so other people can't open it.
-  return link && !link.local ? { link: link.link, linkTarget } : NO_LINK;
+  return link && !link.isLocal ? { link: link.url, linkTarget } : NO_LINK;
 }
 
 /**
@@ -61,7 +61,7 @@ async function linkToStart(): Promise<HandoutLink> {
  * the run may reveal an answer.
  */
 function linkFromState({ scenario, lesson }: State): HandoutLink {
-  if (lesson) return lesson.fromScenario ? NO_LINK : linkToLesson(lesson);
+  if (lesson) return lesson.isFromScenario ? NO_LINK : linkToLesson(lesson);
   if (scenario?.name) return shareableLink(`#${scenario.name}`, 'start');
   return scenario?.story.some(({ question }) => question) ? NO_LINK : shareableLink(location.hash, 'moment');
 }
@@ -77,10 +77,10 @@ function shareableLink(hash: string, linkTarget: HandoutLink['linkTarget']): Han
 let removeHandout: (() => void) | null = null;
 
 /** Renders the handout into the page until printing ends. `questionLogs` holds the logs at the first question. */
-function renderHandout(subject: HandoutSubject, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
+function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
   removeHandout?.();
   const state = useStore.getState();
-  const { scenario, lesson, size, clock, headline } = state;
+  const { scenario, lesson, serverCount, clock, headline } = state;
   const steps = stepsIn(state);
   const hasQuestions = steps.some(({ question }) => question !== null);
   const container = document.createElement('div');
@@ -91,12 +91,12 @@ function renderHandout(subject: HandoutSubject, link: HandoutLink, questionLogs:
     root.render(
       <Handout
         {...link}
-        subject={subject}
-        title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(size)}
+        metadata={metadata}
+        title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(serverCount)}
         steps={steps}
-        headline={handoutText.picture(formatClock(clock), headline.text)}
+        headline={handoutText.figureCaption(formatClock(clock), headline.text)}
         cluster={state}
-        diagram={hasQuestions ? null : drawPicture('spaceTime', { patterns: true, caption: null })}
+        diagram={hasQuestions ? null : drawExportImage('spaceTime', { usesTermPatterns: true, caption: null })}
         logs={hasQuestions ? questionLogs : state}
       />,
     ),
@@ -116,17 +116,17 @@ function stepsIn({ lesson, scenario, run, clock }: State): readonly HandoutStep[
   return handoutStepsOfScenario(scenario?.story ?? (run ? handoutStepsOfRun(run, clock) : []));
 }
 
-const subjectOfLesson = ({ lesson }: OpenLesson): HandoutSubject => ({ ...lesson, correction: '' });
+const metadataOfLesson = ({ lesson }: OpenLesson): HandoutMetadata => ({ ...lesson, correction: '' });
 
 /** Returns a scenario's metadata from the library if the scenario is listed there, and otherwise from its text. */
-async function subjectOfScenario({ name, text }: OpenScenario): Promise<HandoutSubject> {
-  if (name === '') return subjectFromScenarioText(text);
+async function metadataOfScenario({ name, text }: OpenScenario): Promise<HandoutMetadata> {
+  if (name === '') return metadataFromScenarioText(text);
   const library = await actions.fetchLibrary().catch(() => null);
-  return library?.cards.find((card) => card.name === name) ?? subjectFromScenarioText(text);
+  return library?.cards.find((card) => card.name === name) ?? metadataFromScenarioText(text);
 }
 
 /** Reads the metadata from a scenario's text synchronously. Missing or invalid fields get empty values. */
-export function subjectFromScenarioText(text: string): HandoutSubject {
+export function metadataFromScenarioText(text: string): HandoutMetadata {
   const file = text === '' ? null : (parse(toPlainText(text)) as unknown);
   const fields = typeof file === 'object' && file !== null ? (file as Readonly<Record<string, unknown>>) : {};
   const stringField = (name: string) => (typeof fields[name] === 'string' ? fields[name] : '');
@@ -135,7 +135,7 @@ export function subjectFromScenarioText(text: string): HandoutSubject {
     goal: stringField('goal'),
     misconception: stringField('misconception'),
     correction: stringField('correction'),
-    teacher: stringField('teacher'),
+    instructorNotes: stringField('teacher'),
     minutes: typeof minutes === 'number' ? minutes : 0,
     sections: Array.isArray(sections) ? sections.filter((section) => typeof section === 'string') : [],
   };

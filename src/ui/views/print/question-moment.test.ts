@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { OpenLesson, OpenScenario, State } from '../../store/index.ts';
 import { startLesson } from '../../../content/lessons/player.ts';
 import { LESSONS } from '../../../content/lessons/index.ts';
-import { scene } from '../../testing/scene.ts';
+import { sampleState } from '../../testing/scene.ts';
 import { firstQuestionMoment } from './question-moment.ts';
 
 const questionMoment = { events: 90, now: 1_150_000 };
@@ -11,7 +11,7 @@ const scenario: OpenScenario = {
   title: 'Cut',
   text: '',
   // The scenario's own commands.
-  acts: scene.run!.commands,
+  acts: sampleState.run!.commands,
   story: [
     { index: 0, moment: { events: 40, now: 900_000 }, note: 'S1 leads.', question: null },
     // An empty `until` means that the answer is revealed at the next step with a note or a question.
@@ -20,29 +20,31 @@ const scenario: OpenScenario = {
 };
 
 test("finds the time of a scenario's first question, regardless of the current time", () => {
-  expect(firstQuestionMoment({ ...scene, scenario })).toEqual(questionMoment);
-  expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(questionMoment);
-  expect(firstQuestionMoment(scene)).toBeNull();
+  expect(firstQuestionMoment({ ...sampleState, scenario })).toEqual(questionMoment);
+  expect(firstQuestionMoment({ ...sampleState, scenario, eventCount: 3, clock: 0 })).toEqual(questionMoment);
+  expect(firstQuestionMoment(sampleState)).toBeNull();
 });
 
 test('returns null if the run has branched off or ends before the question', () => {
   // This command is not one of the scenario's.
-  const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const] };
-  expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
-  expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
+  const run = {
+    ...sampleState.run!,
+    commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const],
+  };
+  expect(firstQuestionMoment({ ...sampleState, scenario, run })).toBeNull();
+  expect(firstQuestionMoment({ ...sampleState, scenario, recordedEnd: { events: 80, now: 1_000_000 } })).toBeNull();
 });
 
 test("finds a lesson's first question only until it is answered", () => {
   const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
   const stateAt = (step: number, phase: OpenLesson['position']['phase']): State => ({
-    ...scene,
-    // The moment at which the lesson pauses the run.
-    hold: questionMoment,
+    ...sampleState,
+    playbackLimit: questionMoment,
     lesson: {
       lesson,
-      fromScenario: false,
+      isFromScenario: false,
       position: { ...startLesson(lesson, step), phase },
-      draft: null,
+      answerDraft: null,
       grade: null,
       handCounts: [],
     },

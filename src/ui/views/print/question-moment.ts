@@ -15,10 +15,10 @@ import type { PrintedLogsState } from './PrintedLogs.tsx';
  * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
  */
 export function firstQuestionMoment(state: State): Moment | null {
-  const { lesson, scenario, end, hold: holdMoment } = state;
+  const { lesson, scenario, recordedEnd, playbackLimit: holdMoment } = state;
   if (lesson) return isFirstQuestionAhead(lesson) ? holdMoment : null;
   const step = scenario?.story.find(({ question }) => question !== null);
-  const sharedEvents = Math.min(end.events, countEventsSharedWithScenario(state));
+  const sharedEvents = Math.min(recordedEnd.events, countEventsSharedWithScenario(state));
   return step && step.moment.events <= sharedEvents && isStepOnBranch(state, step) ? step.moment : null;
 }
 
@@ -32,8 +32,8 @@ function isFirstQuestionAhead({ lesson, position: { step, phase } }: OpenLesson)
   );
 }
 
-export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
-  events === moment.events && clock === moment.now;
+export const isAtMoment = ({ eventCount, clock }: Pick<State, 'eventCount' | 'clock'>, moment: Moment): boolean =>
+  eventCount === moment.events && clock === moment.now;
 
 /** Seeks to `moment`, captures the state, and seeks back. Returns null if the seek fails. */
 export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | null> {
@@ -41,17 +41,17 @@ export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | nu
   if (isAtMoment(originalState, moment)) return originalState;
   await goTo(moment);
   const stateAtMoment = useStore.getState();
-  await goTo({ events: originalState.events, now: originalState.clock });
+  await goTo({ events: originalState.eventCount, now: originalState.clock });
   if (originalState.playing) actions.play();
   return isAtMoment(stateAtMoment, moment) ? stateAtMoment : null;
 }
 
 /** Seeks to `moment`. Resolves when the seek finishes or the worker stops responding. */
 function goTo(moment: Moment): Promise<void> {
-  const { jumps: jumpCount } = useStore.getState();
+  const { jumpCount } = useStore.getState();
   return new Promise((resolve) => {
     const unsubscribe = useStore.subscribe((state) => {
-      if (state.jumps === jumpCount && state.phase === 'ready') return;
+      if (state.jumpCount === jumpCount && state.phase === 'ready') return;
       unsubscribe();
       resolve();
     });

@@ -41,7 +41,7 @@ export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
 
 export function handoutStepsOfScenario(story: OpenScenario['story']): readonly HandoutStep[] {
   return story.map(({ moment, note, question }) => ({
-    time: handoutText.at(formatClock(moment.now)),
+    time: handoutText.time(formatClock(moment.now)),
     note,
     question: question && { ...question, options: question.answers.map(({ text }) => text) },
   }));
@@ -75,15 +75,14 @@ function toHandoutQuestion({ text, prompt, because }: LessonQuestion): HandoutQu
 function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnswer[] {
   if (prompt.kind === 'choice')
     return prompt.answers.map((option) => {
-      const { wrong: feedback } = gradeOption(option);
+      const { wrongAnswerFeedback: feedback } = gradeOption(option);
       return { text: optionText(option), ...(feedback === null ? { right: true, because } : wrongAnswer(feedback)) };
     });
-  // `wrong` lists specific incorrect answers with their feedback, and `otherwise` is the feedback for any other answer.
-  const expectedMistakes = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
+  const expectedMistakes = 'wrongAnswerFeedback' in prompt ? (prompt.wrongAnswerFeedback ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },
     ...expectedMistakes.map(({ answer, ...feedback }) => ({ text: textOf(prompt, answer), ...wrongAnswer(feedback) })),
-    { text: handoutText.otherwise, ...wrongAnswer(prompt.otherwise) },
+    { text: handoutText.anyOtherAnswer, ...wrongAnswer(prompt.defaultFeedback) },
   ];
 }
 

@@ -1,4 +1,4 @@
-import { pluralize, formatUpTo } from '../../../narration/index.ts';
+import { pluralize, formatEntryRange } from '../../../narration/index.ts';
 
 export const handoutText = {
   productName: 'Raftarium',
@@ -8,13 +8,13 @@ export const handoutText = {
   goal: 'Goal:',
   misconception: 'Common misconception:',
   correction: 'In fact:',
-  teacher: 'Teaching notes:',
-  picture: (clock: string, headline: string) => `At ${clock} s: ${headline}`,
+  teacherNotes: 'Teaching notes:',
+  figureCaption: (clock: string, headline: string) => `At ${clock} s: ${headline}`,
   logs: (clock: string) => `The logs at ${clock} s. The number in each entry is its term.`,
   index: 'Index',
   configuration: 'Configuration',
   noop: 'no-op',
-  snapshot: (last: number) => `snapshot ${formatUpTo(last)}`,
+  snapshot: (last: number) => `snapshot ${formatEntryRange(last)}`,
   server: (id: number, status: 'up' | 'down' | 'paused') => (status === 'up' ? `S${id}` : `S${id}, ${status}`),
   role: {
     leader: 'Leader',
@@ -26,21 +26,21 @@ export const handoutText = {
   },
   term: (term: number) => `term ${term}`,
   steps: 'Step by step',
-  at: (clock: string) => `${clock} s`,
+  time: (clock: string) => `${clock} s`,
   question: (n: number, total: number) => (total === 1 ? 'Question' : `Question ${n} of ${total}`),
   /** Printed before the second question. */
   runContinues: 'The simulation now continues. Answer each remaining question when the simulation reaches it.',
   answer: 'Answer',
-  why: 'Explanation',
-  otherwise: 'Any other answer.',
+  explanation: 'Explanation',
+  anyOtherAnswer: 'Any other answer.',
   notes: 'Notes',
   /** The only text on the page before the answer key. */
   blankPage: 'This page is intentionally blank, so that the answer key is not printed on the back of a student sheet.',
-  answers: 'Answer key',
-  opens: {
+  answerKey: 'Answer key',
+  linkDescriptions: {
     start: 'This link opens the scenario from the beginning.',
     moment: 'This link opens the run, paused at the moment shown.',
     lesson: 'This link opens the interactive lesson.',
   },
-  code: 'QR code for the link',
+  qrCode: 'QR code for the link',
 } as const;

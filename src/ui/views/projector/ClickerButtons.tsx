@@ -12,8 +12,13 @@ export function ClickerButtons() {
   const openLesson = useStore(selectLesson);
   return (
     <span className={styles.steps}>
-      <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
-        <icons.Left />
+      <Button
+        variant="headline"
+        aria-label={projectorText.back}
+        onMouseDown={keepFocus}
+        onClick={actions.presentPrevious}
+      >
+        <icons.ChevronLeft />
       </Button>
       {openLesson?.position.phase === 'ended' ? (
         <NextLesson openLesson={openLesson} />
@@ -30,14 +35,14 @@ const keepFocus = (event: { preventDefault(): void }) => event.preventDefault();
 function Next({ unavailable = false, children }: { readonly unavailable?: boolean; readonly children: ReactNode }) {
   return (
     <Button
-      look="headline"
+      variant="headline"
       className={styles.next}
       unavailable={unavailable}
       onMouseDown={keepFocus}
       onClick={actions.presentNext}
     >
       <span>{children}</span>
-      {!unavailable && <icons.Right />}
+      {!unavailable && <icons.ChevronRight />}
     </Button>
   );
 }
@@ -49,7 +54,7 @@ function NextStep({ openLesson }: { readonly openLesson: OpenLesson | null }) {
   const { label, isPlaying, isDisabled } = nextProjectorAction(openLesson, stopped);
   return (
     <Next unavailable={isDisabled || questionJustOpened}>
-      {isPlaying && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
+      {isPlaying && <small>{stopped ? projectorText.next.stopped : projectorText.next.playing}</small>}
       {label}
     </Next>
   );

@@ -21,22 +21,22 @@ export function HandCountInput({ choices }: { readonly choices: readonly AnswerO
     // Restore the focus afterward, so that Enter reveals the answer.
     return () => (previousFocus instanceof HTMLElement ? previousFocus.focus() : undefined);
   }, []);
-  const name = areShortChoices(choices) ? choices[option]!.text : projectorText.letter(option);
+  const name = areShortChoices(choices) ? choices[option]!.text : projectorText.optionLetter(option);
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    if (event.key === 'Escape') return actions.setTypingHands(false);
+    if (event.key === 'Escape') return actions.setTypingHandCounts(false);
     // An empty field keeps the option's current count.
     if (digits !== '') actions.enterHandCount(option, Number(digits));
     setDigits('');
     if (option + 1 < choices.length) setOption(option + 1);
-    else actions.setTypingHands(false);
+    else actions.setTypingHandCounts(false);
   };
   return (
     <label className={styles.typed}>
-      {projectorText.typed(name)}
+      {projectorText.votesFor(name)}
       <input
         ref={field}
         value={digits}
@@ -46,7 +46,7 @@ export function HandCountInput({ choices }: { readonly choices: readonly AnswerO
         onChange={({ target }) => setDigits(target.value.replace(/\D/g, ''))}
         onKeyDown={onKeyDown}
       />
-      <small>{projectorText.typedThen}</small>
+      <small>{projectorText.thenPressEnter}</small>
     </label>
   );
 }

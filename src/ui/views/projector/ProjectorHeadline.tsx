@@ -1,11 +1,11 @@
 import { useShallow } from 'zustand/react/shallow';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { brokenRulesSummary } from '../../../narration/rules/broken-rules.ts';
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { spoilerFreeHeadline } from '../lesson-player/headlines.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import headline from '../../components/headline/Headline.module.css';
+import headlineStyles from '../../components/headline/Headline.module.css';
 import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
 import { ClickerButtons } from './ClickerButtons.tsx';
 import { toggleProjectorLogs } from './logs-visibility.ts';
@@ -22,11 +22,10 @@ const isLong = (text: string): boolean => text.length > MAX_LINE_LENGTH;
  * until playback reaches its step, because it describes the state at that step.
  */
 function selectCaption({ lesson }: State): string {
-  // In the `going` phase, the run is playing toward the step. In the `doing` phase, the step's task is in progress.
-  if (lesson === null || (lesson.fromScenario && lesson.position.phase === 'going')) return '';
+  if (lesson === null || (lesson.isFromScenario && lesson.position.phase === 'movingToStep')) return '';
   const step = currentLessonStep(lesson);
   if (step.question !== undefined) return '';
-  return step.task !== undefined && lesson.position.phase === 'doing'
+  return step.task !== undefined && lesson.position.phase === 'doingTask'
     ? `${step.text} ${step.task.instruction}`
     : step.text;
 }
@@ -34,32 +33,32 @@ function selectCaption({ lesson }: State): string {
 /**
  * The headline during a presentation: the cluster's status and a caption, with the presenter's buttons on the right.
  */
-export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void }) {
-  const { term, text, support: subtitle, broken: hasViolation } = useStore(useShallow(spoilerFreeHeadline));
-  const disabledRuleIds = useStore((state) => state.unsafe);
+export function ProjectorHeadline({ onOpenNotes }: { readonly onOpenNotes: () => void }) {
+  const { term, text, detail: subtitle, isViolation: hasViolation } = useStore(useShallow(spoilerFreeHeadline));
+  const disabledRuleIds = useStore((state) => state.disabledRules);
   const caption = useStore(selectCaption);
-  const hasEntries = useStore((state) => state.logs.longest > 0);
-  const disabledRules = disabledRuleIds.length > 0 && !hasViolation ? brokenRulesSummary(disabledRuleIds) : '';
+  const hasEntries = useStore((state) => state.logs.longestLogLength > 0);
+  const disabledRules = disabledRuleIds.length > 0 && !hasViolation ? disabledRulesSummary(disabledRuleIds) : '';
   const secondLine = caption !== '' && !isLong(caption) ? caption : disabledRules || subtitle;
   return (
-    <header className={cx(headline.headline, styles.headline)} data-broken={hasViolation || undefined}>
-      <HeadlineText term={term} text={text} support={secondLine} />
+    <header className={cx(headlineStyles.headline, styles.headline)} data-broken={hasViolation || undefined}>
+      <HeadlineText term={term} text={text} detail={secondLine} />
       <nav className={styles.nav} aria-label={projectorText.presentation}>
         {/* These buttons are for the presenter, and fade out when the pointer is idle. */}
         <span className={styles.autoHide}>
           {hasEntries && (
-            <Button look="headline" onClick={toggleProjectorLogs}>
+            <Button variant="headline" onClick={toggleProjectorLogs}>
               {projectorText.logs}
             </Button>
           )}
-          <Button look="headline" className={styles.notes} onClick={onNotes}>
+          <Button variant="headline" className={styles.notes} onClick={onOpenNotes}>
             {projectorText.notes}
           </Button>
-          <Button look="headline" onClick={actions.leavePresentation}>
+          <Button variant="headline" onClick={actions.leavePresentation}>
             {projectorText.leave}
           </Button>
         </span>
-        <Button look="headline" aria-label={projectorText.showCode} onClick={() => actions.openDialog('qrCode')}>
+        <Button variant="headline" aria-label={projectorText.showQrCode} onClick={() => actions.openDialog('qrCode')}>
           <QrCodeIcon />
           <kbd className={styles.key}>A</kbd>
         </Button>
@@ -93,7 +92,7 @@ export function ProjectorCaption() {
   if (!isLong(text)) return null;
   return (
     <p className={styles.caption}>
-      <Prose text={text} plain />
+      <Prose text={text} isInsideControl />
     </p>
   );
 }

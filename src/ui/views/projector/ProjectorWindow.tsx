@@ -28,7 +28,7 @@ export function ProjectorWindow({ className, style, children, ...divProps }: HTM
         {children}
       </div>
       <LaserRing />
-      <Blank />
+      <BlankScreen />
     </div>
   );
 }
@@ -39,7 +39,7 @@ window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (lastPoin
 
 /** A hollow ring for pointing at things. It follows the pointer until a click fixes it in place. */
 function LaserRing() {
-  const pointer = useStore((state) => state.pointer);
+  const pointer = useStore((state) => state.pointerRing);
   const ring = useRef<HTMLDivElement>(null);
   const isVisible = pointer !== null;
   useEffect(() => {
@@ -47,13 +47,13 @@ function LaserRing() {
       if (ring.current) ring.current.style.transform = `translate(${x}px, ${y}px)`;
     };
     if (isVisible) moveRingTo(lastPointer);
-    if (pointer !== 'follows') return undefined;
+    if (pointer !== 'followsMouse') return undefined;
     const move = ({ clientX: x, clientY: y }: PointerEvent) => moveRingTo({ x, y });
     // The click only fixes the ring in place, so keep it from reaching the element underneath.
     const consume = (event: Event) => {
       event.preventDefault();
       event.stopImmediatePropagation();
-      if (event.type === 'click') actions.setPointer('held');
+      if (event.type === 'click') actions.setPointerRing('pinned');
     };
     const consumedEvents = ['pointerdown', 'pointerup', 'click', 'dblclick'];
     window.addEventListener('pointermove', move, { passive: true });
@@ -74,15 +74,15 @@ function LaserRing() {
 const MODIFIERS: readonly string[] = ['Shift', 'Control', 'Alt', 'Meta', 'AltGraph', 'CapsLock'];
 
 /** A black screen. Any key or click dismisses it and has no other effect. */
-function Blank() {
-  const blank = useStore((state) => state.blank);
+function BlankScreen() {
+  const blank = useStore((state) => state.isScreenBlank);
   useEffect(() => {
     if (!blank) return undefined;
     const dismissBlank = (event: Event) => {
       if (event instanceof KeyboardEvent && MODIFIERS.includes(event.key)) return;
       event.preventDefault();
       event.stopImmediatePropagation();
-      if (event.type === 'keydown' || event.type === 'click') actions.setBlank(false);
+      if (event.type === 'keydown' || event.type === 'click') actions.setScreenBlank(false);
     };
     const eventTypes = ['keydown', 'pointerdown', 'click'];
     for (const eventType of eventTypes) window.addEventListener(eventType, dismissBlank, { capture: true });

@@ -23,7 +23,7 @@ export function QuestionAside() {
   useEnterToReveal(lesson?.position.phase === 'asking');
   if (!lesson || !question) return null;
   return (
-    <aside className={styles.aside} aria-label={projectorText.aside}>
+    <aside className={styles.aside} aria-label={projectorText.questionPanel}>
       <OpenQuestion lesson={lesson} question={question} />
     </aside>
   );
@@ -49,38 +49,37 @@ function useEnterToReveal(isAsking: boolean): void {
 }
 
 function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
-  const size = useStore((state) => state.size);
+  const size = useStore((state) => state.serverCount);
   const { position, handCounts } = lesson;
   const { text } = currentLessonStep(lesson);
   const choices = pollChoicesFor(question.prompt, size);
   // A question from a shared link has no correct answer to reveal.
-  const isRevealed = !question.ungraded && (position.phase === 'explaining' || position.phase === 'ended');
+  const isRevealed = !question.isUngraded && (position.phase === 'explaining' || position.phase === 'ended');
   // Until the answer is revealed, the class sees only the total of these counts.
-  const votes: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
+  const votes: readonly number[] = position.answer?.kind === 'classPoll' ? position.answer.voteCounts : handCounts;
   const commonMistake = mostPopularWrongChoice(choices, votes);
-  const feedback = commonMistake && gradeOption(commonMistake).wrong;
-  // A scenario's note describes the state at its step, so hide the note while the run is still playing toward that step
-  // (the `going` phase).
-  const showsStepText = position.phase === 'asking' || (position.phase === 'going' && !lesson.fromScenario);
+  const feedback = commonMistake && gradeOption(commonMistake).wrongAnswerFeedback;
+  // A scenario's note describes the state at its step, so hide the note while the run is still playing toward that step.
+  const showsStepText = position.phase === 'asking' || (position.phase === 'movingToStep' && !lesson.isFromScenario);
   return (
     <>
       {showsStepText && text !== '' && text !== question.text && (
         <p>
-          <Prose text={text} plain />
+          <Prose text={text} isInsideControl />
         </p>
       )}
       <h2>
         <Prose
           text={
             position.phase === 'observing'
-              ? (question.observation?.text ?? projectorText.observationPrompt)
+              ? (question.observationQuestion?.text ?? projectorText.observationPrompt)
               : question.text
           }
-          plain
+          isInsideControl
         />
       </h2>
       {position.phase === 'asking' && question.prompt.kind === 'server' && allowsSeveralServers(question.prompt) && (
-        <p>{projectorText.several}</p>
+        <p>{projectorText.severalServersHint}</p>
       )}
       {position.phase === 'observing' ? (
         <Observation question={question} />
@@ -89,20 +88,20 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
           {choices.length > 0 && <PollResults choices={choices} voteCounts={votes} />}
           {choices.length === 0 && (
             <p className={styles.answer}>
-              {projectorText.answer}:{' '}
+              {projectorText.correctAnswer}:{' '}
               <b>
                 <SubscriptText text={correctAnswerText(question.prompt)} />
               </b>
             </p>
           )}
           <p className={styles.because}>
-            <Prose text={question.because} plain />
+            <Prose text={question.because} isInsideControl />
           </p>
           {commonMistake && feedback && (feedback.misconception !== '' || feedback.because !== '') && (
             <p>
               <Prose
                 text={`${projectorText.mostCommonMistake(optionText(commonMistake))} ${feedbackText(feedback)}`}
-                plain
+                isInsideControl
               />
             </p>
           )}
@@ -110,7 +109,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
       ) : (
         // Hide the options until playback reaches the question.
         <VoteButtons
-          choices={position.phase === 'going' ? [] : choices}
+          choices={position.phase === 'movingToStep' ? [] : choices}
           isCounting={position.phase === 'asking'}
           total={sum(votes)}
         />
@@ -121,18 +120,18 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
 
 /** Asks the class what happened. No answer is entered: the presenter just continues. */
 function Observation({ question }: { readonly question: LessonQuestion }) {
-  const options = question.observation?.answers ?? [];
+  const options = question.observationQuestion?.answers ?? [];
   return (
     <>
       <ol className={styles.observations}>
         {options.map(({ text }, i) => (
           <li key={i}>
-            <Prose text={text} plain />
+            <Prose text={text} isInsideControl />
           </li>
         ))}
       </ol>
       <p>
-        <Button look="primary" onClick={actions.presentNext}>
+        <Button variant="primary" onClick={actions.presentNext}>
           {projectorText.continue}
         </Button>
       </p>
@@ -153,7 +152,7 @@ interface VoteButtonsProps {
  */
 function VoteButtons({ choices, isCounting, total }: VoteButtonsProps) {
   const hasShortChoices = areShortChoices(choices);
-  const isTyping = useStore((state) => state.typingHands);
+  const isTyping = useStore((state) => state.isTypingHandCounts);
   return (
     <>
       {isCounting && isTyping && choices.length > 0 && <HandCountInput choices={choices} />}
@@ -162,9 +161,9 @@ function VoteButtons({ choices, isCounting, total }: VoteButtonsProps) {
           <li key={i}>
             <button
               type="button"
-              aria-label={projectorText.name(
+              aria-label={projectorText.voteButtonLabel(
                 isCounting,
-                hasShortChoices ? '' : projectorText.letter(i),
+                hasShortChoices ? '' : projectorText.optionLetter(i),
                 optionText({ text, detail }),
               )}
               aria-disabled={!isCounting || undefined}
@@ -172,10 +171,10 @@ function VoteButtons({ choices, isCounting, total }: VoteButtonsProps) {
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => isCounting && actions.countHand(i)}
             >
-              {!hasShortChoices && <span className={styles.letter}>{projectorText.letter(i)}</span>}
+              {!hasShortChoices && <span className={styles.letter}>{projectorText.optionLetter(i)}</span>}
               <span>
                 <b>
-                  <Prose text={text} plain />
+                  <Prose text={text} isInsideControl />
                 </b>
                 {detail && (
                   <small>
@@ -190,11 +189,11 @@ function VoteButtons({ choices, isCounting, total }: VoteButtonsProps) {
       <p className={styles.foot}>
         {isCounting ? (
           <>
-            <Button look="primary" onClick={actions.revealAnswer}>
+            <Button variant="primary" onClick={actions.revealAnswer}>
               {projectorText.reveal}
             </Button>
             {choices.length > 0 && !isTyping && (
-              <Button onClick={() => actions.setTypingHands(true)}>{projectorText.type}</Button>
+              <Button onClick={() => actions.setTypingHandCounts(true)}>{projectorText.typeCounts}</Button>
             )}
             {total > 0 && (
               <Button aria-label={projectorText.undoVote} onClick={actions.undoLastHand}>
@@ -237,17 +236,17 @@ function PollResults({
       {choices.map(({ text, detail = '', right = false }, i) => (
         <li key={i} data-right={right || undefined}>
           <span className="visually-hidden">
-            {projectorText.bar(optionText({ text, detail }), voteCounts[i] ?? 0, right)}
+            {projectorText.resultBarLabel(optionText({ text, detail }), voteCounts[i] ?? 0, right)}
           </span>
           {!hasShortChoices && (
             <span className={styles.letter} aria-hidden="true">
-              {projectorText.letter(i)}
+              {projectorText.optionLetter(i)}
             </span>
           )}
           <span className={styles.bar} aria-hidden="true">
             <span>
-              <Prose text={revealedText(choices, i)} plain />
-              {right && <b> ✓ {projectorText.right}</b>}
+              <Prose text={revealedText(choices, i)} isInsideControl />
+              {right && <b> ✓ {projectorText.correct}</b>}
             </span>
             {maxCount > 0 && <i style={{ width: `${(100 * (voteCounts[i] ?? 0)) / maxCount}%` }} />}
           </span>

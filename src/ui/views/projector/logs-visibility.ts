@@ -8,17 +8,16 @@ import { selectShowsQuestion } from './question-state.ts';
  * lesson step is about the logs.
  */
 const showsLogsByDefault = (state: State): boolean =>
-  // `verdict.clients` is the number of clients whose operations are drawn and checked for linearizability.
-  state.logs.longest > 0 &&
-  ((!selectShowsQuestion(state) && state.verdict.clients === 0) ||
+  state.logs.longestLogLength > 0 &&
+  ((!selectShowsQuestion(state) && state.clientVerdict.clientCount === 0) ||
     (state.lesson !== null && preferredViewOf(state.lesson) === 'logs'));
 
 /** The presenter's choice overrides the default. The space-time diagram leaves no room for the logs. */
 export const selectProjectorShowsLogs = (state: State): boolean =>
-  state.dock === 'timeline' && (state.projectorLogs ?? showsLogsByDefault(state));
+  state.historyView === 'timeline' && (state.projectorLogsOverride ?? showsLogsByDefault(state));
 
 export function toggleProjectorLogs(): void {
   const showsLogs = !selectProjectorShowsLogs(useStore.getState());
   actions.setProjectorLogs(showsLogs);
-  if (showsLogs) actions.setDock('timeline');
+  if (showsLogs) actions.setHistoryView('timeline');
 }

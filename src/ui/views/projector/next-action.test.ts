@@ -8,16 +8,15 @@ const lessonAt = (phase: LessonPhase, step = 0) =>
 
 test.each<[LessonPhase, string]>([
   ['reading', 'Next step'],
-  ['doing', 'Skip task'],
-  // The run is playing toward the step.
-  ['going', 'Skip ahead'],
+  ['doingTask', 'Skip task'],
+  ['movingToStep', 'Skip ahead'],
   ['asking', 'Reveal'],
   ['observing', 'Continue'],
   ['explaining', 'Next step'],
 ])('in the %s phase, the next button is labeled "%s"', (phase, label) =>
   expect(nextProjectorAction(lessonAt(phase), false)).toMatchObject({
     label,
-    isPlaying: phase === 'going',
+    isPlaying: phase === 'movingToStep',
     isDisabled: false,
   }),
 );

@@ -10,8 +10,7 @@ interface NextAction {
   readonly isDisabled: boolean;
 }
 
-/** `stopped` is true if the presenter has stopped playback. */
-export function nextProjectorAction(openLesson: OpenLesson | null, stopped: boolean): NextAction {
+export function nextProjectorAction(openLesson: OpenLesson | null, isPlaybackStopped: boolean): NextAction {
   const pausedAction = (label: string): NextAction => ({ label, isPlaying: false, isDisabled: false });
   if (openLesson === null) return pausedAction(projectorText.next.event);
   const { lesson, position } = openLesson;
@@ -21,21 +20,20 @@ export function nextProjectorAction(openLesson: OpenLesson | null, stopped: bool
       return pausedAction(
         position.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step,
       );
-    case 'doing':
+    case 'doingTask':
       return pausedAction(projectorText.next.skipTask);
     case 'asking':
       return pausedAction(projectorText.reveal);
     case 'observing':
       return pausedAction(projectorText.continue);
-    // The run is playing toward the step.
-    case 'going':
+    case 'movingToStep':
       return { label: projectorText.next.skipAhead, isPlaying: true, isDisabled: false };
     case 'watching':
     case 'replaying':
       return {
-        label: stopped ? projectorText.next.resume : projectorText.next.watch,
+        label: isPlaybackStopped ? projectorText.next.resume : projectorText.next.watch,
         isPlaying: true,
-        isDisabled: !stopped,
+        isDisabled: !isPlaybackStopped,
       };
     case 'ended':
       return pausedAction(projectorText.next.lesson);

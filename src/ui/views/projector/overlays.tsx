@@ -6,7 +6,7 @@ import { selectLesson } from '../../components/question/lesson-selectors.ts';
 import { WhyTab } from '../side-panel/why/WhyTab.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './projector.module.css';
-import question from './question.module.css';
+import questionStyles from './question.module.css';
 import { useNextLesson } from './use-next-lesson.ts';
 import { projectorText } from './text.ts';
 
@@ -17,12 +17,16 @@ export function ProjectorClock() {
 
 /** The Why? panel. It covers the right side of the presentation, and playback continues next to it. */
 export function ProjectorExplanationPanel() {
-  if (!useStore((state) => state.projectorWhy)) return null;
+  if (!useStore((state) => state.isProjectorExplanationOpen)) return null;
   return (
     <section className={styles.why} aria-label={projectorText.why}>
       <div className={styles.whyHead}>
         <h2>{projectorText.why}</h2>
-        <IconButton label={projectorText.closeWhy} look="quiet" onClick={() => actions.setProjectorWhy(false)}>
+        <IconButton
+          label={projectorText.closeWhy}
+          variant="quiet"
+          onClick={() => actions.setProjectorExplanationOpen(false)}
+        >
           <icons.Cross />
         </IconButton>
       </div>
@@ -55,15 +59,15 @@ function EndingCard({ id, title }: { readonly id: string; readonly title: string
           <p>
             <SubscriptText text={nextLesson.goal} />
           </p>
-          <p className={question.foot}>
-            <Button look="primary" onClick={actions.presentNext}>
+          <p className={questionStyles.foot}>
+            <Button variant="primary" onClick={actions.presentNext}>
               {projectorText.ending.open}
             </Button>
-            {projectorText.ending.how}
+            {projectorText.ending.keyboardHint}
           </p>
         </>
       )}
-      {nextLesson === null && <h2>{projectorText.ending.last}</h2>}
+      {nextLesson === null && <h2>{projectorText.ending.wasLastLesson}</h2>}
     </section>
   );
 }

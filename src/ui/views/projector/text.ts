@@ -3,7 +3,7 @@ import { questionText } from '../../components/question/text.ts';
 
 export const projectorText = {
   presentation: 'Presentation',
-  showCode: 'Show QR code',
+  showQrCode: 'Show QR code',
   back: 'Back',
   /** The labels of the next button, by action. */
   next: {
@@ -16,34 +16,34 @@ export const projectorText = {
     resume: 'Continue',
     lesson: 'Next lesson',
     end: 'End',
-    plays: 'Playing',
+    playing: 'Playing',
     stopped: 'Paused',
   },
   logs: 'Logs',
   notes: 'Notes',
   leave: 'Exit',
-  letter: questionText.letter,
-  aside: 'Question for the class',
+  optionLetter: questionText.optionLetter,
+  questionPanel: 'Question for the class',
   options: 'Answers',
   /** The accessible name of an answer's button in a poll. */
-  name: (isCounting: boolean, letter: string, text: string) =>
+  voteButtonLabel: (isCounting: boolean, letter: string, text: string) =>
     `${letter === '' ? '' : `${letter}: `}${text}${isCounting ? '. Add one vote.' : ''}`,
   howToCount: 'Click an answer once for each raised hand.',
-  type: 'Type counts',
-  typed: (answer: string) => `Votes for ${answer}`,
-  typedThen: 'then press Enter',
-  several: 'The answer may include several servers. Raise your hand for each server that you would choose.',
+  typeCounts: 'Type counts',
+  votesFor: (answer: string) => `Votes for ${answer}`,
+  thenPressEnter: 'then press Enter',
+  severalServersHint: 'The answer may include several servers. Raise your hand for each server that you would choose.',
   total: (n: number) => pluralize(n, 'vote', 'votes'),
   undoVote: 'Undo last vote',
   reveal: 'Reveal',
   watch: 'Watch what happens.',
   observationPrompt: 'What did you see?',
   continue: 'Continue',
-  right: 'Correct',
-  bar: (text: string, n: number, right: boolean) =>
+  correct: 'Correct',
+  resultBarLabel: (text: string, n: number, right: boolean) =>
     `${text}, ${pluralize(n, 'vote', 'votes')}${right ? ', correct' : ''}`,
   chart: 'Votes for each answer',
-  answer: 'Correct answer',
+  correctAnswer: 'Correct answer',
   mostCommonMistake: (text: string) => `The most common wrong answer was “${text}”.`,
   blank: 'The screen is blank. Press any key to show it again.',
   why: 'Why?',
@@ -52,8 +52,8 @@ export const projectorText = {
     end: 'Lesson complete',
     next: (title: string) => `Next: ${title}`,
     open: 'Start lesson',
-    how: 'You can also press Page Down.',
-    last: 'That was the last lesson.',
+    keyboardHint: 'You can also press Page Down.',
+    wasLastLesson: 'That was the last lesson.',
     inPlan: (at: number, total: number) => `lesson ${at} of ${total} in the lesson plan`,
   },
 } as const;

@@ -2,10 +2,10 @@ import { sum } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
-import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { OverlayPage, useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { SidebarRow } from '../../components/page/SidebarRow.tsx';
 import { QuizQuestionCard } from './QuizQuestionCard.tsx';
-import { dismissReturnNotice, openProofRun, type QuizViewState, takeSavedQuizView } from './proof-run.ts';
+import { dismissReturnNotice, openExampleRun, type QuizViewState, takeSavedQuizView } from './proof-run.ts';
 import {
   firstQuestionOf,
   DUE_SECTION_ID,
@@ -17,8 +17,8 @@ import {
 } from './sections.ts';
 import { QuestionList, QuizResults } from './QuizResults.tsx';
 import { quizText } from './text.ts';
-import page from '../../components/page/OverlayPage.module.css';
-import sidebar from '../../components/page/Sidebar.module.css';
+import pageStyles from '../../components/page/OverlayPage.module.css';
+import sidebarStyles from '../../components/page/Sidebar.module.css';
 import styles from './Quiz.module.css';
 
 interface Content {
@@ -38,19 +38,19 @@ const OVERVIEW_ID = 'all';
 
 /** The quiz page, with review questions and the user's results. */
 export function Quiz() {
-  const [content, retry] = useLoaded(fetchContent);
-  // The quiz item to open and the index of its variant (`form`), or null to start with the due questions.
+  const [content, retry] = useAsyncResult(fetchContent);
+  // The quiz question to open, or null to start with the due questions.
   const preset = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
   const lessonsButton = (
-    <Button look="headline" className={page.roomy} onClick={toLessons}>
+    <Button variant="headline" className={pageStyles.roomy} onClick={toLessons}>
       {quizText.lessons}
     </Button>
   );
   return (
-    <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={lessonsButton}>
+    <OverlayPage title={quizText.title} subtitle={quizText.subtitle} navigation={lessonsButton}>
       {content ? (
-        <Questions key={preset ? `${preset.item}/${preset.form}` : ''} {...content} preset={preset} />
+        <Questions key={preset ? `${preset.item}/${preset.variantIndex}` : ''} {...content} preset={preset} />
       ) : (
         <PageLoadStatus
           text={content === null ? quizText.failed : quizText.loading}
@@ -66,12 +66,15 @@ export function Quiz() {
  * Returns the initial view: the one saved before showing an example run, a requested question, the first due question,
  * or otherwise the overview.
  */
-function initialView({ syllabus, due }: Content, preset: State['quizPreset']): QuizViewState {
+function initialView({ syllabus, due: dueQuestions }: Content, preset: State['quizPreset']): QuizViewState {
   const savedView = takeSavedQuizView();
   if (savedView) return savedView;
-  const requestedPosition = preset ? positionOfQuestion(quizSections(syllabus, due), preset.item, preset.form) : null;
-  const firstPosition = requestedPosition ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
-  return { due, visits: firstPosition ? [{ ...firstPosition, given: -1 }] : [] };
+  const requestedPosition = preset
+    ? positionOfQuestion(quizSections(syllabus, dueQuestions), preset.item, preset.variantIndex)
+    : null;
+  const firstPosition =
+    requestedPosition ?? (dueQuestions.length > 0 ? { sectionId: DUE_SECTION_ID, questionIndex: 0 } : null);
+  return { dueQuestions, visits: firstPosition ? [{ ...firstPosition, submittedOption: -1 }] : [] };
 }
 
 /**
@@ -81,44 +84,48 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
   const [view, setView] = useState(() => initialView(content, preset));
-  const { due, visits } = view;
-  const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
-  // A visit's `at` is the question's index in its section, and `given` is the submitted option, or -1 for none yet.
+  const { dueQuestions, visits } = view;
+  const sections = useMemo(() => quizSections(syllabus, dueQuestions), [syllabus, dueQuestions]);
+  // A visit's `submittedOption` is -1 until the user submits an answer.
   const visit = visits.at(-1);
-  const section = sections.find(({ id }) => id === visit?.section);
-  const question = visit && section?.questions[visit.at];
-  const nextQuestion = nextQuestionAfter(sections, visit ?? { section: OVERVIEW_ID, at: -1 }, progress);
+  const section = sections.find(({ id }) => id === visit?.sectionId);
+  const question = visit && section?.questions[visit.questionIndex];
+  const nextQuestion = nextQuestionAfter(sections, visit ?? { sectionId: OVERVIEW_ID, questionIndex: -1 }, progress);
 
-  const goToQuestion = ({ section: sectionId, at: questionIndex }: QuizPosition) =>
-    setView({ due, visits: [...visits, { section: sectionId, at: questionIndex, given: -1 }] });
+  const goToQuestion = ({ sectionId, questionIndex }: QuizPosition) =>
+    setView({ dueQuestions, visits: [...visits, { sectionId, questionIndex, submittedOption: -1 }] });
   const choose = (id: string) => {
     const chosenSection = sections.find((candidate) => candidate.id === id);
     if (chosenSection) goToQuestion(firstQuestionOf(chosenSection, progress));
-    else setView({ due, visits: [] });
+    else setView({ dueQuestions, visits: [] });
   };
   return (
-    <div className={cx(page.columns, styles.quiz)}>
-      <QuizSidebar sections={sections} chosen={section?.id ?? OVERVIEW_ID} onChoose={choose} />
-      <div className={page.middle}>
+    <div className={cx(pageStyles.columns, styles.quiz)}>
+      <QuizSidebar sections={sections} selectedSectionId={section?.id ?? OVERVIEW_ID} onChoose={choose} />
+      <div className={pageStyles.middle}>
         {section && visit && question ? (
           <QuizQuestionCard
             key={visits.length}
             question={question}
-            position={quizText.position(visit.at + 1, section.questions.length)}
-            submittedOption={visit.given}
+            position={quizText.position(visit.questionIndex + 1, section.questions.length)}
+            submittedOption={visit.submittedOption}
             note={
-              visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.questions.length - 1
-                ? quizText.dueDone
+              visit.submittedOption >= 0 &&
+              section.id === DUE_SECTION_ID &&
+              visit.questionIndex === section.questions.length - 1
+                ? quizText.reviewFinished
                 : ''
             }
-            nextLabel={quizText.next[nextQuestion.kind](sections.find(({ id }) => id === nextQuestion.section)!.title)}
+            nextLabel={quizText.next[nextQuestion.kind](
+              sections.find(({ id }) => id === nextQuestion.sectionId)!.title,
+            )}
             onAnswer={(chosenOption) => {
-              setView({ due, visits: [...visits.slice(0, -1), { ...visit, given: chosenOption }] });
+              setView({ dueQuestions, visits: [...visits.slice(0, -1), { ...visit, submittedOption: chosenOption }] });
               actions.answerQuiz(question, chosenOption);
             }}
             onNext={() => goToQuestion(nextQuestion)}
-            onPrevious={visits.length > 1 ? () => setView({ due, visits: visits.slice(0, -1) }) : null}
-            onProof={() => void openProofRun(question, view)}
+            onPrevious={visits.length > 1 ? () => setView({ dueQuestions, visits: visits.slice(0, -1) }) : null}
+            onShowExampleRun={() => void openExampleRun(question, view)}
           />
         ) : (
           <div className={styles.topics}>
@@ -128,7 +135,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
                 title={title}
                 questions={questions}
                 progress={progress}
-                onGo={(questionIndex) => goToQuestion({ section: id, at: questionIndex })}
+                onSelectQuestion={(questionIndex) => goToQuestion({ sectionId: id, questionIndex })}
               />
             ))}
           </div>
@@ -139,9 +146,9 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
           <QuestionList
             title={quizText.list}
             questions={section.questions}
-            currentIndex={visit?.at}
+            currentIndex={visit?.questionIndex}
             progress={progress}
-            onGo={(questionIndex) => goToQuestion({ section: section.id, at: questionIndex })}
+            onSelectQuestion={(questionIndex) => goToQuestion({ sectionId: section.id, questionIndex })}
           />
         )}
         <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
@@ -152,35 +159,35 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
 
 interface SidebarProps {
   readonly sections: readonly QuizSection[];
-  readonly chosen: string;
+  readonly selectedSectionId: string;
   readonly onChoose: (section: string) => void;
 }
 
 /** Lists the questions that are due, the overview, and the topics. */
-function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
+function QuizSidebar({ sections, selectedSectionId, onChoose }: SidebarProps) {
   const row = (id: string, title: string, count: number) => (
     <SidebarRow
       key={id}
       title={title}
       count={count}
-      name={quizText.sectionName(title, count)}
-      isChosen={id === chosen}
-      onChoose={() => onChoose(id)}
+      accessibleName={quizText.sectionName(title, count)}
+      isSelected={id === selectedSectionId}
+      onSelect={() => onChoose(id)}
     />
   );
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   return (
-    <nav className={sidebar.sidebar} aria-label={quizText.sidebar}>
-      <div className={sidebar.rows}>
+    <nav className={sidebarStyles.sidebar} aria-label={quizText.sidebar}>
+      <div className={sidebarStyles.rows}>
         {due && (
           <>
-            <h2>{quizText.now}</h2>
-            <ul className={sidebar.packs}>{row(DUE_SECTION_ID, due.title, due.questions.length)}</ul>
+            <h2>{quizText.reviewTitle}</h2>
+            <ul className={sidebarStyles.packs}>{row(DUE_SECTION_ID, due.title, due.questions.length)}</ul>
           </>
         )}
         <h2>{quizText.topics}</h2>
-        <ul className={sidebar.packs}>
+        <ul className={sidebarStyles.packs}>
           {row(
             OVERVIEW_ID,
             quizText.all,

@@ -30,7 +30,7 @@ interface Props {
   readonly onNext: () => void;
   /** Null for the first question. */
   readonly onPrevious: (() => void) | null;
-  readonly onProof: () => void;
+  readonly onShowExampleRun: () => void;
 }
 
 /**
@@ -46,7 +46,7 @@ export function QuizQuestionCard({
   onAnswer,
   onNext,
   onPrevious,
-  onProof,
+  onShowExampleRun,
 }: Props) {
   const [chosenIndex, setChosenIndex] = useState(-1);
   const isSubmitted = submittedOption >= 0;
@@ -70,27 +70,27 @@ export function QuizQuestionCard({
     <section className={styles.question} aria-labelledby="question" onKeyDown={onKeyDown}>
       <p className={styles.position}>{position}</p>
       <h2 ref={heading} id="question" tabIndex={-1}>
-        <Prose text={text} plain />
+        <Prose text={text} isInsideControl />
       </h2>
       {isSubmitted ? (
         <Answered variant={question.variant} chosenIndex={submittedOption} />
       ) : (
-        <OptionCards options={answers} chosen={chosenIndex} onChoose={setChosenIndex} />
+        <OptionCards options={answers} chosenIndex={chosenIndex} onChoose={setChosenIndex} />
       )}
       <div className={styles.actions}>
         {isSubmitted ? (
           <>
-            <Button look="primary" onClick={onNext}>
+            <Button variant="primary" onClick={onNext}>
               {nextLabel}
             </Button>
-            <Button onClick={onProof}>
+            <Button onClick={onShowExampleRun}>
               <icons.Play />
-              {quizText.proof}
+              {quizText.showExampleRun}
             </Button>
           </>
         ) : (
           <>
-            <Button look="primary" unavailable={chosenIndex < 0} aria-describedby="to-do" onClick={submit}>
+            <Button variant="primary" unavailable={chosenIndex < 0} aria-describedby="to-do" onClick={submit}>
               {quizText.submit}
             </Button>
             <Button onClick={onNext}>{nextLabel}</Button>
@@ -121,22 +121,22 @@ function Answered({
 }) {
   const verdict = useRef<HTMLDivElement>(null);
   const chosenAnswer = variant.answers[chosenIndex]!;
-  const { wrong: mistake } = gradeOption(chosenAnswer);
+  const { wrongAnswerFeedback: mistake } = gradeOption(chosenAnswer);
   const correctTexts = correctOptions(variant).map(optionText);
   // The option that had the focus is gone, so move the focus to the explanation.
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>
       <AnswerVerdict
-        right={!mistake}
-        label={mistake ? questionText.wrong : questionText.right}
-        strong
+        isCorrect={!mistake}
+        label={mistake ? questionText.incorrect : questionText.correct}
+        hasBoldLabel
         text={optionText(chosenAnswer)}
       />
-      {mistake && <MisconceptionNote wrong={mistake} />}
+      {mistake && <MisconceptionNote feedback={mistake} />}
       {mistake &&
         correctTexts.map((option) => (
-          <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />
+          <AnswerVerdict key={option} isCorrect label={quizText.correctAnswer} hasBoldLabel text={option} />
         ))}
       <div>
         <p>

@@ -13,32 +13,32 @@ interface ListProps {
   /** The index of the current question, or undefined in the overview. */
   readonly currentIndex?: number | undefined;
   readonly progress: LessonProgress;
-  readonly onGo: (currentIndex: number) => void;
+  readonly onSelectQuestion: (currentIndex: number) => void;
 }
 
 /** Lists questions with the user's record on each. The list has one tab stop, and the arrow keys move within it. */
-export function QuestionList({ title, questions, currentIndex, progress, onGo }: ListProps) {
+export function QuestionList({ title, questions, currentIndex, progress, onSelectQuestion }: ListProps) {
   const headingId = useId();
   return (
     <section aria-labelledby={headingId}>
       <h2 id={headingId}>{title}</h2>
       <ol className={styles.list} onKeyDown={(event) => void moveRovingFocus(event, 'button', 'vertical')}>
         {questions.map((question, i) => {
-          const { right: correctCount, total } = tallyForQuestion(question, progress);
+          const { correctCount, total } = tallyForQuestion(question, progress);
           return (
             <li key={`${question.item.id}/${question.variantIndex}`}>
               <button
                 type="button"
                 aria-current={i === currentIndex}
                 tabIndex={i === (currentIndex ?? 0) ? 0 : -1}
-                onClick={() => onGo(i)}
+                onClick={() => onSelectQuestion(i)}
               >
                 <span>
-                  <Prose text={question.variant.text} plain />
+                  <Prose text={question.variant.text} isInsideControl />
                 </span>
                 {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
                 {total > 0 ? (
-                  <small>{quizText.times(correctCount, total)}</small>
+                  <small>{quizText.attemptSummary(correctCount, total)}</small>
                 ) : (
                   currentIndex !== undefined && <small>{quizText.unanswered}</small>
                 )}
@@ -71,8 +71,8 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
   return (
     <section className={styles.results} aria-labelledby="results">
       <h2 id="results">{quizText.results}</h2>
-      <p>{quizText.answered(quiz.right, quiz.total)}</p>
-      <p>{quizText.predictions(lessons.right, lessons.total)}</p>
+      <p>{quizText.answered(quiz.correctCount, quiz.total)}</p>
+      <p>{quizText.predictions(lessons.correctCount, lessons.total)}</p>
       <p className={styles.small}>{quizText.storageNote}</p>
       {!isEmpty && (
         <div className={styles.actions}>
@@ -83,8 +83,8 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
       {isConfirming && (
         <div role="group" aria-labelledby="erase-what" className={styles.erase}>
           <p id="erase-what">{quizText.eraseWarning(startedLessons, progress.answers.length)}</p>
-          <Button look="danger" onClick={erase}>
-            {quizText.eraseNow}
+          <Button variant="danger" onClick={erase}>
+            {quizText.confirmErase}
           </Button>
           <Button autoFocus onClick={() => setConfirming(false)}>
             {quizText.cancel}

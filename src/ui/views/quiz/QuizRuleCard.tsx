@@ -22,7 +22,7 @@ export function QuizRuleCard() {
           <p>
             <b>{`${rule.name} (${rule.section}, ${id}):`}</b> <SubscriptText text={rule.line} />
           </p>
-          <IconButton look="quiet" label={quizText.closeRule} onClick={close}>
+          <IconButton variant="quiet" label={quizText.closeRule} onClick={close}>
             <icons.Cross />
           </IconButton>
         </div>

@@ -4,9 +4,9 @@ import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import type { QuizPosition } from './sections.ts';
 import { quizText } from './text.ts';
 
-/** A question that the user has visited. `given` is the submitted option, or -1 before submission. */
+/** A question that the user has visited. `submittedOption` is -1 before submission. */
 export interface QuizVisit extends QuizPosition {
-  readonly given: number;
+  readonly submittedOption: number;
 }
 
 /** The state of the quiz page, which is saved while an example run is shown. */
@@ -15,15 +15,15 @@ export interface QuizViewState {
    * The questions that were due when the page opened. The list is fixed, so that answering a question doesn't remove
    * it.
    */
-  readonly due: readonly DueQuizItem[];
+  readonly dueQuestions: readonly DueQuizItem[];
   /** The visited questions in order, ending with the current one. Empty for the overview of all questions. */
   readonly visits: readonly QuizVisit[];
 }
 
 let savedView: QuizViewState | null = null;
 
-export async function openProofRun({ item }: DueQuizItem, view: QuizViewState): Promise<void> {
-  await actions.openQuizProof(item.id);
+export async function openExampleRun({ item }: DueQuizItem, view: QuizViewState): Promise<void> {
+  await actions.openQuizExampleRun(item.id);
   // If the run failed to open, the quiz stays open and the action has already reported the error.
   if (useStore.getState().page !== 'run') return;
   actions.setPhoneView('stage');

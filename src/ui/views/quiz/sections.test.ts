@@ -20,15 +20,16 @@ const item = (id: string): QuizItem => ({
   ],
   proof: { run: { text: '' }, at: 'end' },
 });
-const lesson = (id: string, part: Lesson['part'], quiz: readonly string[]) => ({ id, part, quiz }) as Lesson;
+const lesson = (id: string, topic: Lesson['topic'], quizItemIds: readonly string[]) =>
+  ({ id, topic, quizItemIds }) as Lesson;
 const syllabus: Syllabus = {
-  parts: [
+  topics: [
     { id: 'elections', title: 'Elections', goal: '' },
     { id: 'safety', title: 'Safety', goal: '' },
     { id: 'loss', title: 'Loss', goal: '' },
   ],
   lessons: [lesson('votes', 'elections', ['q01', 'q02']), lesson('figure-8', 'safety', ['q05'])],
-  playlists: [],
+  plans: [],
   quiz: [item('q01'), item('q02'), item('q05'), item('q18')],
 };
 // `question` is a key such as "q01/2", for the second variant of item q01.
@@ -56,7 +57,7 @@ describe('quiz sections', () => {
   test('start with the questions that are due', () =>
     expect(listSections([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
   test('can be searched for a specific variant of a question', () => {
-    expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
+    expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ sectionId: 'elections', questionIndex: 3 });
     expect(positionOfQuestion(sections, 'q99', 0)).toBeNull();
   });
 });
@@ -64,31 +65,32 @@ describe('quiz sections', () => {
 describe('the next question', () => {
   const firstAnswers = [answer('q01/1', false), answer('q02/1', true)];
   const electionAnswers = [...firstAnswers, answer('q01/2', true), answer('q02/2', false)];
-  // `at` is the zero-based index of a question in its section.
-  const nextAfter = (at: number, progress: LessonProgress, section = 'elections') => {
-    const { kind, ...position } = nextQuestionAfter(sections, { section, at }, progress);
-    return `${kind}: ${position.section} ${position.at}`;
+  const nextAfter = (questionIndex: number, progress: LessonProgress, sectionId = 'elections') => {
+    const { kind, ...position } = nextQuestionAfter(sections, { sectionId, questionIndex }, progress);
+    return `${kind}: ${position.sectionId} ${position.questionIndex}`;
   };
   test('is an unanswered question of the same topic, wrapping around at its end', () => {
-    expect(nextAfter(1, progressWith(...firstAnswers))).toBe('new: elections 2');
-    expect(nextAfter(3, progressWith(...firstAnswers))).toBe('new: elections 2');
+    expect(nextAfter(1, progressWith(...firstAnswers))).toBe('unanswered: elections 2');
+    expect(nextAfter(3, progressWith(...firstAnswers))).toBe('unanswered: elections 2');
   });
   test('is a missed question once the topic has no new ones, but never the question that was just answered', () => {
-    expect(nextAfter(3, progressWith(...electionAnswers))).toBe('wrong: elections 0');
-    expect(nextAfter(0, progressWith(...electionAnswers))).toBe('wrong: elections 3');
+    expect(nextAfter(3, progressWith(...electionAnswers))).toBe('missed: elections 0');
+    expect(nextAfter(0, progressWith(...electionAnswers))).toBe('missed: elections 3');
   });
   test('is in the next topic once the topic is finished, and earlier missed questions come back later', () => {
     const correctedAnswers = [...electionAnswers, answer('q01/1', true)];
-    expect(nextAfter(3, progressWith(...correctedAnswers))).toBe('topic: safety 0');
+    expect(nextAfter(3, progressWith(...correctedAnswers))).toBe('nextTopic: safety 0');
     const laterAnswers = [...correctedAnswers, answer('q05/1', true), answer('q05/2', true)];
-    expect(nextAfter(1, progressWith(...laterAnswers), 'safety')).toBe('wrong: elections 3');
+    expect(nextAfter(1, progressWith(...laterAnswers), 'safety')).toBe('missed: elections 3');
   });
   test('always exists, because the quiz cycles through all questions', () => {
     let position: QuizPosition = firstQuestionOf(sections[0]!, progressWith());
     let progress = progressWith();
     const askedKeys: string[] = [];
     for (let i = 0; i < 24; i++) {
-      const { item, variantIndex } = sections.find(({ id }) => id === position.section)!.questions[position.at]!;
+      const { item, variantIndex } = sections.find(({ id }) => id === position.sectionId)!.questions[
+        position.questionIndex
+      ]!;
       askedKeys.push(`${item.id}/${variantIndex + 1}`);
       progress = progressWith(...progress.answers, answer(askedKeys.at(-1)!, true));
       position = nextQuestionAfter(sections, position, progress);
@@ -98,20 +100,20 @@ describe('the next question', () => {
   });
   test("is the next due question, and after the last of those, the first topic's question", () => {
     const sectionsWithDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
-    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 0 }, progressWith())).toMatchObject({
-      section: 'due',
-      at: 1,
+    expect(nextQuestionAfter(sectionsWithDue, { sectionId: 'due', questionIndex: 0 }, progressWith())).toMatchObject({
+      sectionId: 'due',
+      questionIndex: 1,
     });
-    expect(nextQuestionAfter(sectionsWithDue, { section: 'due', at: 1 }, progressWith())).toMatchObject({
-      section: 'elections',
-      at: 0,
+    expect(nextQuestionAfter(sectionsWithDue, { sectionId: 'due', questionIndex: 1 }, progressWith())).toMatchObject({
+      sectionId: 'elections',
+      questionIndex: 0,
     });
   });
 });
 
 test('a topic starts at its first unanswered question, even if another topic has missed questions', () => {
   const progress = progressWith(answer('q05/1', false), answer('q01/1', true));
-  expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
+  expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ sectionId: 'elections', questionIndex: 1 });
 });
 
 test('answers are counted for each variant, and lesson predictions are counted separately', () => {
@@ -121,10 +123,10 @@ test('answers are counted for each variant, and lesson predictions are counted s
     answer('q010/1', true),
     answer('q01/2', true),
   );
-  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ right: 0, total: 1 });
-  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ right: 1, total: 1 });
+  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ correctCount: 0, total: 1 });
+  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ correctCount: 1, total: 1 });
   expect(tallyAnswers(['q01', 'q02'], progress)).toEqual({
-    quiz: { right: 1, total: 2 },
-    lessons: { right: 2, total: 2 },
+    quiz: { correctCount: 1, total: 2 },
+    lessons: { correctCount: 2, total: 2 },
   });
 });

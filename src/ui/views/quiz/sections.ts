@@ -12,17 +12,20 @@ export interface QuizSection {
 
 /** A question's section, and its zero-based index in that section. */
 export interface QuizPosition {
-  readonly section: string;
-  readonly at: number;
+  readonly sectionId: string;
+  readonly questionIndex: number;
 }
 
 export const DUE_SECTION_ID = 'due';
 const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
-export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] {
+export function quizSections(
+  { topics: parts, lessons, quiz }: Syllabus,
+  due: readonly DueQuizItem[],
+): readonly QuizSection[] {
   const partOf = ({ id }: QuizItem): string =>
-    lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER_TOPIC_ID;
+    lessons.find((lesson) => lesson.quizItemIds.includes(id))?.topic ?? OTHER_TOPIC_ID;
   const topics = [...parts, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
@@ -49,56 +52,55 @@ export function positionOfQuestion(
 ): QuizPosition | null {
   const matches = (question: DueQuizItem) => question.item.id === item && question.variantIndex === variantIndex;
   const section = sections.find(({ id, questions }) => id !== DUE_SECTION_ID && questions.some(matches));
-  return section ? { section: section.id, at: section.questions.findIndex(matches) } : null;
+  return section ? { sectionId: section.id, questionIndex: section.questions.findIndex(matches) } : null;
 }
 
 /** The kinds of next question, in order of priority. */
-const PRIORITIES = ['new', 'wrong', 'topic', 'again'] as const;
+const PRIORITIES = ['unanswered', 'missed', 'nextTopic', 'alreadyCorrect'] as const;
 
 export interface NextQuizQuestion extends QuizPosition {
-  /**
-   * `new` is unanswered, `wrong` was missed last time, `topic` is unanswered and in another topic, and `again` was
-   * already answered correctly.
-   */
   readonly kind: (typeof PRIORITIES)[number];
 }
 
-/** Returns the question to ask next, which always exists. Pass -1 as `at` to get a section's first question. */
+/** Returns the question to ask next, which always exists. Pass the index -1 to get a section's first question. */
 export function nextQuestionAfter(
   sections: readonly QuizSection[],
-  { section, at }: QuizPosition,
+  { sectionId, questionIndex }: QuizPosition,
   { answers }: LessonProgress,
 ): NextQuizQuestion {
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
-  if (section === DUE_SECTION_ID && due && at + 1 < due.questions.length) return { section, at: at + 1, kind: 'new' };
+  if (sectionId === DUE_SECTION_ID && due && questionIndex + 1 < due.questions.length)
+    return { sectionId, questionIndex: questionIndex + 1, kind: 'unanswered' };
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
-  const topicIndex = topics.findIndex(({ id }) => id === section);
+  const topicIndex = topics.findIndex(({ id }) => id === sectionId);
   const otherTopics = [...topics.slice(topicIndex + 1), ...topics.slice(0, Math.max(0, topicIndex))];
   const candidatesIn = (topic: QuizSection) =>
     topic.questions.map((question, i) => {
       const lastAnswerIndex = answers.findLastIndex(isAnswerTo(question));
-      const unansweredKind = topic.id === section ? 'new' : 'topic';
+      const unansweredKind = topic.id === sectionId ? 'unanswered' : 'nextTopic';
       const kind: NextQuizQuestion['kind'] =
-        lastAnswerIndex < 0 ? unansweredKind : answers[lastAnswerIndex]!.right ? 'again' : 'wrong';
-      return { section: topic.id, at: i, kind, last: lastAnswerIndex };
+        lastAnswerIndex < 0 ? unansweredKind : answers[lastAnswerIndex]!.right ? 'alreadyCorrect' : 'missed';
+      return { sectionId: topic.id, questionIndex: i, kind, lastAnswerIndex };
     });
   const currentTopic = topicIndex < 0 ? [] : candidatesIn(topics[topicIndex]!);
   const candidates = [
-    ...currentTopic.slice(at + 1),
-    ...currentTopic.slice(0, Math.max(0, at)),
+    ...currentTopic.slice(questionIndex + 1),
+    ...currentTopic.slice(0, Math.max(0, questionIndex)),
     ...otherTopics.flatMap(candidatesIn),
   ];
   // Among answered questions, prefer the one that was answered longest ago.
-  candidates.sort((a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.last - b.last);
+  candidates.sort(
+    (a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.lastAnswerIndex - b.lastAnswerIndex,
+  );
   return candidates[0]!;
 }
 
 /** Returns the question that a section starts with: an unanswered one if possible, and then a missed one. */
 export const firstQuestionOf = (section: QuizSection, progress: LessonProgress): QuizPosition =>
-  nextQuestionAfter([section], { section: section.id, at: -1 }, progress);
+  nextQuestionAfter([section], { sectionId: section.id, questionIndex: -1 }, progress);
 
 export interface AnswerTally {
-  readonly right: number;
+  readonly correctCount: number;
   readonly total: number;
 }
 
@@ -112,7 +114,7 @@ const isAnswerTo =
     question === quizVariantKey(item.id, variantIndex);
 
 const tally = (answers: readonly GivenAnswer[]): AnswerTally => ({
-  right: answers.filter(({ right }) => right).length,
+  correctCount: answers.filter(({ right }) => right).length,
   total: answers.length,
 });
 

@@ -4,13 +4,13 @@ const questions = (n: number) => pluralize(n, 'question', 'questions');
 
 export const quizText = {
   title: 'Quiz',
-  sentence: 'Test your understanding of Raft. Every answer comes with an explanation.',
+  subtitle: 'Test your understanding of Raft. Every answer comes with an explanation.',
   loading: 'Loading questions…',
   failed: 'The questions could not be loaded. Check your connection and try again.',
   lessons: 'Lessons',
 
   sidebar: 'Questions',
-  now: 'Review',
+  reviewTitle: 'Review',
   due: 'Due for review',
   topics: 'Topics',
   other: 'Other',
@@ -23,23 +23,24 @@ export const quizText = {
   thenSubmit: 'Submit your answer to see whether it is correct.',
   /** The label of the next button, by the kind of question that it leads to. */
   next: {
-    new: () => 'Next question',
-    wrong: () => 'Retry a missed question',
-    topic: (topic: string) => `Next topic: ${topic}`,
-    again: () => 'All correct: start over',
+    unanswered: () => 'Next question',
+    missed: () => 'Retry a missed question',
+    nextTopic: (topic: string) => `Next topic: ${topic}`,
+    alreadyCorrect: () => 'All correct: start over',
   },
   previous: 'Previous',
   correctAnswer: 'Correct answer',
-  proof: 'Show an example run',
+  showExampleRun: 'Show an example run',
   /** The label of the button that returns from an example run to the quiz. */
   backToQuiz: 'Back',
   closeRule: 'Close rule',
-  dueDone: 'You have finished this review. After a few more lessons, you will get new questions on the same material.',
+  reviewFinished:
+    'You have finished this review. After a few more lessons, you will get new questions on the same material.',
 
   results: 'Your results',
   list: 'Questions in this section',
   unanswered: 'Not answered yet',
-  times: (right: number, total: number) =>
+  attemptSummary: (right: number, total: number) =>
     total === 1
       ? right === 1
         ? 'Answered correctly'
@@ -57,6 +58,6 @@ export const quizText = {
   erase: 'Delete progress…',
   eraseWarning: (lessons: number, answers: number) =>
     `This will delete ${pluralize(answers, 'answer', 'answers')} and your progress in ${pluralize(lessons, 'lesson', 'lessons')}. You cannot undo this action.`,
-  eraseNow: 'Delete',
+  confirmErase: 'Delete',
   cancel: 'Cancel',
 } as const;

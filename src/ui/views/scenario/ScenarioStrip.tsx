@@ -31,7 +31,7 @@ export function ScenarioStrip() {
             className={styles.text}
             tabIndex={0}
             role="group"
-            aria-label={scenarioStripText.countName(story.stepIndex + 1, story.steps.length)}
+            aria-label={scenarioStripText.stepCounterLabel(story.stepIndex + 1, story.steps.length)}
           >
             <StoryText {...story} />
           </div>
@@ -68,14 +68,14 @@ export function ScenarioSheet() {
 
 /** The scenario's title, above a line such as "Scenario 8 · 5 servers". */
 function Title() {
-  const { scenario, size } = useStoreFields('scenario', 'size');
+  const { scenario, serverCount } = useStoreFields('scenario', 'serverCount');
   const number = useScenarioNumber(scenario?.name ?? '');
   return (
     <div className={styles.title}>
       <b>
         <SubscriptText text={scenario?.title ?? ''} />
       </b>
-      <span>{scenarioStripText.facts(number, size)}</span>
+      <span>{scenarioStripText.subtitle(number, serverCount)}</span>
     </div>
   );
 }
@@ -108,7 +108,7 @@ function StoryText({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioStory
   if (!step) return <p className={styles.quiet}>{scenarioStripText.beforeFirstStep(steps.length)}</p>;
   return (
     <p>
-      {isWhatIfReplay && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
+      {isWhatIfReplay && <span className={styles.quiet}>{scenarioStripText.replayNotice} </span>}
       <SubscriptText text={step.note} />{' '}
       {step.question && (
         <b>
@@ -126,22 +126,22 @@ function StoryButtons({ steps, stepIndex }: ScenarioStoryPosition) {
   return (
     <div className={styles.buttons}>
       <span className={styles.count}>
-        <span aria-hidden="true">{scenarioStripText.count(stepIndex + 1, steps.length)}</span>
-        <span className="visually-hidden">{scenarioStripText.countName(stepIndex + 1, steps.length)}</span>
+        <span aria-hidden="true">{scenarioStripText.stepCounter(stepIndex + 1, steps.length)}</span>
+        <span className="visually-hidden">{scenarioStripText.stepCounterLabel(stepIndex + 1, steps.length)}</span>
       </span>
       <IconButton
         label={scenarioStripText.previous}
         unavailable={!previousStep}
         onClick={() => previousStep && goToStoryStep(previousStep)}
       >
-        <icons.Left />
+        <icons.ChevronLeft />
       </IconButton>
       <IconButton
         label={scenarioStripText.next}
         unavailable={!nextStep}
         onClick={() => nextStep && goToStoryStep(nextStep)}
       >
-        <icons.Right />
+        <icons.ChevronRight />
       </IconButton>
     </div>
   );
@@ -173,7 +173,7 @@ function useAnswerToggle({ step, isOffScenario }: ScenarioStoryPosition) {
   return {
     id,
     question,
-    shown: isAnswerShown,
+    isAnswerShown,
     onToggle: () => setRevealedStep(isAnswerShown || !step ? null : step.index),
     /** Escape hides the answer, and takes priority over the global shortcut. */
     onKeyDown: (event: KeyboardEvent) => {
@@ -184,7 +184,7 @@ function useAnswerToggle({ step, isOffScenario }: ScenarioStoryPosition) {
   };
 }
 
-function AnswerButton({ id, question, shown: isAnswerShown, onToggle }: AnswerToggle) {
+function AnswerButton({ id, question, isAnswerShown, onToggle }: AnswerToggle) {
   if (!question) return null;
   return (
     <Button className={styles.answering} aria-expanded={isAnswerShown} aria-controls={id} onClick={onToggle}>
@@ -194,7 +194,7 @@ function AnswerButton({ id, question, shown: isAnswerShown, onToggle }: AnswerTo
 }
 
 /** Lists the question's options for a show of hands. Once the answer is shown, it marks and explains each option. */
-function Answers({ id, question, shown: isAnswerShown }: AnswerToggle) {
+function Answers({ id, question, isAnswerShown }: AnswerToggle) {
   if (!question) return null;
   return (
     <ol
@@ -206,7 +206,10 @@ function Answers({ id, question, shown: isAnswerShown }: AnswerToggle) {
       {question.answers.map(({ text, right: isCorrect, because: explanation }, i) => (
         <li key={i} data-right={isCorrect}>
           {isAnswerShown ? (
-            <TickOrCross right={isCorrect} label={isCorrect ? scenarioStripText.right : scenarioStripText.wrong} />
+            <TickOrCross
+              isCorrect={isCorrect}
+              label={isCorrect ? scenarioStripText.correct : scenarioStripText.incorrect}
+            />
           ) : (
             <b aria-hidden="true">{scenarioStripText.letter(i)}</b>
           )}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { useNarrow } from '../../hooks/use-screen.ts';
-import { useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { useIsNarrowWindow } from '../../hooks/use-screen.ts';
+import { useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { SearchField } from '../../components/page/SearchField.tsx';
 import { Dialog } from '../../kit/controls/index.ts';
 import { GLOSSARY } from '../../../content/glossary/index.ts';
@@ -29,7 +29,7 @@ export function SearchDialog({
   readonly searchableActions: readonly SearchableAction[];
   readonly onClose: () => void;
 }) {
-  const [content, retry] = useLoaded(fetchContent);
+  const [content, retry] = useAsyncResult(fetchContent);
   const [text, setText] = useState('');
   /** If set, the dialog shows all results of this kind and no others. */
   const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
@@ -43,10 +43,10 @@ export function SearchDialog({
   }, [content, searchableActions]);
   const query = text.trim();
   const results = useMemo(() => (runSearch && query !== '' ? runSearch(query) : null), [runSearch, query]);
-  const { rowHeight, chromeHeight } = SIZES[useNarrow() ? 'narrow' : 'wide'];
+  const { rowHeight, chromeHeight } = SIZES[useIsNarrowWindow() ? 'narrow' : 'wide'];
   const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - chromeHeight) / rowHeight));
   const groups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
-  const choices = groups.flatMap((group) => group.choices);
+  const choices = groups.flatMap((group) => group.options);
   const idOf = (choice: SearchOption) => `${listId}-${choices.indexOf(choice)}`;
   const activeOption = choices[activeIndex];
 
@@ -65,14 +65,14 @@ export function SearchDialog({
     if (choice.kind === 'word') search(choice.word);
     else if (choice.kind === 'hit') {
       onClose();
-      // If the query names a server, as in "Remove S2", select it so that an action (`act`) applies to it.
+      // If the query names a server, as in "Remove S2", select it so that an action applies to it.
       const server = results?.server ?? 0;
-      if (choice.hit.entry.kind === 'act' && server > 0 && server <= useStore.getState().size) {
+      if (choice.hit.entry.kind === 'action' && server > 0 && server <= useStore.getState().serverCount) {
         actions.select({ kind: 'server', server });
       }
       choice.hit.entry.open();
     } else {
-      setExpandedKind(choice.only);
+      setExpandedKind(choice.expandedKind);
       setActiveIndex(0);
     }
   };
@@ -91,17 +91,17 @@ export function SearchDialog({
   return (
     <Dialog title={searchText.title} closeLabel={searchText.close} className={styles.search} onClose={onClose}>
       <SearchField
-        field={field}
+        inputRef={field}
         text={text}
         onSearch={search}
-        hint=""
+        shortcutHint=""
         type="text"
         role="combobox"
         aria-expanded={choices.length > 0}
         aria-controls={listId}
         aria-autocomplete="list"
         aria-activedescendant={activeId}
-        placeholder={searchText.field}
+        placeholder={searchText.placeholder}
         onKeyDown={onKeyDown}
       />
       {content ? (

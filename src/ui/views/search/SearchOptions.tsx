@@ -12,19 +12,19 @@ export type SearchOption =
   | { readonly kind: 'hit'; readonly hit: SearchHit }
   /** A suggested search term. */
   | { readonly kind: 'word'; readonly word: string }
-  /** Shows all results of the kind `only`, or returns to all kinds if that is null. */
-  | { readonly kind: 'more'; readonly only: SearchEntryKind | null; readonly label: string };
+  /** Shows all results of one kind, or returns to all kinds if `expandedKind` is null. */
+  | { readonly kind: 'more'; readonly expandedKind: SearchEntryKind | null; readonly label: string };
 
 export interface SearchOptionGroup {
   readonly title: string;
-  readonly choices: readonly SearchOption[];
+  readonly options: readonly SearchOption[];
 }
 
 const wordOption = (term: string): SearchOption => ({ kind: 'word', word: term });
 
 /** The glossary topics, which are shown before the user types anything. */
 export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
-  concepts.map(({ title, entries }) => ({ title, choices: entries.map(({ name }) => wordOption(name)) }));
+  concepts.map(({ title, entries }) => ({ title, options: entries.map(({ name }) => wordOption(name)) }));
 
 /**
  * Builds the list from at most `maxRows` results. If `expandedKind` is set, it lists all results of that kind instead.
@@ -38,20 +38,20 @@ export function optionsForResults(
     return [
       {
         title: searchText.suggestions,
-        choices: (suggestions.length > 0 ? suggestions : searchText.examples).map(wordOption),
+        options: (suggestions.length > 0 ? suggestions : searchText.examples).map(wordOption),
       },
     ];
   const rowCounts = rowsPerGroup(groups, maxRows);
   return groups.flatMap(({ kind, hits }, i) => {
     if (expandedKind !== null && expandedKind !== kind) return [];
     const shownHits = expandedKind ? hits : hits.slice(0, rowCounts[i]);
-    const label = expandedKind ? searchText.everything : searchText.all(hits.length);
-    const moreOption: SearchOption = { kind: 'more', only: expandedKind ? null : kind, label };
+    const label = expandedKind ? searchText.backToAllResults : searchText.showAll(hits.length);
+    const moreOption: SearchOption = { kind: 'more', expandedKind: expandedKind ? null : kind, label };
     const choices = shownHits.map((hit): SearchOption => ({ kind: 'hit', hit }));
     return [
       {
         title: searchText.kinds[kind],
-        choices: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices,
+        options: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices,
       },
     ];
   });
@@ -107,14 +107,14 @@ function Group({
       )}
     </div>
   );
-  const moreOptions = group.choices.filter(({ kind }) => kind === 'more');
+  const moreOptions = group.options.filter(({ kind }) => kind === 'more');
   return (
     <div role="group" aria-labelledby={title} className={styles.group}>
       <div id={title} role="presentation" className={styles.title}>
         {group.title}
       </div>
       <div role="presentation" className={styles.choices}>
-        {group.choices.filter(({ kind }) => kind !== 'more').map(option)}
+        {group.options.filter(({ kind }) => kind !== 'more').map(option)}
       </div>
       {moreOptions.map(option)}
     </div>
@@ -135,7 +135,7 @@ function Hit({
         <b>
           <HighlightedText text={entry.title} terms={terms} />
         </b>
-        {entry.aside !== '' && <span>{entry.aside}</span>}
+        {entry.secondaryText !== '' && <span>{entry.secondaryText}</span>}
       </span>
       <span className={styles.why}>
         {topic !== '' && <b>{excerpt === '' ? topic : `${topic}: `}</b>}

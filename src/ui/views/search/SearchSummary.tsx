@@ -24,8 +24,8 @@ export function SearchSummary({ query, results }: { readonly query: string; read
           <p className={styles.section}>{searchText.citation(topic.section)}</p>
         </div>
       )}
-      {hitCount > 0 && <p className="visually-hidden">{searchText.found(hitCount)}</p>}
-      {hitCount === 0 && !topic && <p className={styles.instead}>{searchText.nothing(query)}</p>}
+      {hitCount > 0 && <p className="visually-hidden">{searchText.resultCount(hitCount)}</p>}
+      {hitCount === 0 && !topic && <p className={styles.instead}>{searchText.noResults(query)}</p>}
     </div>
   );
 }

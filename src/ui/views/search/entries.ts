@@ -1,13 +1,12 @@
 /** Builds the search index. Each entry has the texts to match, and a function that opens it. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import { rulesByBox } from '../../../narration/index.ts';
+import { ruleGroups } from '../../../narration/index.ts';
 import { ruleLabel } from '../../components/text/rule-label.ts';
 import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
 import { searchText } from './text.ts';
 
-/** An `act` is an action that the search can run, such as crashing a server. */
-export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'act';
+export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'action';
 
 export interface SearchEntry {
   readonly kind: SearchEntryKind;
@@ -15,7 +14,7 @@ export interface SearchEntry {
   readonly id: string;
   readonly title: string;
   /** Secondary text next to the title, such as a step number or a shortcut key. */
-  readonly aside: string;
+  readonly secondaryText: string;
   /** The sentences to search. The first one describes the entry. */
   readonly texts: readonly string[];
   /**
@@ -31,7 +30,7 @@ export interface SearchableAction {
   readonly title: string;
   readonly help: string;
   /** The shortcut key as displayed, or '' if there is none. */
-  readonly key: string;
+  readonly shortcutKey: string;
   readonly run: () => void;
 }
 
@@ -54,7 +53,7 @@ export const buildSearchEntries = ({
   ),
   ...library.cards.map(scenarioEntry),
   ...syllabus.quiz.flatMap(questionEntries),
-  ...rulesByBox().flatMap(({ box, rules }) =>
+  ...ruleGroups().flatMap(({ box, rules }) =>
     rules.map(({ id, line, section }): SearchEntry => {
       const open = () => {
         actions.setPage('run');
@@ -64,23 +63,23 @@ export const buildSearchEntries = ({
         kind: 'rule',
         id: `rule/${id}`,
         title: ruleLabel(id),
-        aside: box,
+        secondaryText: box,
         texts: [line, section],
         parentId: id,
         open,
       };
     }),
   ),
-  ...searchableActions.map(({ id, title, help, key, run }): SearchEntry => {
+  ...searchableActions.map(({ id, title, help, shortcutKey, run }): SearchEntry => {
     const open = () => {
       actions.setPage('run');
       run();
     };
     return {
-      kind: 'act',
+      kind: 'action',
       id: `act/${id}`,
       title,
-      aside: key,
+      secondaryText: shortcutKey,
       texts: [searchText.actionDescriptions[id] ?? help],
       parentId: id,
       open,
@@ -102,7 +101,7 @@ function lessonEntries(
     kind: 'lesson',
     id: `lesson/${id}`,
     title,
-    aside: searchText.minutes(minutes),
+    secondaryText: searchText.minutes(minutes),
     texts: [goal, sections.join(', ')],
     parentId: id,
     open: () => void actions.openLesson(id),
@@ -111,7 +110,7 @@ function lessonEntries(
     kind: 'lesson',
     id: `lesson/${id}/${step.id}`,
     title,
-    aside: searchText.step(i + 1, steps.length),
+    secondaryText: searchText.step(i + 1, steps.length),
     texts: [...sentencesOf(step.text), ...(step.question ? [step.question.text] : [])],
     parentId: id,
     open: () => void actions.openLesson(id, step.id),
@@ -123,7 +122,7 @@ const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules
   kind: 'scenario',
   id: `scenario/${name}`,
   title,
-  aside: searchText.minutes(minutes),
+  secondaryText: searchText.minutes(minutes),
   texts: [goal, ...sentencesOf(correction), [...sections, ...rules].join(', ')],
   parentId: name,
   open: () => void actions.openScenario(name, { playing: true }),
@@ -135,7 +134,7 @@ const questionEntries = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
     kind: 'question',
     id: variantIndex === 0 ? `question/${id}` : `question/${id}/${variantIndex + 1}`,
     title: text,
-    aside: '',
+    secondaryText: '',
     texts: [],
     parentId: id,
     open: () => actions.openQuizItem(id, variantIndex),

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LESSONS, SYLLABUS_PARTS, PLAYLISTS } from '../../../content/lessons/index.ts';
+import { LESSONS, SYLLABUS_TOPICS, LESSON_PLANS } from '../../../content/lessons/index.ts';
 import { QUIZ } from '../../../content/quiz/index.ts';
 import { GLOSSARY } from '../../../content/glossary/index.ts';
 import { loadLibrary } from '../../store/scenarios/library.ts';
@@ -10,12 +10,12 @@ import { type SearchFunction, createSearch } from './results.ts';
 let find: SearchFunction;
 
 beforeAll(async () => {
-  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const syllabus = { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS, quiz: QUIZ };
   const searchableActions = ['setLogs', 'crash'].map((id) => ({
     id,
     title: id,
     help: '',
-    key: '',
+    shortcutKey: '',
     run: () => undefined,
   }));
   find = createSearch(
@@ -26,8 +26,8 @@ beforeAll(async () => {
 
 /** Returns the ids of the results in the order in which the dialog lists them. */
 const resultIdsFor = (query: string): readonly string[] =>
-  optionsForResults(find(query), 12, null).flatMap(({ choices }) =>
-    choices.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
+  optionsForResults(find(query), 12, null).flatMap(({ options }) =>
+    options.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 
 describe('an exam question', () => {

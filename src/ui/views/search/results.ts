@@ -44,7 +44,7 @@ export interface SearchResults {
 
 export type SearchFunction = (typed: string) => SearchResults;
 
-const KINDS: readonly SearchEntryKind[] = ['lesson', 'scenario', 'question', 'rule', 'act'];
+const KINDS: readonly SearchEntryKind[] = ['lesson', 'scenario', 'question', 'rule', 'action'];
 const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
 const LOG_EDITOR_ACTION_ID = 'act/setLogs';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
@@ -71,7 +71,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
     const linkedEntries = [...linkRanks].flatMap(([id, rank]) => {
       const entry = byId.get(id);
       // A query that is exactly an action's title, such as "Add a server", puts that action first.
-      const isExactAction = entry?.kind === 'act' && terms.length > 1 && isSamePhrase(entry.title, terms);
+      const isExactAction = entry?.kind === 'action' && terms.length > 1 && isSamePhrase(entry.title, terms);
       return entry ? [{ entry, rank: isExactAction ? -1 : rank }] : [];
     });
     const unlinkedEntries = entries.filter((entry) => !linkedEntries.some((link) => link.entry === entry));
@@ -80,7 +80,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
     const fullMatches = unlinkedEntries
       .map((entry) => ({
         entry,
-        rank: rankOf(entry, entry.kind === 'act' ? [actionTerms, ...phrasings.slice(1)] : phrasings),
+        rank: rankOf(entry, entry.kind === 'action' ? [actionTerms, ...phrasings.slice(1)] : phrasings),
       }))
       .filter(({ rank }) => rank > 0);
     // Fall back to keywords if no entry contains all the typed terms, which is what a rank of 3 or less means.

@@ -3,24 +3,24 @@ import { formatList, pluralize } from '../../../narration/index.ts';
 export const searchText = {
   title: 'Search',
   close: 'Close',
-  field: 'Search for a Raft term, rule or action',
+  placeholder: 'Search for a Raft term, rule or action',
   loading: 'Loading…',
   failed: 'The search index could not be loaded. Check your connection and try again.',
   results: 'Results',
-  kinds: { lesson: 'Lessons', scenario: 'Scenarios', question: 'Questions', rule: 'Rules', act: 'Actions' },
+  kinds: { lesson: 'Lessons', scenario: 'Scenarios', question: 'Questions', rule: 'Rules', action: 'Actions' },
   /** Descriptions that replace an action's help text, by action id. */
   actionDescriptions: {
     setLogs: 'Enter the logs from an exam question and see which servers can win the next election.',
   } as Readonly<Record<string, string>>,
   minutes: (n: number) => `${n} min`,
   step: (n: number, total: number) => `Step ${n} of ${total}`,
-  all: (n: number) => `Show all ${n}`,
-  everything: 'Back to all results',
-  found: (n: number) => pluralize(n, 'result', 'results'),
+  showAll: (n: number) => `Show all ${n}`,
+  backToAllResults: 'Back to all results',
+  resultCount: (n: number) => pluralize(n, 'result', 'results'),
   corrected: (query: string, corrected: string) =>
     `No results for “${query}”. Showing results for “${corrected}” instead.`,
   partialMatch: 'No result contains all of your search terms. Showing the closest matches.',
-  nothing: (query: string) => `No results for “${query}”.`,
+  noResults: (query: string) => `No results for “${query}”.`,
   suggestions: 'Suggestions',
   /** Suggested when no known term is close to the query. */
   examples: ['Quorum', 'Partition', 'Heartbeat'],

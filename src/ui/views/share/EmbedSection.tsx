@@ -16,9 +16,9 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const [shownKind, setShownKind] = useState<Kind>('embed');
-  const { copied: outcome, copiedText, copy } = useCopy(box);
+  const { copyStatus: outcome, copiedText, copy } = useCopy(box);
   const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
-  const copyStatus = copiedText === text(shownKind) ? outcome : 'no';
+  const copyStatus = copiedText === text(shownKind) ? outcome : 'idle';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.embed}</label>
@@ -43,11 +43,11 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
               void copy(text(kind));
             }}
           >
-            {copyStatus === 'yes' && shownKind === kind ? shareText.copied : kinds[kind].button}
+            {copyStatus === 'copied' && shownKind === kind ? shareText.copied : kinds[kind].button}
           </Button>
         ))}
       </div>
-      <CopyFeedback copied={copyStatus} />
+      <CopyFeedback copyStatus={copyStatus} />
     </div>
   );
 }

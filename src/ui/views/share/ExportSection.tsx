@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { drawPicture } from '../../components/image-export/composition.ts';
-import { exportFileName, pngFile, saveFile, svgFile } from '../../components/image-export/files.ts';
-import { type ExportSubject, availableSubjects } from '../../components/image-export/regions.ts';
+import { drawExportImage } from '../../components/image-export/composition.ts';
+import { exportFileName, createPngFile, saveFile, createSvgFile } from '../../components/image-export/files.ts';
+import { type ExportScope, availableExportScopes } from '../../components/image-export/regions.ts';
 import { SaveAsScenario } from '../../components/sharing/SaveAsScenario.tsx';
 import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
@@ -12,34 +12,34 @@ import styles from './share.module.css';
 
 /** Buttons that save the run as an image, a scenario, an event table, a trace, a client history or a handout. */
 export function ExportSection() {
-  const [exportSubjects] = useState(availableSubjects);
-  const [subject, setSubject] = useState<ExportSubject>(exportSubjects.at(-1) ?? 'all');
+  const [exportScopes] = useState(availableExportScopes);
+  const [scope, setScope] = useState<ExportScope>(exportScopes.at(-1) ?? 'all');
   const { status, busy, startSave } = useSaving();
-  const hasHistory = useStore((state) => state.clients.length > 0);
+  const hasHistory = useStore((state) => state.clientOperations.length > 0);
   return (
     <div className={styles.part}>
       <h3>{shareText.export}</h3>
-      {exportSubjects.length > 1 && (
+      {exportScopes.length > 1 && (
         <ToggleGroup
-          label={shareText.picture}
+          label={shareText.viewToExport}
           className={styles.subjects}
-          choices={exportSubjects.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
-          value={subject}
-          onChange={setSubject}
+          choices={exportScopes.map((value) => ({ value, label: shareText.exportScopes[value] }))}
+          value={scope}
+          onChange={setScope}
         />
       )}
       <div className={styles.files} aria-busy={busy}>
-        {exportSubjects.length > 0 && (
+        {exportScopes.length > 0 && (
           <>
-            <Button onClick={startSave(() => saveImage(subject, 'png'))}>{shareText.png}</Button>
-            <Button onClick={startSave(() => saveImage(subject, 'svg'))}>{shareText.svg}</Button>
+            <Button onClick={startSave(() => saveImage(scope, 'png'))}>{shareText.png}</Button>
+            <Button onClick={startSave(() => saveImage(scope, 'svg'))}>{shareText.svg}</Button>
           </>
         )}
         <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
         <Button onClick={startSave(saveTable)}>{shareText.table}</Button>
         <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
         {hasHistory && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
-        <Button onClick={startSave(handout)}>{shareText.handout}</Button>
+        <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>
       </div>
       <p role="status" className={styles.note}>
         {status}
@@ -84,18 +84,20 @@ function useSaving() {
 
 // Each save function below resolves with the file's name, or throws an error with a message for the user.
 
-function saveImage(subject: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
+function saveImage(scope: ExportScope, kind: 'png' | 'svg'): Promise<string> {
   const draw = async () => {
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
-    const { term, text, support: subtitle } = headline;
+    const { term, text, detail: subtitle } = headline;
     // A local link points to this machine or to a file, so other people can't open it.
-    const url = link && !link.local ? link.link : '';
-    const time = shareText.pictureTime(scenario?.title ?? '', formatClock(clock));
-    const picture = drawPicture(subject, { caption: { term, text, support: subtitle, link: url, time } });
-    return picture && [await (kind === 'svg' ? svgFile(picture) : pngFile(picture))];
+    const url = link && !link.isLocal ? link.url : '';
+    const time = shareText.imageFooterTime(scenario?.title ?? '', formatClock(clock));
+    const picture = drawExportImage(scope, {
+      caption: { term, text, supportingSentence: subtitle, link: url, time },
+    });
+    return picture && [await (kind === 'svg' ? createSvgFile(picture) : createPngFile(picture))];
   };
-  return save(kind, draw, subject);
+  return save(kind, draw, scope);
 }
 
 const saveScenario = (): Promise<string> =>
@@ -139,19 +141,19 @@ const MIME_TYPES = {
 async function save(
   extension: keyof typeof MIME_TYPES,
   createContent: () => Promise<BlobPart[] | null>,
-  subject?: ExportSubject,
+  scope?: ExportScope,
 ): Promise<string> {
-  const name = exportFileName(useStore.getState(), extension, subject);
+  const name = exportFileName(useStore.getState(), extension, scope);
   const content = await createContent().catch((error: unknown) => {
     throw new Error(shareText.notSaved(name, error instanceof Error ? error.message : ''));
   });
-  if (!content) throw new Error(shareText.notSaved(name, shareText.nothing));
+  if (!content) throw new Error(shareText.notSaved(name, shareText.runUnavailable));
   saveFile(new Blob(content, { type: MIME_TYPES[extension] }), name);
   return name;
 }
 
 /** Loads the printing code on demand. Returns no file name, because the browser's print dialog gives the feedback. */
-async function handout(): Promise<string> {
+async function loadAndPrintHandout(): Promise<string> {
   const { printHandout } = await import('../print/print-job.tsx');
   await printHandout();
   return '';

@@ -21,10 +21,10 @@ export function LinkSection(props: {
   const { link, isLoading } = linkState;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const { copied: outcome, copiedText, copy } = useCopy(field);
-  const text = link?.link ?? '';
+  const { copyStatus: outcome, copiedText, copy } = useCopy(field);
+  const text = link?.url ?? '';
   // Show "Copied" only as long as the link hasn't changed.
-  const copied = copiedText === text ? outcome : 'no';
+  const copied = copiedText === text ? outcome : 'idle';
   return (
     <>
       <div className={styles.part}>
@@ -44,8 +44,8 @@ export function LinkSection(props: {
             aria-describedby={`${id}-note`}
             onFocus={(event) => event.currentTarget.select()}
           />
-          <Button look="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
-            {copied === 'yes' ? shareText.copied : shareText.copyLink}
+          <Button variant="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
+            {copied === 'copied' ? shareText.copied : shareText.copyLink}
           </Button>
           {canShare() && (
             <Button unavailable={text === ''} onClick={() => void share(text, title)}>
@@ -53,11 +53,11 @@ export function LinkSection(props: {
             </Button>
           )}
         </div>
-        <p id={`${id}-note`} className={styles.note} data-problem={link?.tooLong || undefined}>
+        <p id={`${id}-note`} className={styles.note} data-problem={link?.isTooLong || undefined}>
           {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
         </p>
-        {link?.tooLong && <DownloadFallback />}
-        <CopyFeedback copied={copied} />
+        {link?.isTooLong && <DownloadFallback />}
+        <CopyFeedback copyStatus={copied} />
       </div>
     </>
   );
@@ -108,10 +108,11 @@ export function BaseUrlSection({
     setDraft(null);
     onChanged();
   };
-  const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.getShareBaseUrl();
-  const isFileUrl = link?.link.startsWith('file:');
+  const page = link ? link.url.slice(0, link.url.indexOf('#')) : actions.getShareBaseUrl();
+  const isFileUrl = link?.url.startsWith('file:');
   // A local link points to this machine or to a file, so other people can't open it.
-  const warning = link?.local && !isEditing ? (isFileUrl ? shareText.file : shareText.local(link.link)) : '';
+  const warning =
+    link?.isLocal && !isEditing ? (isFileUrl ? shareText.fileUrlWarning : shareText.localLinkWarning(link.url)) : '';
   return (
     <form
       className={styles.part}
@@ -161,10 +162,10 @@ export function BaseUrlSection({
 }
 
 /** Announces the result of copying. The message is visible only if the user must copy manually. */
-export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
+export function CopyFeedback({ copyStatus }: { readonly copyStatus: ReturnType<typeof useCopy>['copyStatus'] }) {
   return (
-    <p role="status" className={copied === 'refused' ? styles.copyHint : 'visually-hidden'}>
-      {copied === 'refused' ? shareText.copyManually(isMac()) : copied === 'yes' ? shareText.copied : ''}
+    <p role="status" className={copyStatus === 'blocked' ? styles.copyHint : 'visually-hidden'}>
+      {copyStatus === 'blocked' ? shareText.copyManually(isMac()) : copyStatus === 'copied' ? shareText.copied : ''}
     </p>
   );
 }

@@ -6,7 +6,7 @@ import { QR_MAX_READABLE_VERSION, type QrCode, encodeQrCode } from '../../compon
 import { DownloadFallback } from './ExportSection.tsx';
 import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
 import { useShareLink } from '../../hooks/use-share-link.ts';
-import { linkTargetsIn, setProjectedTarget, projectedTarget } from './link-targets.ts';
+import { linkTargetsIn, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
 import { useCloseOnClicker } from './use-close-on-clicker.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
@@ -33,7 +33,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
   return (
     <div className={styles.codePart}>
       <div className={styles.card} aria-busy={link === ''}>
-        {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.noCode}</p>}
+        {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.tooLongForQrCode}</p>}
       </div>
       <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
         {shareText.showFullScreen}
@@ -41,38 +41,38 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
           A
         </kbd>
       </Button>
-      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.qrCodeTooDense}</p>}
     </div>
   );
 }
 
 function showLarge(opensAt: LinkStart): void {
-  setProjectedTarget(opensAt);
+  setQrCodeTarget(opensAt);
   actions.openDialog('qrCode');
 }
 
 /** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
-  const [opensAt, setOpensAt] = useState(() => projectedTarget(useStore.getState()));
+  const [opensAt, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
   const [editsBaseUrl, setEditsBaseUrl] = useState(false);
   const hasQuestionTarget = useStore((state) =>
-    linkTargetsIn(state).some((target) => target === 'step' || target === 'question'),
+    linkTargetsIn(state).some((target) => target === 'lessonStep' || target === 'question'),
   );
   const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
   const title = useStore((state) => state.scenario?.title ?? '');
   const clock = formatClock(useStore((state) => state.clock));
-  const text = link?.link ?? '';
+  const text = link?.url ?? '';
   const isFileUrl = text.startsWith('file:');
   const code = useMemo(() => (text === '' || isFileUrl ? null : encodeQrCode(text)), [text, isFileUrl]);
   const close = useCallback(() => {
     // Reset the target, so that opening this dialog with its shortcut shows the default link.
-    setProjectedTarget(null);
+    setQrCodeTarget(null);
     onClose();
   }, [onClose]);
   useCloseOnClicker(close);
   return (
     <Dialog
-      title={title || shareText.codeTitle}
+      title={title || shareText.qrCodeTitle}
       closeLabel={shareText.close}
       onClose={close}
       className={styles.codeDialog}
@@ -81,30 +81,30 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
         {code && <QrPicture code={code} />}
         {!code && text !== '' && (
           <>
-            <p>{isFileUrl ? shareText.file : shareText.noCode}</p>
+            <p>{isFileUrl ? shareText.fileUrlWarning : shareText.tooLongForQrCode}</p>
             <DownloadFallback />
           </>
         )}
         {!isLoading && !link && <p>{shareText.noLink}</p>}
       </div>
       <div className={styles.opens}>
-        <p>{shareText.codeOpens[opensAt](clock)}</p>
+        <p>{shareText.qrCodeDescriptions[opensAt](clock)}</p>
         {hasQuestionTarget && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
-        <Button onClick={() => actions.openDialog('share')}>{shareText.toShare}</Button>
+        <Button onClick={() => actions.openDialog('share')}>{shareText.otherWaysToShare}</Button>
       </div>
       <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
         {text}
       </p>
-      {link?.local && !isFileUrl && !editsBaseUrl && (
+      {link?.isLocal && !isFileUrl && !editsBaseUrl && (
         <div className={styles.opens}>
           <p className={styles.note} data-problem>
-            {shareText.local(text)}
+            {shareText.localLinkWarning(text)}
           </p>
           <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
         </div>
       )}
       {editsBaseUrl && <BaseUrlSection link={link} onChanged={rebuildLink} />}
-      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.qrCodeTooDense}</p>}
     </Dialog>
   );
 }
@@ -115,7 +115,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
  */
 function QrPicture({ code }: { readonly code: QrCode }) {
   return (
-    <div className={styles.qr} role="img" aria-label={shareText.code}>
+    <div className={styles.qr} role="img" aria-label={shareText.qrCode}>
       <svg
         viewBox={`0 0 ${code.size} ${code.size}`}
         shapeRendering="crispEdges"

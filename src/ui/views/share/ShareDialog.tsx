@@ -15,12 +15,12 @@ import styles from './share.module.css';
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
   const linkState = useShareLink(opensAt);
-  const digest = useDigest();
+  const stateHash = useStateHash();
   const title = useStore(runTitle);
-  const size = useStore((state) => state.size);
-  const text = linkState.link?.link ?? '';
-  // A `blank` link opens a new cluster instead of this run.
-  const name = opensAt === 'blank' ? clusterTitle(size) : title;
+  const size = useStore((state) => state.serverCount);
+  const text = linkState.link?.url ?? '';
+  // A link without commands opens a new cluster instead of this run.
+  const name = opensAt === 'withoutCommands' ? clusterTitle(size) : title;
   // QR codes and embeds are useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
   return (
@@ -36,15 +36,15 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
           <ExportSection />
         </div>
       </div>
-      {digest !== '' && opensAt === 'moment' && (
-        <p className={cx(styles.note, styles.digest)}>{shareText.digest(digest)}</p>
+      {stateHash !== '' && opensAt === 'moment' && (
+        <p className={cx(styles.note, styles.digest)}>{shareText.stateHash(stateHash)}</p>
       )}
     </Dialog>
   );
 }
 
 /** Returns the hash of the current state, or '' until it is known. */
-function useDigest(): string {
+function useStateHash(): string {
   const [digest, setDigest] = useState('');
   // A key for the current moment, or '' during playback.
   const moment = usePausedMoment();

@@ -1,11 +1,11 @@
 /** Decides which targets a link can open, and which target the large QR code shows. */
 import { hasShareableQuestion, type LinkStart, countUserCommands, type State } from '../../store/index.ts';
 
-const LESSON_TARGETS: readonly LinkStart[] = ['step', 'moment'];
-const QUESTION_TARGETS: readonly LinkStart[] = ['moment', 'question', 'start', 'blank'];
-const DEFAULT_TARGETS: readonly LinkStart[] = ['moment', 'start', 'blank'];
+const LESSON_TARGETS: readonly LinkStart[] = ['lessonStep', 'moment'];
+const QUESTION_TARGETS: readonly LinkStart[] = ['moment', 'question', 'start', 'withoutCommands'];
+const DEFAULT_TARGETS: readonly LinkStart[] = ['moment', 'start', 'withoutCommands'];
 /** For a question that the user wrote, the default link opens the question unanswered. */
-const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'moment', 'start', 'blank'];
+const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'moment', 'start', 'withoutCommands'];
 
 /**
  * Returns the possible targets of a link, with the default first. In a lesson the default is the step, so that
@@ -13,19 +13,19 @@ const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'moment', 'sta
  */
 export function linkTargetsIn(state: State): readonly LinkStart[] {
   const { lesson, scenario, run } = state;
-  if (lesson !== null && !lesson.fromScenario) return LESSON_TARGETS;
+  if (lesson !== null && !lesson.isFromScenario) return LESSON_TARGETS;
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
   // A link to the question would omit the actions that a student has taken since.
-  const hasActed = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
+  const hasUserCommands = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
   // `acts` are the scenario's own commands. Only built-in scenarios have a name.
-  return lesson === null && (scenario?.name !== '' || hasActed) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
+  return lesson === null && (scenario?.name !== '' || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
 /** Passes the chosen target from the share dialog to the QR code dialog. Null selects the default target. */
 let requestedTarget: LinkStart | null = null;
 
-export function setProjectedTarget(next: LinkStart | null): void {
+export function setQrCodeTarget(next: LinkStart | null): void {
   requestedTarget = next;
 }
 
-export const projectedTarget = (state: State): LinkStart => requestedTarget ?? linkTargetsIn(state)[0]!;
+export const qrCodeTarget = (state: State): LinkStart => requestedTarget ?? linkTargetsIn(state)[0]!;

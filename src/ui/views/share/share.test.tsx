@@ -2,25 +2,25 @@ import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { OpenLesson, ShareLink } from '../../store/index.ts';
 import { startTestStore } from '../../store/testing/test-store.ts';
-import { scene } from '../../testing/scene.ts';
+import { sampleState } from '../../testing/scene.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { LinkSection } from './LinkSection.tsx';
-import { linkTargetsIn, projectedTarget } from './link-targets.ts';
+import { linkTargetsIn, qrCodeTarget } from './link-targets.ts';
 import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 
 const noop = () => undefined;
 const linkOf = (length: number) => `https://example.org/#1${'aB3_'.repeat(length)}`.slice(0, length);
-const shareLink = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
-  link,
-  hash: link.slice(link.indexOf('#')),
-  commands: 14,
-  servers: 5,
-  branches: 0,
-  tooLong: false,
-  local: false,
+const shareLink = (url: string, changes: Partial<ShareLink> = {}): ShareLink => ({
+  url,
+  hash: url.slice(url.indexOf('#')),
+  commandCount: 14,
+  serverCount: 5,
+  otherBranchCount: 0,
+  isTooLong: false,
+  isLocal: false,
   ...changes,
 });
 const renderLinkSection = (link: ShareLink | null, isLoading = false) =>
@@ -28,7 +28,7 @@ const renderLinkSection = (link: ShareLink | null, isLoading = false) =>
 
 test('describes what the link contains', () => {
   expect(renderLinkSection(shareLink(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');
-  expect(renderLinkSection(shareLink(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent(
+  expect(renderLinkSection(shareLink(linkOf(412), { commandCount: 1, otherBranchCount: 2 }))).toHaveTextContent(
     '1 action, 2 other branches',
   );
   expect(renderLinkSection(shareLink('https://example.org/#figure-8?at=1.288'))).toHaveTextContent(
@@ -41,12 +41,12 @@ test('describes what the link contains', () => {
 
 test('in a lesson, the link opens the step by default and can also open the current time', () => {
   const position = { phase: 'reading', step: 0 };
-  const openLesson = { fromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
-  const stateWith = (lesson: OpenLesson | null) => ({ ...scene, lesson });
-  expect(linkTargetsIn(stateWith(openLesson))).toEqual(['step', 'moment']);
-  expect(linkTargetsIn(stateWith({ ...openLesson, fromScenario: true }))).not.toContain('step');
-  expect(projectedTarget(stateWith(openLesson))).toBe('step');
-  expect(projectedTarget(stateWith(null))).toBe('moment');
+  const openLesson = { isFromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
+  const stateWith = (lesson: OpenLesson | null) => ({ ...sampleState, lesson });
+  expect(linkTargetsIn(stateWith(openLesson))).toEqual(['lessonStep', 'moment']);
+  expect(linkTargetsIn(stateWith({ ...openLesson, isFromScenario: true }))).not.toContain('lessonStep');
+  expect(qrCodeTarget(stateWith(openLesson))).toBe('lessonStep');
+  expect(qrCodeTarget(stateWith(null))).toBe('moment');
 });
 
 test('after a student acts at a question, the default link includes those actions', async () => {
@@ -62,7 +62,7 @@ test('offers the scenario file when the link is too long', () => {
   const fileButton = () => screen.queryByRole('button', { name: shareText.scenario });
   renderLinkSection(shareLink(linkOf(412)));
   expect(fileButton()).toBeNull();
-  expect(renderLinkSection(shareLink(linkOf(9120), { tooLong: true }))).toHaveTextContent('9,120 characters');
+  expect(renderLinkSection(shareLink(linkOf(9120), { isTooLong: true }))).toHaveTextContent('9,120 characters');
   expect(fileButton()).toBeVisible();
 });
 
@@ -74,9 +74,9 @@ test('disables copying while there is no link', () => {
 
 test('warns about a dense QR code, and suggests a file if the link is too long for a code', () => {
   const renderQrSection = (length: number) => renderView(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
-  expect(renderQrSection(300)).not.toHaveTextContent(shareText.dense);
-  expect(renderQrSection(900)).toHaveTextContent(shareText.dense);
-  expect(renderQrSection(3000)).toHaveTextContent(shareText.noCode);
+  expect(renderQrSection(300)).not.toHaveTextContent(shareText.qrCodeTooDense);
+  expect(renderQrSection(900)).toHaveTextContent(shareText.qrCodeTooDense);
+  expect(renderQrSection(3000)).toHaveTextContent(shareText.tooLongForQrCode);
   expect(renderQrSection(3000).querySelector('path')).toBeNull();
 });
 
@@ -88,6 +88,6 @@ test('escapes markup in the title of the embed code', () => {
 
 test("a run's title is its scenario's title, or otherwise its cluster size", () => {
   const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
-  expect(runTitle({ scenario: null, size: 5 })).toBe('Raft: 5 servers');
-  expect(runTitle({ scenario, size: 5 })).toBe('Figure 8');
+  expect(runTitle({ scenario: null, serverCount: 5 })).toBe('Raft: 5 servers');
+  expect(runTitle({ scenario, serverCount: 5 })).toBe('Figure 8');
 });

@@ -1,7 +1,7 @@
 /** The text of the share dialog and the QR code dialog. */
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { LinkStart, ShareLink } from '../../store/index.ts';
-import type { ExportSubject } from '../../components/image-export/regions.ts';
+import type { ExportScope } from '../../components/image-export/regions.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 
 const countText = (n: number, one: string, many: string) => `${formatCount(n)} ${n === 1 ? one : many}`;
@@ -15,11 +15,11 @@ export const shareText = {
 
   opensAt: 'Opens at',
   targets: {
-    step: () => 'This lesson step',
+    lessonStep: () => 'This lesson step',
     question: () => 'The question, unanswered',
     moment: (clock: string) => `Current time (${clock} s)`,
     start: () => 'The start',
-    blank: () => 'A new cluster',
+    withoutCommands: () => 'A new cluster',
   } satisfies Record<LinkStart, (clock: string) => string>,
 
   link: 'Link',
@@ -30,22 +30,25 @@ export const shareText = {
   creating: 'Creating the link…',
   noLink: 'There is no run yet.',
   /** Describes what the link contains. */
-  describeLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
-    const length = countText(link.length, 'character', 'characters');
-    if (tooLong) return `At ${length}, this link is too long for some chat apps. Send the scenario file instead.`;
+  describeLink: (
+    { url, hash, serverCount, commandCount, otherBranchCount, isTooLong }: ShareLink,
+    opensAt: LinkStart,
+  ) => {
+    const length = countText(url.length, 'character', 'characters');
+    if (isTooLong) return `At ${length}, this link is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
-    if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
+    if (opensAt === 'lessonStep') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
     // A hash that starts with the format version, 1, encodes a whole run. Any other hash names a scenario or a cluster.
     const isNamedLink = !hash.startsWith('#1');
     const contents = [
-      countText(servers, 'server', 'servers'),
-      ...(isNamedLink ? [] : [countText(commands, 'action', 'actions')]),
-      ...(branches > 0 ? [countText(branches, 'other branch', 'other branches')] : []),
+      countText(serverCount, 'server', 'servers'),
+      ...(isNamedLink ? [] : [countText(commandCount, 'action', 'actions')]),
+      ...(otherBranchCount > 0 ? [countText(otherBranchCount, 'other branch', 'other branches')] : []),
       length,
     ].join(', ');
     const summary =
-      opensAt === 'blank' || /^#cluster(\?|$)/.test(hash)
+      opensAt === 'withoutCommands' || /^#cluster(\?|$)/.test(hash)
         ? 'The link opens a new cluster'
         : isNamedLink
           ? 'The link opens a built-in scenario'
@@ -59,9 +62,10 @@ export const shareText = {
   save: 'Save',
   baseUrlNote: 'The base URL is saved on this device and is used in the link, the QR code and the embed code.',
   baseUrlHelp: 'Enter the URL where other people can reach this page, or leave the field empty to use the current URL.',
-  local: (link: string) =>
+  localLinkWarning: (link: string) =>
     `Other devices cannot open links to ${hostOf(link)}. Start the server with “npm start -- --host”, or set a base URL that other devices can reach.`,
-  file: 'This page was opened from a local file, so the link will not work for anyone else. Send the scenario file instead, or set a base URL.',
+  fileUrlWarning:
+    'This page was opened from a local file, so the link will not work for anyone else. Send the scenario file instead, or set a base URL.',
 
   embed: 'Embed',
   embedName: 'Embed code',
@@ -69,29 +73,29 @@ export const shareText = {
   copyEmbed: 'Copy embed code',
   copyMarkdown: 'Copy Markdown link',
 
-  code: 'QR code for the link',
+  qrCode: 'QR code for the link',
   showFullScreen: 'Show full screen',
-  dense:
+  qrCodeTooDense:
     'This QR code is too dense to scan from across a room. For a simpler QR code, link to the start of the run or to a run with fewer actions.',
-  noCode: 'The link is too long for a QR code. Share the scenario file instead.',
-  codeTitle: 'Scan to open',
-  codeOpens: {
-    step: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
+  tooLongForQrCode: 'The link is too long for a QR code. Share the scenario file instead.',
+  qrCodeTitle: 'Scan to open',
+  qrCodeDescriptions: {
+    lessonStep: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
     question: () => 'The QR code opens this question, so that students can answer on their own devices.',
     moment: (clock: string) => `The QR code opens this run, paused at ${clock} s.`,
     start: () => 'The QR code opens this run from the start.',
-    blank: () => 'The QR code opens a new cluster.',
+    withoutCommands: () => 'The QR code opens a new cluster.',
   } satisfies Record<LinkStart, (clock: string) => string>,
 
   export: 'Export',
-  picture: 'View to export',
-  exportSubjects: {
+  viewToExport: 'View to export',
+  exportScopes: {
     stage: 'Cluster',
     spaceTime: 'Space-time',
     timeline: 'Timeline',
     logs: 'Logs',
     all: 'All',
-  } satisfies Record<ExportSubject, string>,
+  } satisfies Record<ExportScope, string>,
   png: 'PNG',
   svg: 'SVG',
   scenario: 'Scenario file',
@@ -101,10 +105,10 @@ export const shareText = {
   handout: 'Print a handout',
   saved: (name: string) => `Saved ${name}.`,
   notSaved: (name: string, reason: string) => `Could not create ${name}. ${reason}`,
-  nothing: 'The run is no longer available.',
-  pictureTime: (title: string, clock: string) => `${title === '' ? '' : `${title} · `}${clock} s of simulated time`,
+  runUnavailable: 'The run is no longer available.',
+  imageFooterTime: (title: string, clock: string) => `${title === '' ? '' : `${title} · `}${clock} s of simulated time`,
 
-  toShare: 'Other ways to share',
+  otherWaysToShare: 'Other ways to share',
 
-  digest: (hash: string) => `State hash: ${hash}. Everyone who opens this link sees the same run.`,
+  stateHash: (hash: string) => `State hash: ${hash}. Everyone who opens this link sees the same run.`,
 } as const;

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Violation } from '../../../sim/state/types.ts';
 import { catalog, type State } from '../../store/index.ts';
-import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
+import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView, textOf } from '../../testing/render-view.ts';
 import { SidePanel } from './SidePanel.tsx';
 
@@ -39,10 +39,10 @@ describe('the Events tab', () => {
     expect(text()).not.toContain('Only S');
   });
   test('shows the number of newer events that are not listed yet', () =>
-    expect(text({ eventList: { ...scene.eventList, waiting: 1200 } })).toContain('1,200 newer'));
+    expect(text({ eventList: { ...sampleState.eventList, pendingRowCount: 1200 } })).toContain('1,200 newer'));
   test('explains an empty list, and offers to clear the filter', () => {
-    const emptyList = { ...scene.eventList, rows: [], matching: 0 };
-    expect(text({ eventList: { ...emptyList, total: 0 } })).toContain('Nothing has happened yet.');
+    const emptyList = { ...sampleState.eventList, rows: [], matchCount: 0 };
+    expect(text({ eventList: { ...emptyList, totalCount: 0 } })).toContain('Nothing has happened yet.');
     expect(text({ eventList: { ...emptyList, filter: 'faults' } })).toMatch(/No faults in this run\. Show all/);
     expect(text({ eventList: { ...emptyList, server: 3 } })).toMatch(/S3 has no matching events\. Show all/);
   });
@@ -57,7 +57,7 @@ describe('the Inspect tab', () => {
   test('sends a write to the leader by default, and explains how the client picks a server if there is no leader', () => {
     expect(inspect({ kind: 'none' })).toMatch(/Server Presumed leader S1 \(leader\) S2 /);
     expect(inspect({ kind: 'none' })).not.toContain('The client can’t see which server is the leader');
-    const leaderlessServers = scene.servers.map((item) => item && { ...item, role: 'follower' as const });
+    const leaderlessServers = sampleState.servers.map((item) => item && { ...item, role: 'follower' as const });
     expect(inspect({ kind: 'none' }, { servers: leaderlessServers })).toContain(
       'The client can’t see which server is the leader',
     );
@@ -80,8 +80,8 @@ describe('the Inspect tab', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
       /Crash Pause Stall Isolate Time out Read here Write here .*Can it be elected\? .*votes has 1, needs 3/,
     );
-    const serversWithCrash = sceneServers.map((item, id) =>
-      id === 2 ? makeServer(2, { status: 'down', since: 1_104_000 }) : item,
+    const serversWithCrash = sampleServers.map((item, id) =>
+      id === 2 ? makeServer(2, { status: 'down', statusChangedAt: 1_104_000 }) : item,
     );
     const panelText = inspect({ kind: 'server', server: 2 }, { servers: serversWithCrash });
     expect(panelText).toMatch(
@@ -89,10 +89,9 @@ describe('the Inspect tab', () => {
     );
   });
   test('shows the state that a crash would lose', () => {
-    // The state on disk. It matches the log in memory up to the index `sameTo`.
-    const durable = { currentTerm: 3, votedFor: 0, lastIndex: 4, sameTo: 4 };
-    const serversWithPendingWrite = sceneServers.map((item, id) =>
-      id === 3 ? makeServer(3, { durable, votedFor: 4, writesUnderWay: 1 }) : item,
+    const durable = { currentTerm: 3, votedFor: 0, lastIndex: 4, lastIndexMatchingMemory: 4 };
+    const serversWithPendingWrite = sampleServers.map((item, id) =>
+      id === 3 ? makeServer(3, { durable, votedFor: 4, pendingWriteCount: 1 }) : item,
     );
     const panelText = inspect({ kind: 'server', server: 3 }, { servers: serversWithPendingWrite });
     expect(panelText).toMatch(
@@ -101,16 +100,20 @@ describe('the Inspect tab', () => {
     expect(panelText).toContain('Complete disk write');
   });
   test('shows stored, outgoing and incoming snapshots', () => {
-    const snapshot = { term: 2, members: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] }, keys: 1 };
+    const snapshot = { term: 2, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] }, keys: 1 };
     // S1 is sending S5 chunk 3 of 4 of a snapshot that ends at index 5.
-    const sending = [{ to: 5, last: 5, part: 3, of: 4, size: 10 }];
-    const leader = { role: 'leader', lastIndex: 7, nextIndex: [0, 8], matchIndex: [0, 7], sending } as const;
-    const laggingFollower = { lastIndex: 0, commitIndex: 0, receiving: { last: 5, size: 20 } };
+    const outgoingSnapshots = [{ to: 5, last: 5, chunkNumber: 3, chunkCount: 4, chunkSize: 10 }];
+    const leader = { role: 'leader', lastIndex: 7, nextIndex: [0, 8], matchIndex: [0, 7], outgoingSnapshots } as const;
+    const laggingFollower = {
+      lastIndex: 0,
+      commitIndex: 0,
+      incomingSnapshot: { lastIncludedIndex: 5, receivedLength: 20 },
+    };
     const changedServers = new Map([
       [1, makeServer(1, { ...leader, snapshotIndex: 5, snapshot })],
       [5, makeServer(5, laggingFollower)],
     ]);
-    const snapshotState = { servers: sceneServers.map((item, id) => changedServers.get(id) ?? item) };
+    const snapshotState = { servers: sampleServers.map((item, id) => changedServers.get(id) ?? item) };
     const panelText = inspect({ kind: 'server', server: 1 }, snapshotState);
     expect(panelText).toContain('log[] 2 entries after entry 5, last term 3');
     expect(panelText).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 configuration S1–5 contents 1 key-value pair/);
@@ -123,16 +126,16 @@ describe('the Inspect tab', () => {
     expect(inspect({ kind: 'entry', server: 2, index: 4, term: 3 }, snapshotState)).toContain('Why is entry 4 here?');
   });
   test('shows the state for CheckQuorum, leadership transfer and leader stickiness', () => {
-    const options = { ...scene.network.options, stickiness: true };
-    // On a leader, `heard` lists the servers that replied recently, and `transferee` is the transfer target.
-    const heard = sceneServers.map((item, id) =>
+    const options = { ...sampleState.network.options, stickiness: true };
+    // `transferee` is the target of the leadership transfer.
+    const serversWithLeaderState = sampleServers.map((item, id) =>
       id === 1
-        ? makeServer(1, { role: 'leader', heard: [1, 2], transferee: 2 })
+        ? makeServer(1, { role: 'leader', respondedServers: [1, 2], transferee: 2 })
         : id === 2
-          ? makeServer(2, { hearsLeader: true })
+          ? makeServer(2, { hasRecentLeaderContact: true })
           : item,
     );
-    const changes = { servers: heard, network: { ...scene.network, options } };
+    const changes = { servers: serversWithLeaderState, network: { ...sampleState.network, options } };
     expect(inspect({ kind: 'server', server: 1 }, changes)).toContain(
       'recently heard from S1 and S2, needs 3 transfer target S2',
     );
@@ -165,20 +168,26 @@ describe('the Inspect tab', () => {
     expect(inspect({ kind: 'entry', server: 1, index: 6, term: 9 })).toContain('no longer in any log');
     const entry = { kind: 'entry', server: 1, index: 1, term: 1 } as const;
     expect(inspect(entry)).toMatch(/within commitIndex on S1, /);
-    const serversWithCrashedLeader = sceneServers.map((item, id) =>
+    const serversWithCrashedLeader = sampleServers.map((item, id) =>
       id === 1 ? makeServer(1, { status: 'down' }) : item,
     );
     expect(inspect(entry, { servers: serversWithCrashedLeader })).toMatch(/stored on S1, .* within commitIndex on S2/);
   });
   test('says "treated as committed" if a commitIndex covers an uncommitted entry', () => {
-    const entries = scene.logs.entries.map((item) => ({ ...item, committed: false, majority: true }));
-    const panelText = inspect({ kind: 'entry', server: 1, index: 1, term: 1 }, { logs: { ...scene.logs, entries } });
+    const entries = sampleState.logs.entries.map((item) => ({ ...item, committed: false, isOnMajority: true }));
+    const panelText = inspect(
+      { kind: 'entry', server: 1, index: 1, term: 1 },
+      { logs: { ...sampleState.logs, entries } },
+    );
     expect(panelText).toMatch(/stored on a majority, but it is not committed yet\. .* treated as committed by S1, /);
     expect(panelText).not.toContain('within commitIndex');
   });
   test('does not call an entry from the starting logs uncommitted', () => {
-    const entries = scene.logs.entries.map((item) => ({ ...item, historyUnknown: true as const }));
-    const panelText = inspect({ kind: 'entry', server: 1, index: 6, term: 3 }, { logs: { ...scene.logs, entries } });
+    const entries = sampleState.logs.entries.map((item) => ({ ...item, isCommitStatusUnknown: true as const }));
+    const panelText = inspect(
+      { kind: 'entry', server: 1, index: 6, term: 3 },
+      { logs: { ...sampleState.logs, entries } },
+    );
     expect(panelText).toContain('Is entry 6 safe?');
     expect(panelText).not.toMatch(/not committed/i);
   });
@@ -192,7 +201,7 @@ describe('the Inspect tab', () => {
 
 describe('the Safety tab', () => {
   const violation: Violation = {
-    ...{ check: 'electionSafety', event: 140, against: 133, servers: [2, 4], index: 0, term: 4, facts: {} },
+    ...{ check: 'electionSafety', event: 140, conflictingEvent: 133, servers: [2, 4], index: 0, term: 4, facts: {} },
   };
   test('lists the five properties, each with a check mark', () => {
     const panelText = text({ panelTab: 'safety' });
@@ -225,13 +234,12 @@ describe('the Safety tab', () => {
     );
   });
   test('describes a disabled rule after a violation, and offers a replay with the rule on', () => {
-    // The rules that are turned off.
-    const unsafe = ['commitsByCount'] as const;
-    const panelText = text({ panelTab: 'safety', violations: [violation], unsafe });
+    const disabledRules = ['commitsByCount'] as const;
+    const panelText = text({ panelTab: 'safety', violations: [violation], disabledRules });
     expect(panelText).toMatch(
       /Commit rule \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\) · CM-1 The current-term commit rule is turned off.*Turn the rule on and replay Compare both runs/,
     );
-    expect(text({ panelTab: 'safety', unsafe })).not.toContain('is turned off');
+    expect(text({ panelTab: 'safety', disabledRules })).not.toContain('is turned off');
     expect(text({ panelTab: 'safety', violations: [violation] })).not.toContain('Turn the rule on');
   });
   test('offers to step through several violations', () => {
@@ -260,7 +268,7 @@ describe('the Network tab', () => {
   });
   test('lists the cut links, with buttons to heal them', () => {
     expect(text({ panelTab: 'network' })).toMatch(/Heal all S1 and S3 cut in both directions Heal/);
-    const network = { ...scene.network, cuts: [[2, 1]] as const, sides: [] };
+    const network = { ...sampleState.network, cuts: [[2, 1]] as const, sides: [] };
     expect(text({ panelTab: 'network', network })).toContain('S1 and S2 cut from S2 to S1');
     expect(text({ panelTab: 'network', network: { ...network, cuts: [] } })).toContain('All links are working.');
   });
@@ -273,21 +281,21 @@ describe('the Network tab', () => {
     expect(text({ panelTab: 'network' })).toContain('S1 A B C D E S2');
   });
   test('hides the partition form for a single server, and offers cluster sizes from 1 to 9', () => {
-    const panelText = text({ panelTab: 'network', size: 1, servers: sceneServers.slice(0, 2) });
+    const panelText = text({ panelTab: 'network', serverCount: 1, servers: sampleServers.slice(0, 2) });
     expect(panelText).not.toContain('Apply partition');
     expect(panelText).toMatch(/1 2 3 4 5 6 7 8 9 Seed 4711 Rerun with the same seed New seed/);
   });
 });
 
 describe('the client inspector', () => {
-  const { network } = scene;
+  const { network } = sampleState;
   const clientText = (changes: Partial<State['network']> = {}) =>
     inspect({ kind: 'client', client: 1 }, { network: { ...network, ...changes } });
   const withOptions = (options: Partial<typeof network.options>) => ({ options: { ...network.options, ...options } });
 
   test('shows every read mode, client setting and client option', () => {
     const settings = [
-      ...catalog.settings.filter(({ of: settingScope }) => settingScope),
+      ...catalog.settings.filter(({ scope: settingScope }) => settingScope),
       ...catalog.options
         .filter(({ group }) => group === 'clients')
         .map(({ label, help }) => ({ label, description: help })),
@@ -295,14 +303,14 @@ describe('the client inspector', () => {
     for (const { description } of [...catalog.readModes, ...settings]) expect(clientText()).toContain(description);
   });
   test('warns about retries without sessions, even if only one client retries', () => {
-    // `dials` holds the settings that one client overrides.
-    const clients = [{}, { dials: { retries: 2 } }];
+    // Only C2 overrides the number of retries.
+    const clients = [{}, { settings: { retries: 2 } }];
     expect(clientText()).not.toContain('executed twice');
     expect(clientText({ clients })).toContain('can be executed twice. This setting is overridden for C2.');
     expect(clientText({ clients, ...withOptions({ sessions: true }) })).not.toContain('executed twice');
   });
   test('warns when lease reads fall back to ReadIndex', () => {
-    expect(clientText({ reads: 'lease' })).toContain('Leader leases are off');
+    expect(clientText({ defaultReadMode: 'lease' })).toContain('Leader leases are off');
     expect(clientText(withOptions({ leases: true }))).toContain('Leader stickiness is off, so lease reads fall back');
     expect(clientText(withOptions({ leases: true, stickiness: true }))).not.toContain('Leader stickiness is off');
   });

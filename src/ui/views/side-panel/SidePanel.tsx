@@ -38,12 +38,12 @@ export function SidePanel() {
   const tab = useStore((state) => state.panelTab);
   const clockWidth = Math.max(
     MIN_CLOCK_WIDTH,
-    Math.ceil(useStore((state) => formatClock(state.end.now).length) * CLOCK_CHAR_WIDTH),
+    Math.ceil(useStore((state) => formatClock(state.recordedEnd.now).length) * CLOCK_CHAR_WIDTH),
   );
   return (
     <aside className={styles.panel} aria-label={labels.panel} style={{ '--clock': `${clockWidth}px` } as CSSProperties}>
       <ResizeHandle />
-      <Tabs label={labels.panel} prefix={ID_PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
+      <Tabs label={labels.panel} idPrefix={ID_PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
       <div {...tabPanelProps(ID_PREFIX, tab)} className={styles.panel} data-tab={tab}>
         <h2 className="visually-hidden">{labels.tabs[tab]}</h2>
         <DeferredActiveTab tab={tab} />

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { BranchInfo, State } from '../../store/index.ts';
-import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
+import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView, textOf } from '../../testing/render-view.ts';
 import { BranchDifferences } from './inspect/BranchComparison.tsx';
 import { serverChangesOf } from './inspect/BeforeAfter.tsx';
@@ -73,7 +73,7 @@ describe('the Why? tab', () => {
   test('keeps the time of the diagnosis while the run continues', () => {
     expect(
       text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />, {
-        clock: scene.clock + 500_000,
+        clock: sampleState.clock + 500_000,
         playing: true,
       }),
     ).toMatch(/Why not\? At 1\.288 s: .*S5’s election timer will expire next, in 12 ms/);
@@ -91,9 +91,18 @@ describe('the Why? tab', () => {
 });
 
 describe('the Rules tab', () => {
-  // `row` is the event whose rules are highlighted, and `unsafe` lists the rules that are turned off.
-  const boxes = (onlyFired = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
-    <RuleBoxes counts={sampleRuleCounts} row={row} onlyFired={onlyFired} open="" unsafe={unsafe} />
+  const boxes = (
+    onlyFired = false,
+    row = voteEvent as typeof voteEvent | null,
+    disabledRules: readonly MutantId[] = [],
+  ) => (
+    <RuleBoxes
+      counts={sampleRuleCounts}
+      highlightedEvent={row}
+      onlyFired={onlyFired}
+      openRuleId=""
+      disabledRules={disabledRules}
+    />
   );
   test('shows the four boxes of Figure 2, with how often each rule fired', () => {
     const panelText = text(boxes());
@@ -126,10 +135,10 @@ describe('the Rules tab', () => {
     expect(renderView(boxes()).querySelectorAll('[data-lit="acted"]')).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
-    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('This event did not trigger any rules.');
+    expect(text(boxes(true, { ...voteEvent, firedRules: [] }))).toContain('This event did not trigger any rules.');
   });
   test('highlights a rejection differently', () => {
-    const row = { ...voteEvent, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
+    const row = { ...voteEvent, firedRules: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
     expect(renderView(boxes(false, row)).querySelector('[data-lit="refused"]')).toBeInTheDocument();
   });
 });
@@ -170,7 +179,7 @@ describe('the Inspect tab', () => {
   test('says that an action in the past starts a branch, and offers to go to an event that is not current', () => {
     expect(
       text(<EventCard row={voteEvent} detail={null} explanation={voteExplanation} />, {
-        end: { ...scene.end, events: 900 },
+        recordedEnd: { ...sampleState.recordedEnd, events: 900 },
       }),
     ).toContain('starts a new branch');
     expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} explanation={null} />)).toMatch(
@@ -207,7 +216,7 @@ describe('What can happen next', () => {
   test('explains the empty list when all servers are down', () => {
     expect(
       text(<NextEventChoices choices={[]} />, {
-        servers: sceneServers.map((server, id) => (id === 0 ? server : makeServer(id, { status: 'down' }))),
+        servers: sampleServers.map((server, id) => (id === 0 ? server : makeServer(id, { status: 'down' }))),
       }),
     ).toBe('No server is running. Restart or resume a server to continue.');
   });
@@ -215,12 +224,12 @@ describe('What can happen next', () => {
 
 describe('branch comparison', () => {
   const branch = (id: number, name: string): BranchInfo => ({
-    ...{ id, name, parent: id - 1, fork: { events: 141, now: 1_288_000 }, firstCommand: null, leader: null },
+    ...{ id, name, parent: id - 1, fork: { events: 141, now: 1_288_000 }, firstCommand: null, firstLeader: null },
     end: { events: 200, now: 1_400_000 },
   });
   const branches = [branch(1, 'As it was'), branch(2, 'Vote dropped')];
   const comparisonView = (changes = {}) => (
-    <BranchDifferences comparison={{ ...sampleComparison, ...changes }} branches={branches} shown={2} />
+    <BranchDifferences comparison={{ ...sampleComparison, ...changes }} branches={branches} currentBranchId={2} />
   );
   test('lists the differences in order, followed by what is the same', () => {
     const panelText = text(comparisonView());

@@ -13,7 +13,7 @@ import {
 import { CLIENT_ROW_ID, clientLineY, diagramRowY } from '../../geometry/spacetime/rows.ts';
 import { labelPriorityOf } from '../../geometry/message-priority.ts';
 import type { PlacedStroke } from '../../geometry/spacetime/strokes.ts';
-import { preVoteSigns, isHeartbeatTraffic } from '../../geometry/timeline/strokes.ts';
+import { placePreVoteMarks, isHeartbeatTraffic } from '../../geometry/timeline/strokes.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
@@ -40,33 +40,38 @@ const MAX_GLYPHS = 40;
 
 /** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
-  const { chain, ids, layout, compact } = props;
+  const { causalChain, ids, layout, compact } = props;
   const fontSize = compact ? 13 : 15;
-  const { glyphs, ignoredPoints, texts, occupiedBoxes } = useMemo(() => arrange(props, fontSize), [props, fontSize]);
-  const event = chain?.event;
+  const { glyphs, ignoredPoints, texts, occupiedBoxes } = useMemo(
+    () => layOutAnnotations(props, fontSize),
+    [props, fontSize],
+  );
+  const event = causalChain?.event;
   const ring =
-    event && (ids.includes(event.server) || isClientEvent(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
+    event && (ids.includes(event.server) || isClientEvent(event))
+      ? diagramPointOf(props, timelineEventOf(props, event))
+      : null;
   return (
     <g>
       <LifelineCommitFlags {...props} occupiedBoxes={occupiedBoxes} />
-      <IgnoredRequestMarks at={ignoredPoints} radius={layout.bulletRadius * 0.45} />
-      {glyphs.map(({ placed, at: point, angle }) => (
-        <g key={placed.stroke.id} transform={`translate(${point.x} ${point.y})`}>
+      <IgnoredRequestMarks positions={ignoredPoints} radius={layout.bulletRadius * 0.45} />
+      {glyphs.map(({ placedStroke, at: point, angle }) => (
+        <g key={placedStroke.message.id} transform={`translate(${point.x} ${point.y})`}>
           <MessageShape
-            kind={placed.stroke.kind}
-            term={placed.stroke.term}
-            count={placed.stroke.count}
+            kind={placedStroke.message.kind}
+            term={placedStroke.message.term}
+            entryCount={placedStroke.message.entryCount}
             unit={layout.glyphHalfHeight}
             direction={angle}
           />
         </g>
       ))}
       {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bulletRadius * 1.65} />}
-      {texts.map(({ key, text, position, strong }) => (
+      {texts.map(({ key, text, position, isEmphasized }) => (
         <text
           key={key}
           className={styles.label}
-          data-strong={strong || undefined}
+          data-strong={isEmphasized || undefined}
           x={position.x}
           y={position.y}
           fontSize={fontSize}
@@ -79,39 +84,39 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   );
 });
 
-interface Text {
+interface PlacedLabel {
   readonly key: string;
   readonly text: string;
   readonly position: LabelPosition;
-  readonly strong: boolean;
+  readonly isEmphasized: boolean;
 }
 
 /**
  * Places glyphs and labels without overlaps. The selected event's causal chain has priority, then other events, then
  * other messages by importance.
  */
-function arrange(props: AnnotationsProps, fontSize: number) {
+function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   const {
     chainStrokes,
     otherStrokes,
-    chain,
+    causalChain,
     ids,
     layout,
-    base: baseTime,
+    originTime,
     scale,
     visibleFrom,
     visibleTo,
     at,
     viewAs,
     compact,
-    bare: hidesLabels,
-    firstWrite,
+    hidesLabels,
+    firstWriteTime,
   } = props;
   const { glyphHalfHeight: glyphSize, bulletRadius, rowHeight } = layout;
-  const nowX = (at - baseTime) * scale;
+  const nowX = (at - originTime) * scale;
   const frame: Box = {
-    left: (visibleFrom - baseTime) * scale + 4,
-    right: (visibleTo - baseTime) * scale - 4,
+    left: (visibleFrom - originTime) * scale + 4,
+    right: (visibleTo - originTime) * scale - 4,
     top: -26,
     bottom: rowHeight * ids.length + 20,
   };
@@ -119,13 +124,13 @@ function arrange(props: AnnotationsProps, fontSize: number) {
   // `a` and `b` are the start and end points of a message's line.
   const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
   const pointAt = (server: number, time: Micros): Point => ({
-    x: (time - baseTime) * scale,
+    x: (time - originTime) * scale,
     y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : -14,
   });
-  const occupiedBoxes: Box[] = bulletsOf(props).map((point) => boxAround(point, bulletRadius));
+  const occupiedBoxes: Box[] = bulletPositions(props).map((point) => boxAround(point, bulletRadius));
   // The requests that their receivers have ignored because of leader stickiness.
   const ignoredRequests = [...chainStrokes, ...otherStrokes].filter(
-    (item) => item.stroke.ignored && inView(item) && item.b.x <= nowX,
+    (item) => item.message.ignored && inView(item) && item.b.x <= nowX,
   );
   const ignoredPoints = ignoredRequests.map(({ b }) => b);
   occupiedBoxes.push(...ignoredPoints.map((point) => boxAround(point, bulletRadius * 0.45)));
@@ -135,29 +140,28 @@ function arrange(props: AnnotationsProps, fontSize: number) {
     left: -Infinity,
     right: nowX,
   }));
-  if (firstWrite !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
+  if (firstWriteTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
   // Reserve space for the term bullets at the left edge, the partition labels, and the note next to the playhead.
   for (let i = 0; i < ids.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
-  for (const { y } of props.bands)
+  for (const { y } of props.partitionBands)
     occupiedBoxes.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
 
   if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
 
-  // A label keeps a distance of `reach` from its point, and a vertical distance of `rise` from the lifeline.
-  const horizontalPlacement = { rise: layout.leaderThickness / 2, slope: 0 as const };
-  const rows = chain
-    ? [...chain.events.values()].sort((a, b) => Number(b === chain.event) - Number(a === chain.event))
+  const horizontalPlacement = { verticalClearance: layout.leaderThickness / 2, slope: 0 as const };
+  const rows = causalChain
+    ? [...causalChain.events.values()].sort((a, b) => Number(b === causalChain.event) - Number(a === causalChain.event))
     : [];
   const events = rows
     .filter((item) => item.at >= visibleFrom && item.at <= visibleTo)
     .map((item) => ({
       key: `event ${item.id}`,
-      strong: item.id === chain?.event?.id,
+      strong: item.id === causalChain?.event?.id,
       text: plainText(sentenceOf(item).headline),
-      at: isClientEvent(item) ? diagramPointOf(props, dotOf(props, item)) : pointAt(item.server, item.at),
-      reach: item.id === chain?.event?.id ? bulletRadius * 1.8 : bulletRadius,
+      at: isClientEvent(item) ? diagramPointOf(props, timelineEventOf(props, item)) : pointAt(item.server, item.at),
+      shapeRadius: item.id === causalChain?.event?.id ? bulletRadius * 1.8 : bulletRadius,
       ...horizontalPlacement,
     }));
   // For the labels of leadership transfers: how long the cluster had no leader, by event id.
@@ -172,29 +176,27 @@ function arrange(props: AnnotationsProps, fontSize: number) {
       strong: false,
       text: markLabel(mark, gaps.get(mark.event)),
       at: pointAt(rowOf(mark), mark.at),
-      reach: bulletRadius,
+      shapeRadius: bulletRadius,
       ...horizontalPlacement,
     }));
-  if (chain?.event && !isClientEvent(chain.event))
-    occupiedBoxes.push(boxAround(pointAt(chain.event.server, chain.event.at), bulletRadius * 1.7));
+  if (causalChain?.event && !isClientEvent(causalChain.event))
+    occupiedBoxes.push(boxAround(pointAt(causalChain.event.server, causalChain.event.at), bulletRadius * 1.7));
 
-  const texts: Text[] = [];
+  const texts: PlacedLabel[] = [];
   const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
-    placeDiagramLabels(requests, { size: fontSize, taken: occupiedBoxes, lifelines: obstacles, frame }).forEach(
-      (position, i) => {
-        const { key, text, strong } = requests[i]!;
-        if (position && text !== '') texts.push({ key, text, position, strong });
-      },
-    );
+    placeDiagramLabels(requests, { fontSize, occupiedBoxes, lifelines: obstacles, frame }).forEach((position, i) => {
+      const { key, text, strong: isEmphasized } = requests[i]!;
+      if (position && text !== '') texts.push({ key, text, position, isEmphasized });
+    });
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
-    labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - nowX) - Math.abs(b.b.x - nowX);
+    labelPriorityOf(a.message) - labelPriorityOf(b.message) || Math.abs(a.b.x - nowX) - Math.abs(b.b.x - nowX);
   const visibleStrokes = otherStrokes.filter(
-    (item) => item.look !== 'lost' && inView(item) && !(chain && isHeartbeatTraffic(item.stroke.kind)),
+    (item) => item.lineStyle !== 'lost' && inView(item) && !(causalChain && isHeartbeatTraffic(item.message.kind)),
   );
   const candidates =
     visibleStrokes.length <= MAX_GLYPHS
       ? visibleStrokes
-      : visibleStrokes.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
+      : visibleStrokes.filter(({ message }) => !isHeartbeatTraffic(message.kind));
 
   const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), nowX, glyphSize, occupiedBoxes);
   placeLabels(events);
@@ -202,11 +204,11 @@ function arrange(props: AnnotationsProps, fontSize: number) {
   if (!hidesLabels) {
     placeLabels(markLabels);
     placeLabels(
-      ignoredRequests.map(({ stroke, b }) => ({
-        key: `ignored ${stroke.id}`,
+      ignoredRequests.map(({ message, b }) => ({
+        key: `ignored ${message.id}`,
         text: spaceTimeText.noReply,
         at: b,
-        reach: 6,
+        shapeRadius: 6,
         strong: false,
         ...horizontalPlacement,
       })),
@@ -225,20 +227,20 @@ function arrange(props: AnnotationsProps, fontSize: number) {
 /** Returns label requests for the glyphs. A round of heartbeats gets only one label. */
 function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
   const labeledRounds = new Set<string>();
-  return glyphs.flatMap(({ placed: { stroke, a, b }, at, isNow }) => {
-    const round = `${stroke.kind} ${stroke.from} ${stroke.sentAt}`;
-    if (isHeartbeatTraffic(stroke.kind) && labeledRounds.has(round)) return [];
+  return glyphs.flatMap(({ placedStroke: { message, a, b }, at, isAtPlayhead }) => {
+    const round = `${message.kind} ${message.from} ${message.sentAt}`;
+    if (isHeartbeatTraffic(message.kind) && labeledRounds.has(round)) return [];
     labeledRounds.add(round);
     const slope = b.y > a.y ? (1 as const) : (-1 as const);
     return [
       {
-        key: `stroke ${stroke.id}`,
-        text: messageLabel(stroke.kind, stroke.count),
+        key: `stroke ${message.id}`,
+        text: messageLabel(message.kind, message.entryCount),
         at,
-        reach: glyphSize * 1.4,
+        shapeRadius: glyphSize * 1.4,
         slope,
         // The label of a message that is still in flight goes in front of the message.
-        ahead: isNow,
+        prefersRight: isAtPlayhead,
         strong: false,
       },
     ];
@@ -246,8 +248,8 @@ function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
 }
 
 /** Whether an event belongs to a client. Network events also have no server, so the id isn't enough. */
-const isClientEvent = ({ server, happenings }: EventRow): boolean =>
-  server === CLIENT_ROW_ID && happenings.some(({ what }) => what.startsWith('client'));
+const isClientEvent = ({ server, outcomes }: EventRow): boolean =>
+  server === CLIENT_ROW_ID && outcomes.some(({ what }) => what.startsWith('client'));
 
 /** Whether a mark is a step of the manual clock. Such a step needs no label, because its effect has one. */
 const isManualStep = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
@@ -261,15 +263,15 @@ const rowOf = ({ server, args }: TimelineMark): number => {
 };
 
 /** Returns the positions of the bullets that mark a new term or a pre-vote. */
-function bulletsOf({ diagram, ids, layout, base: baseTime, scale }: AnnotationsProps): readonly Point[] {
+function bulletPositions({ diagram, ids, layout, originTime, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) =>
     ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.rowHeight) : undefined;
-  const preVotes = preVoteSigns(diagram.strokes, (at) => (at - baseTime) * scale, rowY);
+  const preVotes = placePreVoteMarks(diagram.messages, (at) => (at - originTime) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
-    const pieces = diagram.lifelines.get(id) ?? [];
-    return pieces.flatMap((piece, j) =>
-      j > 0 && pieces[j - 1]!.term !== piece.term && piece.status !== 'down'
-        ? [{ x: (piece.at - baseTime) * scale, y: diagramRowY(i, layout.rowHeight) }]
+    const segments = diagram.lifelines.get(id) ?? [];
+    return segments.flatMap((segment, j) =>
+      j > 0 && segments[j - 1]!.term !== segment.term && segment.status !== 'down'
+        ? [{ x: (segment.at - originTime) * scale, y: diagramRowY(i, layout.rowHeight) }]
         : [],
     );
   });
@@ -277,5 +279,5 @@ function bulletsOf({ diagram, ids, layout, base: baseTime, scale }: AnnotationsP
 }
 
 /** Prefers the event's dot in the diagram, because only the dot records which client it belongs to. */
-const dotOf = ({ diagram }: AnnotationsProps, row: EventRow) =>
-  diagram.dots.find(({ event }) => event === row.id) ?? row;
+const timelineEventOf = ({ diagram }: AnnotationsProps, row: EventRow) =>
+  diagram.events.find(({ event }) => event === row.id) ?? row;

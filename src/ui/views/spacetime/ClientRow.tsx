@@ -12,8 +12,8 @@ import { spaceTimeText } from './text.ts';
  * Selects the time of the first write on this branch. It is null if there is no write, or if the clients are drawn as
  * operation bars instead.
  */
-export const selectFirstWrite = ({ run, verdict }: State): Micros | null =>
-  verdict.clients > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
+export const selectFirstWriteTime = ({ run, clientVerdict }: State): Micros | null =>
+  clientVerdict.clientCount > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
 
 const FONT_SIZE = 13.5;
 /** The minimum space between one label and the next event, in pixels. */
@@ -21,7 +21,7 @@ const GAP = 14;
 
 interface ClientRowProps extends DiagramLayerProps {
   /** Whether to omit the labels. */
-  readonly bare: boolean;
+  readonly hidesLabels: boolean;
 }
 
 /**
@@ -29,9 +29,9 @@ interface ClientRowProps extends DiagramLayerProps {
  * confirms the write.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
-  const { diagram, ids, layout, base: baseTime, scale, viewAs, bare: hidesLabels } = props;
-  const clientEvents = diagram.dots.flatMap(({ event, at, client }) =>
-    client ? [{ event, x: (at - baseTime) * scale, client }] : [],
+  const { diagram, ids, layout, originTime, scale, viewAs, hidesLabels } = props;
+  const clientEvents = diagram.events.flatMap(({ event, at, newClientStatus }) =>
+    newClientStatus ? [{ event, x: (at - originTime) * scale, client: newClientStatus }] : [],
   );
   return (
     <g

@@ -11,9 +11,14 @@ import { useRowHeader } from '../../components/timeline/server-rows.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
 import { ClientRowLabel } from './ClientRow.tsx';
 import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
-import { bringIntoView, holdWindow, panBy, visibleWindow } from '../../store/viewports/space-time.ts';
+import {
+  bringIntoView,
+  freezeDiagramWindow,
+  panDiagramBy,
+  getVisibleDiagramWindow,
+} from '../../store/viewports/space-time.ts';
 import { windowRange } from '../../geometry/spacetime/window.ts';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
@@ -28,7 +33,7 @@ interface Props {
    */
   readonly showsSideLetters: boolean;
   /** Reports the focused event, so that the plot can draw a focus ring. */
-  readonly onRing: (ring: DiagramEvent | null) => void;
+  readonly onFocusEvent: (ring: DiagramEvent | null) => void;
 }
 
 /** If a row has more events than this, only its key events get cells. */
@@ -47,27 +52,27 @@ const byEvent = bisector((dot: TimelineEvent) => dot.event);
  * for each visible event. Left and right move by event. Up and down move to the adjacent row's event that is nearest in
  * time.
  */
-export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSideLetters, onRing }: Props) {
+export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSideLetters, onFocusEvent }: Props) {
   const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const maxCells = useStore((state) => state.playing) ? MAX_CELLS_WHILE_PLAYING : MAX_CELLS;
-  const rows = useMemo(() => cellsOf(diagram.dots, ids, maxCells), [diagram, ids, maxCells]);
-  const { focused, gridProps, cellProps, ...roving } = useSparseRovingGrid(
+  const rows = useMemo(() => cellsOf(diagram.events, ids, maxCells), [diagram, ids, maxCells]);
+  const { hasFocus, gridProps, cellProps, ...roving } = useSparseRovingGrid(
     (wantedCell) => nearestCell(wantedCell, rows, ids),
     ({ key }, from) => handleKey(key, from, rows, ids),
   );
-  const focusedCell = roving.at;
+  const focusedCell = roving.activeCell;
   const cells = rows.get(focusedCell.row) ?? [];
   const index = byEvent.left(cells, focusedCell.column);
   const nearbyEvents =
     focusedCell.column === HEADER_COLUMN
       ? []
       : range(index - PREFETCH_COUNT, index + PREFETCH_COUNT + 1).flatMap((i) => cells[i]?.event ?? []);
-  const eventRows = useEventRows(focused ? nearbyEvents : []);
+  const eventRows = useEventRows(hasFocus ? nearbyEvents : []);
 
   const at = cells[index]?.event === focusedCell.column ? cells[index]!.at : null;
   useEffect(
-    () => onRing(focused && at !== null ? { server: focusedCell.row, at } : null),
-    [focused, at, focusedCell.row, onRing],
+    () => onFocusEvent(hasFocus && at !== null ? { server: focusedCell.row, at } : null),
+    [hasFocus, at, focusedCell.row, onFocusEvent],
   );
 
   const name = (dot: TimelineEvent): string => {
@@ -81,19 +86,19 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
       {...gridProps}
       role="grid"
       aria-label={spaceTimeText.grid}
-      className={lines.grid}
+      className={shapeStyles.grid}
       style={{ width: layout.gutterWidth, paddingTop: layout.headerHeight }}
     >
       {ids.map((id) => (
         <div
           key={id}
           role="row"
-          className={lines.row}
+          className={shapeStyles.row}
           style={{ height: id === CLIENT_ROW_ID ? layout.clientRowHeight : layout.rowHeight }}
         >
           <span
             role="rowheader"
-            className={lines.rowHead}
+            className={shapeStyles.rowHead}
             onClick={() => actions.select(selectionOf(id))}
             {...cellProps(id, HEADER_COLUMN)}
           >
@@ -157,9 +162,10 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
       const direction = key === 'ArrowRight' ? 1 : -1;
       const nextEvent = cells[index + direction];
       if (nextEvent) return moveTo(nextEvent);
-      if (index === 0 && direction < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEADER_COLUMN };
+      if (index === 0 && direction < 0 && windowRange(getVisibleDiagramWindow()).from <= 0)
+        return { row, column: HEADER_COLUMN };
       // At the edge of the viewport, pan to load more events. The next key press moves to them.
-      if (index >= 0) panBy(0.5 * direction * visibleWindow().span);
+      if (index >= 0) panDiagramBy(0.5 * direction * getVisibleDiagramWindow().span);
       return true;
     }
     case 'ArrowUp':
@@ -178,7 +184,7 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
     case 'Enter':
       if (column === HEADER_COLUMN) actions.select(selectionOf(row));
       else {
-        holdWindow();
+        freezeDiagramWindow();
         actions.seekEvent(column);
       }
       return true;
@@ -194,37 +200,38 @@ const ServerHeader = memo(function ServerHeader(props: {
   showsSideLetters: boolean;
 }) {
   const { id, layout, showsSideLetters } = props;
-  // `standing` is the server's membership, such as learner, and `letter` names its side of a partition.
-  const { role, standing, status, term, letter, selected, isUnknown } = useRowHeader(id);
-  const { tokenRadius, gutterWidth: gutter, rowHeight: row } = layout;
+  const { role, membership, status, term, partitionSideLetter, selected, isRoleUnknown } = useRowHeader(id);
+  const { serverRadius, gutterWidth: gutter, rowHeight: row } = layout;
   return (
     <>
       <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>
       <svg width={gutter} height={row} aria-hidden="true">
-        {showsSideLetters && letter !== '' && gutter > 80 && (
+        {showsSideLetters && partitionSideLetter !== '' && gutter > 80 && (
           <text className={styles.side} x="10" y={row / 2 + 5}>
-            {letter}
+            {partitionSideLetter}
           </text>
         )}
         <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termColorSlot(term)}>
-          {selected && <circle className={styles.focus} r={tokenRadius * 1.45} />}
-          <g data-unknown={isUnknown || undefined}>
-            <RoleShape role={role} standing={standing} status={status} term={term} radius={tokenRadius} />
+          {selected && <circle className={styles.focus} r={serverRadius * 1.45} />}
+          <g data-unknown={isRoleUnknown || undefined}>
+            <RoleShape role={role} membership={membership} status={status} term={term} radius={serverRadius} />
           </g>
           {status !== 'up' && (
             <rect
               className={styles.plate}
-              x={-0.7 * tokenRadius}
-              y={-0.42 * tokenRadius}
-              width={1.4 * tokenRadius}
-              height={0.84 * tokenRadius}
+              x={-0.7 * serverRadius}
+              y={-0.42 * serverRadius}
+              width={1.4 * serverRadius}
+              height={0.84 * serverRadius}
             />
           )}
           <text
             className={styles.id}
-            data-filled={(status === 'up' && (role === 'leader' || role === 'candidate') && !isUnknown) || undefined}
-            y={tokenRadius * (role === 'leader' && status !== 'down' ? 0.45 : 0.32)}
-            fontSize={Math.max(12, tokenRadius * 0.82)}
+            data-filled={
+              (status === 'up' && (role === 'leader' || role === 'candidate') && !isRoleUnknown) || undefined
+            }
+            y={serverRadius * (role === 'leader' && status !== 'down' ? 0.45 : 0.32)}
+            fontSize={Math.max(12, serverRadius * 0.82)}
           >
             S{id}
           </text>

@@ -16,7 +16,7 @@ export function EventHeadline({ event, placeholder }: { readonly event: number; 
     <HeadlineText
       term={term}
       text={spaceTimeText.title(plainText(sentenceOf(row).headline))}
-      support={spaceTimeText.support}
+      detail={spaceTimeText.subtitle}
     />
   );
 }

@@ -8,16 +8,16 @@ import { PartitionBands } from '../../components/timeline/shapes.tsx';
 import { windowRange } from '../../geometry/spacetime/window.ts';
 import { diagramOf, useStrokePlacement } from './diagram.ts';
 import { type LifelineLayout, Lifelines } from './lifelines.tsx';
-import { panBy, visibleWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
+import { panDiagramBy, getVisibleDiagramWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
 import { OverviewSlider } from '../../components/time-axis/OverviewSlider.tsx';
 import { MessageStrokes } from './strokes.tsx';
 import { spaceTimeText } from './text.ts';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './MiniMap.module.css';
 
 interface Props {
   readonly ids: readonly number[];
-  readonly gutter: number;
+  readonly gutterWidth: number;
   readonly width: number;
   /** The duration that the viewport shows. */
   readonly span: Micros;
@@ -30,10 +30,10 @@ const MAX_ROW_HEIGHT = 13;
 const MIN_FRAME_WIDTH = 10;
 
 /** A thumbnail of the whole run, with the viewport as a draggable frame. Screen readers see it as a time slider. */
-export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props) {
-  const endTime = useStore((state) => Math.max(state.end.now, state.clock, 1));
+export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: Props) {
+  const endTime = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
-  const positionText = spaceTimeText.place(formatClock(clock), formatClock(endTime));
+  const positionText = spaceTimeText.sliderValue(formatClock(clock), formatClock(endTime));
   // Leave some space to the right of the run's end.
   const scale = (width * 0.86) / endTime;
   const rowHeight = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
@@ -41,7 +41,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   const maxFrameX = width - frameWidth;
   const getOffsets = useCallback(
     () => ({
-      frame: roundToTenth(Math.max(-4, Math.min(maxFrameX, windowRange(visibleWindow()).from * scale))),
+      frame: roundToTenth(Math.max(-4, Math.min(maxFrameX, windowRange(getVisibleDiagramWindow()).from * scale))),
       now: roundToTenth(live.playhead * scale),
     }),
     [scale, maxFrameX],
@@ -49,28 +49,35 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   useEffect(() => useDiagramViewport.subscribe(wakeAnimationLoop), []);
   // Dragging pans the viewport. A drag that starts outside the frame first centers the viewport there.
   const onDrag = (x: number, previousX: number | null) => {
-    const { from, to } = windowRange(visibleWindow());
+    const { from, to } = windowRange(getVisibleDiagramWindow());
     const at = x / scale;
-    if (previousX !== null) panBy((x - previousX) / scale);
-    else if (at < from || at > to) panBy(at - (from + to) / 2);
+    if (previousX !== null) panDiagramBy((x - previousX) / scale);
+    else if (at < from || at > to) panDiagramBy(at - (from + to) / 2);
   };
   return (
     <div className={styles.miniMap} style={{ height: rowHeight * ids.length + 14 }}>
-      <span className={styles.label} style={{ width: gutter }}>
-        {gutter > 80 && (
+      <span className={styles.label} style={{ width: gutterWidth }}>
+        {gutterWidth > 80 && (
           <>
             {spaceTimeText.wholeRun}
             <br />
-            <span className="mono">{spaceTimeText.length(endTime)}</span>
+            <span className="mono">{spaceTimeText.runDuration(endTime)}</span>
           </>
         )}
       </span>
       <OverviewSlider
         label={spaceTimeText.wholeRun}
         frameWidth={frameWidth}
-        {...{ clock, end: endTime, positionText, width, places: getOffsets, onDrag }}
+        {...{ clock, end: endTime, positionText, width, getPositions: getOffsets, onDrag }}
       >
-        <RunThumbnail ids={ids} width={width} row={rowHeight} top={7} until={endTime} scale={scale} />
+        <RunThumbnail
+          ids={ids}
+          width={width}
+          rowHeight={rowHeight}
+          verticalPadding={7}
+          endTime={endTime}
+          scale={scale}
+        />
       </OverviewSlider>
     </div>
   );
@@ -81,11 +88,11 @@ const roundToTenth = (x: number) => Math.round(x * 10) / 10;
 interface RunThumbnailProps {
   readonly ids: readonly number[];
   readonly width: number;
-  readonly row: number;
+  readonly rowHeight: number;
   /** The padding above the first row and below the last, in pixels. */
-  readonly top: number;
+  readonly verticalPadding: number;
   /** The end of the simulated part of the run. */
-  readonly until: Micros;
+  readonly endTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
 }
@@ -97,14 +104,14 @@ const MAX_STROKES = 400;
 export const RunThumbnail = memo(function SmallRun({
   ids,
   width,
-  row: rowHeight,
-  top,
-  until,
+  rowHeight,
+  verticalPadding,
+  endTime,
   scale,
 }: RunThumbnailProps) {
   const timeline = useWholeRunTimeline(MAX_STROKES);
-  const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
-  const placement = { diagram, ids, row: rowHeight, originTime: 0, scale };
+  const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: endTime }] : []), [timeline, endTime]);
+  const placement = { diagram, ids, rowHeight, originTime: 0, scale };
   const { bands, placed } = useStrokePlacement({
     ...placement,
     collapsesHeartbeats: false,
@@ -112,22 +119,22 @@ export const RunThumbnail = memo(function SmallRun({
     nextDeliveryAt: null,
   });
   return (
-    <svg width={width} height={rowHeight * ids.length + 2 * top} aria-hidden="true">
-      <g transform={`translate(0 ${top})`}>
+    <svg width={width} height={rowHeight * ids.length + 2 * verticalPadding} aria-hidden="true">
+      <g transform={`translate(0 ${verticalPadding})`}>
         {ids.map((id) => (
-          <path key={id} className={lines.dotted} d={`M${until * scale},${(id - 0.5) * rowHeight}H${width}`} />
+          <path key={id} className={shapeStyles.dotted} d={`M${endTime * scale},${(id - 0.5) * rowHeight}H${width}`} />
         ))}
-        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} row={rowHeight} />
+        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} rowHeight={rowHeight} />
         <g className={styles.strokes}>
-          <MessageStrokes strokes={placed.strokes} look="plain" isAhead={false} />
+          <MessageStrokes strokes={placed.strokes} emphasis="plain" isAfterPlayhead={false} />
         </g>
         <Lifelines
           diagram={diagram}
           ids={ids}
           layout={thumbnailLayout(rowHeight)}
-          base={0}
+          originTime={0}
           scale={scale}
-          until={until}
+          endTime={endTime}
           viewAs={0}
         />
       </g>

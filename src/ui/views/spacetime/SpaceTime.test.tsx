@@ -5,8 +5,8 @@ import { CLIENT_ROW_ID, diagramLayout } from '../../geometry/spacetime/rows.ts';
 import { placeStrokes } from '../../geometry/spacetime/strokes.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { TimelineEvent, Explanation, TimelineMessage, TimelineData } from '../../store/index.ts';
-import { scene } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { sampleState } from '../../testing/scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
 import { diagramOf } from './diagram.ts';
 import { EventGrid } from './EventGrid.tsx';
 import { SpaceTimePlot, type SpaceTimePlotProps } from './SpaceTimePlot.tsx';
@@ -25,11 +25,11 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   endAt: 1283 * MS,
   kind: 'voteRequest',
   term: 4,
-  count: 0,
+  entryCount: 0,
   end: 'arrived',
-  // The ids of the events that sent and ended the message. `endedBy` is -1 while the message is in flight.
-  sentBy: 133,
-  endedBy: 140,
+  // `endEventId` is -1 while the message is in flight.
+  sendEventId: 133,
+  endEventId: 140,
   ...changes,
 });
 const messages = [
@@ -41,9 +41,9 @@ const messages = [
     sentAt: 1283 * MS,
     endAt: 1298 * MS,
     kind: 'voteGranted',
-    end: 'flying',
-    sentBy: 140,
-    endedBy: -1,
+    end: 'inFlight',
+    sendEventId: 140,
+    endEventId: -1,
   }),
   stroke({
     id: 2,
@@ -53,8 +53,8 @@ const messages = [
     endAt: 1275 * MS,
     kind: 'heartbeat',
     term: 3,
-    sentBy: 130,
-    endedBy: 134,
+    sendEventId: 130,
+    endEventId: 134,
   }),
   stroke({
     id: 3,
@@ -64,21 +64,21 @@ const messages = [
     endAt: 1270 * MS,
     kind: 'heartbeat',
     term: 3,
-    count: 0,
+    entryCount: 0,
     end: 'cut',
-    sentBy: 130,
-    endedBy: 131,
+    sendEventId: 130,
+    endEventId: 131,
   }),
 ];
 const tile = (from: number, to: number): TimelineData => ({
   from: from * MS,
   to: to * MS,
   tracks: [
-    { server: 1, pieces: [{ ...follower, role: 'leader' }] },
-    { server: 2, pieces: [follower] },
-    { server: 3, pieces: [follower, { ...follower, at: 1283 * MS, term: 4 }] },
-    { server: 4, pieces: [follower, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
-    { server: 5, pieces: [follower] },
+    { server: 1, segments: [{ ...follower, role: 'leader' }] },
+    { server: 2, segments: [follower] },
+    { server: 3, segments: [follower, { ...follower, at: 1283 * MS, term: 4 }] },
+    { server: 4, segments: [follower, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
+    { server: 5, segments: [follower] },
   ],
   marks: [{ at: 1270 * MS, event: 133, server: 4, kind: 'timeout', name: '', args: {} }],
   messages,
@@ -104,11 +104,11 @@ const tile = (from: number, to: number): TimelineData => ({
 });
 const diagram = diagramOf([tile(1250, 1270), tile(1270, 1290)]);
 const layout = diagramLayout(5, 640, false);
-const [voteEvent, timeoutEvent] = scene.eventList.rows;
+const [voteEvent, timeoutEvent] = sampleState.eventList.rows;
 const explanation: Explanation = {
   query: { about: 'event', event: 140 },
   event: voteEvent!,
-  causes: [{ row: timeoutEvent!, by: 'message' }],
+  causes: [{ row: timeoutEvent!, linkKind: 'message' }],
   effects: [],
   inFlight: [{ message: 9, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
   diagnosis: null,
@@ -119,46 +119,46 @@ const explanation: Explanation = {
 const chain = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
 
 function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
-  const [baseTime, scale] = [1250 * MS, 0.012];
+  const [originTime, scale] = [1250 * MS, 0.012];
   const placedStrokes = placeStrokes({
-    strokes: diagram.strokes,
-    originTime: baseTime,
+    messages: diagram.messages,
+    originTime,
     scale,
     rowY: (server) => (server - 0.5) * layout.rowHeight,
-    stopY: (a, b) => (a + b) / 2,
+    blockedMessageEndY: (a, b) => (a + b) / 2,
     collapsesHeartbeats: false,
     tickHalfHeight: 10,
     nextDeliveryAt: null,
   });
   const props: SpaceTimePlotProps = {
     diagram,
-    placed: placedStrokes,
-    bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.rowHeight }],
-    chain: null,
+    placedStrokes,
+    partitionBands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.rowHeight }],
+    causalChain: null,
     ids: IDS,
     layout,
-    base: baseTime,
+    originTime,
     scale,
-    axis: { scale, nowX: 528, width: 880 },
+    axis: { scale, originX: 528, width: 880 },
     fixedOrigin: 1294 * MS,
     at: 1288 * MS,
     viewAs: 0,
-    bare: false,
+    hidesLabels: false,
     compact: false,
     focusRing: null,
-    firstWrite: null,
+    firstWriteTime: null,
   };
   return renderToStaticMarkup(<SpaceTimePlot {...props} {...changes} />);
 }
 const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
 
-beforeEach(() => showScene());
+beforeEach(() => loadSampleState());
 
 describe('merging adjacent tiles', () => {
   test('keeps one copy of each message, event, mark and partition', () => {
-    expect(diagram.strokes).toHaveLength(4);
-    expect(diagram.dots.map(({ event }) => event)).toEqual([133, 140]);
-    expect([diagram.marks.length, diagram.cuts.length]).toEqual([1, 1]);
+    expect(diagram.messages).toHaveLength(4);
+    expect(diagram.events.map(({ event }) => event)).toEqual([133, 140]);
+    expect([diagram.marks.length, diagram.partitions.length]).toEqual([1, 1]);
   });
 
   test("joins each server's role history into one lifeline", () => {
@@ -197,14 +197,14 @@ describe('the plot', () => {
       'Vote granted',
       'Heartbeat',
       'S4 times out',
-      spaceTimeText.cut,
+      spaceTimeText.partition,
       'if nothing changes',
     ])
       expect(html).toContain(text);
   });
 
   test('rings and labels the selected event, and dims everything outside its causal chain', () => {
-    const html = plot({ chain });
+    const html = plot({ causalChain: chain });
     expect(html).toContain('S3 votes for S4');
     expect(html).toMatch(/class="[^"]*ring/);
     expect(html).toMatch(/data-emphasis="chain"[^>]*><g/);
@@ -217,12 +217,12 @@ describe('the plot', () => {
     expect(html).toMatch(/data-emphasis="unknown"[^>]*><g data-term="3"/);
     expect(html).toMatch(/data-emphasis="plain"[^>]*><g data-term="4"/);
     expect(html).not.toContain('S4 times out');
-    expect(html).not.toContain(spaceTimeText.cut);
+    expect(html).not.toContain(spaceTimeText.partition);
     expect(html).toContain('data-unknown="true"');
   });
 
   test('explains the faded part when the run is already recorded past the current time', () => {
-    showScene({ end: { events: 900, now: 3000 * MS } });
+    loadSampleState({ recordedEnd: { events: 900, now: 3000 * MS } });
     expect(plot()).toContain(spaceTimeText.recordedNote[0]);
   });
 });
@@ -233,17 +233,20 @@ describe("the client's row", () => {
     at: ms * MS,
     server: CLIENT_ROW_ID,
     marks: 512,
-    client: { state, target: 2, command: 'x=8' },
+    newClientStatus: { state, target: 2, command: 'x=8' },
   });
   // The client sends a write, is redirected to another server, and then gives up without knowing the outcome.
   const diagramWithWrite = diagramOf([
-    { ...tile(1250, 1290), events: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
+    {
+      ...tile(1250, 1290),
+      events: [at(1252, 'requestSent', 141), at(1262, 'redirected', 142), at(1280, 'unknown', 143)],
+    },
   ]);
 
   test('labels each event with what the client knows, and shortens labels that do not fit', () => {
-    const html = plot({ diagram: diagramWithWrite, firstWrite: 1252 * MS });
+    const html = plot({ diagram: diagramWithWrite, firstWriteTime: 1252 * MS });
     for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
-    expect(plot({ diagram: diagramWithWrite, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
+    expect(plot({ diagram: diagramWithWrite, firstWriteTime: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
     expect(plot()).not.toContain('data-state');
   });
 
@@ -254,7 +257,7 @@ describe("the client's row", () => {
         ids={[...IDS, CLIENT_ROW_ID]}
         layout={layout}
         showsSideLetters={false}
-        onRing={() => {}}
+        onFocusEvent={() => {}}
       />,
     );
     expect(html).toContain('Client, sent q=1 to S1, no response yet.');
@@ -267,7 +270,7 @@ describe("the client's row", () => {
 describe('the grid', () => {
   const html = () =>
     renderToStaticMarkup(
-      <EventGrid diagram={diagram} ids={IDS} layout={layout} showsSideLetters={false} onRing={() => {}} />,
+      <EventGrid diagram={diagram} ids={IDS} layout={layout} showsSideLetters={false} onFocusEvent={() => {}} />,
     );
 
   test('has one tab stop, a row for each server and a cell for each event', () => {
@@ -282,7 +285,7 @@ describe('the grid', () => {
   });
 
   test('marks the selected event', () => {
-    showScene({ selection: { kind: 'event', event: 140 } });
+    loadSampleState({ selection: { kind: 'event', event: 140 } });
     expect(count(html(), /aria-selected="true"/g)).toBe(1);
   });
 });
@@ -290,7 +293,7 @@ describe('the grid', () => {
 test('"Zoom to causes" is enabled only when an event is selected', () => {
   const html = () => renderToStaticMarkup(<SpaceTimeToolbar isInHeadline={false} />);
   expect(html()).toContain('aria-disabled="true"');
-  showScene({ selection: { kind: 'event', event: 140 } });
+  loadSampleState({ selection: { kind: 'event', event: 140 } });
   expect(html()).not.toContain('aria-disabled="true"');
 });
 

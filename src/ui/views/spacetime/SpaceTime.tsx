@@ -4,16 +4,16 @@ import type { Point } from '../../geometry/plane.ts';
 import { CLIENT_ROW_ID, clientMessageY, clientRowCount, diagramLayout } from '../../geometry/spacetime/rows.ts';
 import { placedStrokeAt } from '../../geometry/spacetime/strokes.ts';
 import { diagramScale } from '../../geometry/spacetime/window.ts';
-import { WINDOW_STEPS } from '../../geometry/time-axis/zoom-steps.ts';
-import { useAutomaticStep } from '../../components/time-axis/use-automatic-step.ts';
+import { ZOOM_LEVEL_SPANS } from '../../geometry/time-axis/zoom-steps.ts';
+import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { ClientRows } from '../../components/client-bars/ClientRows.tsx';
 import { useVisibleClients } from '../../components/client-bars/visible-clients.ts';
 import { stripOrigin } from '../../components/timeline/tiles.ts';
-import { selectFirstWrite } from './ClientRow.tsx';
+import { selectFirstWriteTime } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, useDiagram, useStrokePlacement } from './diagram.ts';
 import { EventGrid } from './EventGrid.tsx';
-import { holdWindow, setAutomaticSpan, useDiagramViewport } from '../../store/viewports/space-time.ts';
+import { freezeDiagramWindow, setAutomaticSpan, useDiagramViewport } from '../../store/viewports/space-time.ts';
 import { useFollowPlayhead } from './use-follow-playhead.ts';
 import { MiniMap } from './MiniMap.tsx';
 import { SpaceTimePlot } from './SpaceTimePlot.tsx';
@@ -46,81 +46,80 @@ const MANUAL_STEP = 1000;
 const HIT_RADIUS = 14;
 
 /**
- * The space-time diagram, which draws servers as lifelines and messages as slanted lines between them. `bare` is for
- * embeds: it omits the toolbar, the minimap, and all labels except those of the selection.
+ * The space-time diagram, which draws servers as lifelines and messages as slanted lines between them. An embedded
+ * diagram omits the toolbar, the minimap, and all labels except those of the selection.
  */
-export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly bare?: boolean }) {
+export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { readonly isEmbedded?: boolean }) {
   const scroller = useRef<HTMLDivElement>(null);
   const { width: totalWidth, height } = useSize(scroller, DEFAULT_SIZE);
-  const size = useStore((state) => state.size);
-  const viewAs = useStore((state) => state.viewAs);
-  const manual = useStore((state) => state.manual);
-  const compact = bare || totalWidth < COMPACT_WIDTH;
+  const size = useStore((state) => state.serverCount);
+  const viewAs = useStore((state) => state.viewAsServer);
+  const manual = useStore((state) => state.isManualClock);
+  const compact = isEmbedded || totalWidth < COMPACT_WIDTH;
   const ids = useMemo(() => range(1, size + 1), [size]);
-  const firstWrite = useStore(selectFirstWrite);
-  const hasClient = firstWrite !== null;
+  const firstWriteTime = useStore(selectFirstWriteTime);
+  const hasClient = firstWriteTime !== null;
   const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
-  const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.verdict.clients)));
+  const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.clientVerdict.clientCount)));
   const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
   const width = Math.max(120, totalWidth - layout.gutterWidth - (compact ? 8 : MARGIN));
 
-  const defaultSpan = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
+  const defaultSpan = Math.max(MIN_DEFAULT_SPAN, ZOOM_LEVEL_SPANS[useAutomaticZoomStep()]! / ZOOM_OVER_TIMELINE);
   useEffect(() => setAutomaticSpan(defaultSpan), [defaultSpan]);
   // `fixedWindow` is the time range that the user has panned to, or null while the view follows the playhead.
-  const { window: fixedWindow, span, collapsed: areHeartbeatsCollapsed } = useDiagramViewport();
+  const { window: fixedWindow, span, areHeartbeatsCollapsed } = useDiagramViewport();
   useFollowPlayhead();
-  const { diagram, tile: tileDuration, at: currentTime } = useDiagram();
+  const { diagram, tileDuration, at: currentTime } = useDiagram();
   const visibleSpan = fixedWindow?.span ?? span ?? defaultSpan;
   const axis = useMemo(() => diagramScale(visibleSpan, width), [visibleSpan, width]);
   const { scale } = axis;
   /** Null while the axis follows the playhead, which moves between renders. */
   const fixedOrigin = fixedWindow?.origin ?? null;
   const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
-  const baseTime = stripOrigin(diagram.from, tileDuration);
+  const originTime = stripOrigin(diagram.from, tileDuration);
 
-  const chain = useCausalChain();
-  const foldsHeartbeats = areHeartbeatsCollapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
+  const causalChain = useCausalChain();
+  const collapsesHeartbeats = areHeartbeatsCollapsed || diagram.messages.length > MAX_UNCOLLAPSED_MESSAGES;
   const [rowHeight, nextStepTime] = [layout.rowHeight, manual ? currentTime + MANUAL_STEP : null];
   const clientY = useCallback(
     (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
     [hasClient, layout, size],
   );
-  const { bands, placed: placedStrokes } = useStrokePlacement({
+  const { bands: partitionBands, placed: placedStrokes } = useStrokePlacement({
     diagram,
     ids,
-    row: rowHeight,
+    rowHeight,
     clientY,
-    originTime: baseTime,
+    originTime,
     scale,
-    collapsesHeartbeats: foldsHeartbeats,
+    collapsesHeartbeats,
     tickHalfHeight: rowHeight * 0.2,
     nextDeliveryAt: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
-  const showsSideLetters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
+  const showsSideLetters = sides.length > 0 && !partitionBands.some(({ until }) => until === Infinity);
   const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 
   /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
   const hitTest = ({ x, y }: Point) => {
-    const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - baseTime;
+    const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - originTime;
     const point = { x: x + leftOffset * scale, y: y - layout.headerHeight };
     const server = rows[Math.min(size, Math.floor(point.y / layout.rowHeight))] ?? -1;
-    const time = baseTime + point.x / scale;
-    const { y: rowCenterY } = diagramPointOf({ ids, layout, base: baseTime, scale }, { server, at: time });
+    const time = originTime + point.x / scale;
+    const { y: rowCenterY } = diagramPointOf({ ids, layout, originTime, scale }, { server, at: time });
     const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.rowHeight * 0.2);
-    const nearbyEvents = diagram.dots.filter(
+    const nearbyEvents = diagram.events.filter(
       (dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS,
     );
     const event = onRow
       ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event
       : undefined;
-    const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.stroke : undefined;
-    // `endedBy` is the event in which the message arrived or was lost.
-    const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
+    const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.message : undefined;
+    const arrival = message && message.end !== 'inFlight' ? message.endEventId : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
   };
   const pointer = useDiagramPointer(scroller, {
-    gutter: layout.gutterWidth,
+    gutterWidth: layout.gutterWidth,
     width,
     onClick: (point) => {
       const { event, message, server, onRow } = hitTest(point);
@@ -132,7 +131,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     },
     onDoubleClick: (point) => {
       const { event, message, time } = hitTest(point);
-      holdWindow();
+      freezeDiagramWindow();
       if (event !== undefined) actions.seekEvent(event);
       else if (!message) actions.seek(Math.max(0, Math.round(time)));
     },
@@ -143,30 +142,30 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       className={styles.spaceTime}
       aria-label={spaceTimeText.diagram}
       data-compact={compact || undefined}
-      data-bare={bare || undefined}
+      data-bare={isEmbedded || undefined}
       data-picture="spaceTime"
     >
       <div className={styles.toolbar}>
-        {bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar isInHeadline={false} />}
+        {isEmbedded ? <BackToNow look="plain" /> : <SpaceTimeToolbar isInHeadline={false} />}
       </div>
       <div ref={scroller} className={styles.scroller} {...pointer}>
-        <div className={styles.canvas} style={{ height: layout.height }} data-story={chain !== null || undefined}>
+        <div className={styles.canvas} style={{ height: layout.height }} data-story={causalChain !== null || undefined}>
           <SpaceTimePlot
             {...{
               diagram,
               ids,
               layout,
-              base: baseTime,
+              originTime,
               scale,
               viewAs,
-              bands,
-              chain,
+              partitionBands,
+              causalChain,
               at: currentTime,
               compact,
-              bare,
-              firstWrite,
+              hidesLabels: isEmbedded,
+              firstWriteTime,
             }}
-            placed={placedStrokes}
+            placedStrokes={placedStrokes}
             axis={axis}
             fixedOrigin={fixedOrigin}
             focusRing={focusRing}
@@ -176,29 +175,30 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
             ids={rows}
             layout={layout}
             showsSideLetters={showsSideLetters}
-            onRing={setFocusRing}
+            onFocusEvent={setFocusRing}
           />
           {clients.length > 0 && (
             <ClientRows
-              rows={clients.length}
-              row={layout.clientRowHeight}
+              rowCount={clients.length}
+              rowHeight={layout.clientRowHeight}
               top={layout.headerHeight + size * rowHeight}
-              gutter={layout.gutterWidth}
+              gutterWidth={layout.gutterWidth}
               width={width}
               scale={scale}
-              left={getLeftEdge}
+              getLeftEdgeTime={getLeftEdge}
             />
           )}
         </div>
       </div>
-      {!bare && <MiniMap ids={ids} gutter={layout.gutterWidth} width={width} span={visibleSpan} />}
+      {!isEmbedded && <MiniMap ids={ids} gutterWidth={layout.gutterWidth} width={width} span={visibleSpan} />}
       <p className={styles.hintLine} role="status">
         {diagram.messagesOmitted
           ? spaceTimeText.tooManyMessages
           : diagram.eventsOmitted
             ? spaceTimeText.tooManyEvents
-            : !areHeartbeatsCollapsed && placedStrokes.rounds.ticks.length + placedStrokes.rounds.brackets.length > 0
-              ? spaceTimeText.folded
+            : !areHeartbeatsCollapsed &&
+                placedStrokes.heartbeatRounds.ticks.length + placedStrokes.heartbeatRounds.brackets.length > 0
+              ? spaceTimeText.heartbeatsCollapsed
               : ''}
       </p>
     </section>

@@ -5,7 +5,7 @@ import { PartitionBands, HeartbeatRounds } from '../../components/timeline/shape
 import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { PlacedStroke, PlacedStrokes } from '../../geometry/spacetime/strokes.ts';
-import type { TimelineBand } from '../../geometry/timeline/partition-bands.ts';
+import type { TimelinePartitionBand } from '../../geometry/timeline/partition-bands.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
@@ -18,11 +18,11 @@ import { EdgeTerms, Lifelines, LifelineMarks } from './lifelines.tsx';
 import { CausalChainHalo, MessageStrokes, ElectionTimerLines } from './strokes.tsx';
 import { isInChain, type HighlightedChain } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 
 export interface SpaceTimePlotProps extends AnnotatedLayerProps {
-  readonly placed: PlacedStrokes;
+  readonly placedStrokes: PlacedStrokes;
   readonly axis: AxisScale;
   /** Null while the axis follows the playhead. */
   readonly fixedOrigin: Micros | null;
@@ -36,80 +36,98 @@ const NOTE_WIDTH = 220;
  * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `EventGrid` instead.
  */
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
-  const { placed, axis, fixedOrigin, focusRing } = props;
+  const { placedStrokes, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
-  // `bare` is set in embeds, which omit all labels except those of the selection.
-  const { diagram, bands, chain, ids, layout, base: baseTime, scale, at, viewAs, compact, bare, firstWrite } = props;
+  const {
+    diagram,
+    partitionBands,
+    causalChain,
+    ids,
+    layout,
+    originTime,
+    scale,
+    at,
+    viewAs,
+    compact,
+    hidesLabels,
+    firstWriteTime,
+  } = props;
   const { headerHeight, rowHeight } = layout;
-  const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
-  const end = useStore((state) => state.end.now);
-  const hasRecordedFuture = useStore((state) => !state.playing && state.events < state.end.events);
-  const { chainStrokes, otherStrokes, faint } = useMemo(
-    () => groupStrokes(placed.strokes, chain, viewAs, at),
-    [placed, chain, viewAs, at],
+  const { tickStrip, pastClip, pastStrip, futureClip, futureStrip, unclippedStrip, playhead } = useStrips(props);
+  const end = useStore((state) => state.recordedEnd.now);
+  const hasRecordedFuture = useStore((state) => !state.playing && state.eventCount < state.recordedEnd.events);
+  const { chainStrokes, otherStrokes, unknownStrokes } = useMemo(
+    () => groupStrokes(placedStrokes.strokes, causalChain, viewAs, at),
+    [placedStrokes, causalChain, viewAs, at],
   );
 
-  const coordinates = { ids, layout, base: baseTime, scale };
+  const coordinates = { ids, layout, originTime, scale };
   const layerProps = { ...coordinates, diagram, viewAs };
-  const annotationProps = { ...layerProps, bands, chain, at, compact, bare, firstWrite };
-  const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
+  const annotationProps = { ...layerProps, partitionBands, causalChain, at, compact, hidesLabels, firstWriteTime };
+  const clientY = firstWriteTime === null ? null : clientLineY(layout, ids.length);
   const focus = focusRing && diagramPointOf(coordinates, focusRing);
   const [visibleFrom, visibleTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
   // Dim the other messages only if the causal chain is in view.
-  const isChainVisible = chain !== null && isInView(chain, chainStrokes, visibleFrom, visibleTo);
-  const labeledBands = viewAs === 0 && !bare ? bands : NO_BANDS;
+  const isChainVisible = causalChain !== null && isInView(causalChain, chainStrokes, visibleFrom, visibleTo);
+  const labeledBands = viewAs === 0 && !hidesLabels ? partitionBands : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, visibleTo + (visibleTo - visibleFrom));
   const bandLayer = (
-    <g transform={`translate(${(diagram.from - baseTime) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
-      <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={rowHeight} />
+    <g transform={`translate(${(diagram.from - originTime) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
+      <PartitionBands bands={partitionBands} from={diagram.from} to={drawnTo} scale={scale} rowHeight={rowHeight} />
     </g>
   );
   const strokeLayers = (isAhead: boolean) => (
     <>
-      <MessageStrokes strokes={faint} look="unknown" isAhead={isAhead} />
-      <MessageStrokes strokes={otherStrokes} look={isChainVisible ? 'faint' : 'plain'} isAhead={isAhead} />
-      <MessageStrokes strokes={chainStrokes} look="chain" isAhead={isAhead} />
+      <MessageStrokes strokes={unknownStrokes} emphasis="unknown" isAfterPlayhead={isAhead} />
+      <MessageStrokes strokes={otherStrokes} emphasis={isChainVisible ? 'faint' : 'plain'} isAfterPlayhead={isAhead} />
+      <MessageStrokes strokes={chainStrokes} emphasis="chain" isAfterPlayhead={isAhead} />
     </>
   );
   return (
     <div className={styles.plot} style={{ left: layout.gutterWidth, width, height: layout.height }} aria-hidden="true">
-      <SlidingStrip moving={ground} top={headerHeight}>
-        <TimeTicks base={baseTime} from={diagram.from} to={drawnTo} scale={scale} rows={rowHeight * ids.length} />
+      <SlidingStrip stripRef={tickStrip} top={headerHeight}>
+        <TimeTicks
+          originTime={originTime}
+          from={diagram.from}
+          to={drawnTo}
+          scale={scale}
+          gridLineLength={rowHeight * ids.length}
+        />
       </SlidingStrip>
-      <div className={styles.clip} ref={past}>
-        <SlidingStrip moving={pastStrip} top={headerHeight}>
+      <div className={styles.clip} ref={pastClip}>
+        <SlidingStrip stripRef={pastStrip} top={headerHeight}>
           {bandLayer}
           {strokeLayers(false)}
-          <Lifelines {...layerProps} until={drawnTo} />
-          {firstWrite !== null && (
+          <Lifelines {...layerProps} endTime={drawnTo} />
+          {firstWriteTime !== null && (
             <path
               className={styles.clientLifeline}
-              d={`M${(firstWrite - baseTime) * scale},${clientY}H${(drawnTo - baseTime) * scale}`}
+              d={`M${(firstWriteTime - originTime) * scale},${clientY}H${(drawnTo - originTime) * scale}`}
             />
           )}
-          <HeartbeatRounds rounds={placed.rounds} rise={layout.leaderThickness / 2 + 2} />
+          <HeartbeatRounds rounds={placedStrokes.heartbeatRounds} bracketOffset={layout.leaderThickness / 2 + 2} />
         </SlidingStrip>
       </div>
-      <div className={styles.clip} ref={future} data-beyond="">
-        <SlidingStrip moving={futureStrip} top={headerHeight}>
+      <div className={styles.clip} ref={futureClip} data-beyond="">
+        <SlidingStrip stripRef={futureStrip} top={headerHeight}>
           {bandLayer}
           {hasRecordedFuture && (
             <g className={styles.known}>
-              <Lifelines {...layerProps} until={Math.min(end, drawnTo)} />
+              <Lifelines {...layerProps} endTime={Math.min(end, drawnTo)} />
             </g>
           )}
           {strokeLayers(true)}
         </SlidingStrip>
       </div>
-      <SlidingStrip moving={whole} top={headerHeight}>
-        <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={chain} />
-        <ElectionTimerLines {...coordinates} chain={chain} at={at} />
+      <SlidingStrip stripRef={unclippedStrip} top={headerHeight}>
+        <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={causalChain} />
+        <ElectionTimerLines {...coordinates} chain={causalChain} at={at} />
         <LifelineMarks {...layerProps} />
-        {clientY !== null && <ClientRow {...layerProps} bare={bare} />}
+        {clientY !== null && <ClientRow {...layerProps} hidesLabels={hidesLabels} />}
         <PartitionLabels
           bands={labeledBands.filter((band) => band.at > visibleFrom)}
-          x={(band) => (band.at - baseTime) * scale}
+          x={(band) => (band.at - originTime) * scale}
         />
         <Annotations
           {...annotationProps}
@@ -120,8 +138,8 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bulletRadius * 1.3} />}
       </SlidingStrip>
-      <div ref={line} className={styles.line}>
-        <NowLine
+      <div ref={playhead} className={styles.line}>
+        <Playhead
           layout={layout}
           ids={ids}
           clientY={clientY}
@@ -131,7 +149,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
         />
       </div>
-      <svg className={lines.still} width={1} height={layout.height}>
+      <svg className={shapeStyles.still} width={1} height={layout.height}>
         <g transform={`translate(0 ${headerHeight})`}>
           <PartitionLabels
             bands={labeledBands.filter(({ at: cutAt, until }) => cutAt <= visibleFrom && until > visibleFrom)}
@@ -139,49 +157,54 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           />
         </g>
       </svg>
-      <EdgeTerms diagram={diagram} ids={ids} layout={layout} left={visibleFrom} scale={scale} viewAs={viewAs} />
+      <EdgeTerms diagram={diagram} ids={ids} layout={layout} leftEdgeTime={visibleFrom} scale={scale} viewAs={viewAs} />
     </div>
   );
 });
 
-const STRIPS = ['ground', 'past', 'pastStrip', 'future', 'futureStrip', 'whole', 'line'] as const;
+const STRIPS = [
+  'tickStrip',
+  'pastClip',
+  'pastStrip',
+  'futureClip',
+  'futureStrip',
+  'unclippedStrip',
+  'playhead',
+] as const;
 
-/**
- * Moves the strips, and clips the `past` and the `future` at the playhead (`line`). `ground` holds the time ticks, and
- * `whole` holds the layers that are not clipped.
- */
-function useStrips({ base: baseTime, axis, fixedOrigin }: SpaceTimePlotProps) {
+/** Moves the strips, and clips the past and the future at the playhead. */
+function useStrips({ originTime, axis, fixedOrigin }: SpaceTimePlotProps) {
   const getOffsets = useCallback(() => {
     const now = live.playhead;
-    const baseX = Math.round(xOfTime(baseTime, fixedOrigin ?? now, axis));
-    const line = Math.round((now - baseTime) * axis.scale) + baseX;
-    const clipX = Math.max(0, Math.min(axis.width, line));
-    const [past, pastStrip] = showLeftOf(clipX, baseX, axis.width);
-    const [future, futureStrip] = showRightOf(clipX, baseX);
-    return { ground: baseX, past, pastStrip, future, futureStrip, whole: baseX, line };
-  }, [baseTime, axis, fixedOrigin]);
+    const baseX = Math.round(xOfTime(originTime, fixedOrigin ?? now, axis));
+    const playhead = Math.round((now - originTime) * axis.scale) + baseX;
+    const clipX = Math.max(0, Math.min(axis.width, playhead));
+    const [pastClip, pastStrip] = showLeftOf(clipX, baseX, axis.width);
+    const [futureClip, futureStrip] = showRightOf(clipX, baseX);
+    return { tickStrip: baseX, pastClip, pastStrip, futureClip, futureStrip, unclippedStrip: baseX, playhead };
+  }, [originTime, axis, fixedOrigin]);
   return useTranslateX(STRIPS, getOffsets);
 }
 
-const NO_BANDS: readonly TimelineBand[] = [];
+const NO_BANDS: readonly TimelinePartitionBand[] = [];
 
 /** Labels each partition at its start, or at the left edge if it started earlier. */
 function PartitionLabels({
   bands,
   x,
 }: {
-  readonly bands: readonly TimelineBand[];
-  readonly x: (band: TimelineBand) => number;
+  readonly bands: readonly TimelinePartitionBand[];
+  readonly x: (band: TimelinePartitionBand) => number;
 }) {
-  const hasClients = useStore((state) => state.verdict.clients > 0);
+  const hasClients = useStore((state) => state.clientVerdict.clientCount > 0);
   return bands.map((band) => (
     <text key={`${band.at} ${band.y}`} className={styles.partitionLabel} x={x(band) + 14} y={band.y - 9}>
-      {hasClients ? spaceTimeText.cutOfServers : spaceTimeText.cut}
+      {hasClients ? spaceTimeText.partitionWithClients : spaceTimeText.partition}
     </text>
   ));
 }
 
-interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'compact'> {
+interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'compact'> {
   readonly width: number;
   readonly clientY: number | null;
   readonly hasRecordedFuture: boolean;
@@ -190,17 +213,17 @@ interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'comp
 }
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
-function NowLine({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: NowLineProps) {
+function Playhead({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: PlayheadProps) {
   const { headerHeight, rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
-  const manual = useStore((state) => state.manual);
+  const manual = useStore((state) => state.isManualClock);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (
     <svg width="1" height={height}>
       {ids.map((id, i) => (
-        <path key={id} className={lines.dotted} d={`M0,${headerHeight + diagramRowY(i, rowHeight)}H${width}`} />
+        <path key={id} className={shapeStyles.dotted} d={`M0,${headerHeight + diagramRowY(i, rowHeight)}H${width}`} />
       ))}
-      {clientY !== null && <path className={lines.dotted} d={`M0,${headerHeight + clientY}H${width}`} />}
+      {clientY !== null && <path className={shapeStyles.dotted} d={`M0,${headerHeight + clientY}H${width}`} />}
       <path className={styles.now} d={`M0,${compact ? 4 : 20}V${height + 6}`} />
       <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={flagWidth} height={compact ? 20 : 26} rx="3" />
       <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
@@ -234,24 +257,24 @@ function isInView(
   const isInRange = ({ at }: { readonly at: Micros }) => at >= from && at <= to;
   return (
     [...events.values()].some(isInRange) ||
-    chainStrokes.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
+    chainStrokes.some(({ message: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
   );
 }
 
 /**
- * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about (`faint`), and
+ * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about, and
  * the others. `viewAs` is the server whose perspective is shown, or 0 for the global view.
  */
 function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain | null, viewAs: number, at: Micros) {
   const chainStrokes: PlacedStroke[] = [];
   const otherStrokes: PlacedStroke[] = [];
-  const faint: PlacedStroke[] = [];
+  const unknownStrokes: PlacedStroke[] = [];
   for (const placed of strokes) {
-    const { from, to, end, endAt } = placed.stroke;
+    const { from, to, end, endAt } = placed.message;
     const isKnown = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
-    if (!isKnown) faint.push(placed);
-    else if (chain && isInChain(chain, placed.stroke)) chainStrokes.push(placed);
+    if (!isKnown) unknownStrokes.push(placed);
+    else if (chain && isInChain(chain, placed.message)) chainStrokes.push(placed);
     else otherStrokes.push(placed);
   }
-  return { chainStrokes, otherStrokes, faint };
+  return { chainStrokes, otherStrokes, unknownStrokes };
 }

@@ -1,11 +1,16 @@
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { fitTo, followNow, toggleHeartbeatsCollapsed, useDiagramViewport } from '../../store/viewports/space-time.ts';
+import {
+  fitDiagramTo,
+  followPlayheadInDiagram,
+  toggleHeartbeatsCollapsed,
+  useDiagramViewport,
+} from '../../store/viewports/space-time.ts';
 import { chainQueryFor } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
 const selectPanned = (viewport: { readonly window: unknown }) => viewport.window !== null;
-const selectCollapsed = (viewport: { readonly collapsed: boolean }) => viewport.collapsed;
+const selectCollapsed = (viewport: { readonly areHeartbeatsCollapsed: boolean }) => viewport.areHeartbeatsCollapsed;
 
 /** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
 export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: boolean }) {
@@ -16,18 +21,22 @@ export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: bool
   return (
     <>
       <BackToNow look={look} />
-      <Button look={look} aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
+      <Button variant={look} aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
         {spaceTimeText.collapse}
       </Button>
       <Button
-        look={look}
+        variant={look}
         unavailable={query === null}
-        tip={query === null ? spaceTimeText.nothingToFit : ''}
+        tooltip={query === null ? spaceTimeText.zoomToCausesUnavailable : ''}
         onClick={() => query && void fitCauses(query)}
       >
-        {spaceTimeText.fit}
+        {spaceTimeText.zoomToCauses}
       </Button>
-      <Button look={isInHeadline ? 'headline' : 'primary'} data-strong="" onClick={() => actions.setDock('timeline')}>
+      <Button
+        variant={isInHeadline ? 'headline' : 'primary'}
+        data-strong=""
+        onClick={() => actions.setHistoryView('timeline')}
+      >
         {spaceTimeText.back}
       </Button>
     </>
@@ -38,7 +47,7 @@ export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: bool
 export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
   return (
     useDiagramViewport(selectPanned) && (
-      <Button look={look} onClick={followNow}>
+      <Button variant={look} onClick={followPlayheadInDiagram}>
         {spaceTimeText.backToNow}
       </Button>
     )
@@ -56,5 +65,5 @@ async function fitCauses(query: NonNullable<ReturnType<typeof chainQueryFor>>): 
     ...effects.map(({ at }) => at),
     ...inFlight.map(({ deliverAt }) => deliverAt).filter(Number.isFinite),
   ];
-  if (times.length > 0) fitTo(Math.min(...times), Math.max(...times));
+  if (times.length > 0) fitDiagramTo(Math.min(...times), Math.max(...times));
 }

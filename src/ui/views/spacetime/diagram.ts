@@ -5,12 +5,12 @@ import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '
 import { type StrokePlacementInput, placeStrokes } from '../../geometry/spacetime/strokes.ts';
 import { diagramTiling } from '../../geometry/spacetime/window.ts';
 import {
-  type TimelineBand,
+  type TimelinePartitionBand,
   partitionBandsOf,
   type LinkCutInterval,
-  stopAtBands,
+  createBlockedMessageEndY,
 } from '../../geometry/timeline/partition-bands.ts';
-import { joinPieces, type RolePiece } from '../../geometry/timeline/role-bars.ts';
+import { joinSegments, type RoleSegment } from '../../geometry/timeline/role-bars.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import {
   actions,
@@ -23,19 +23,19 @@ import {
 } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
 import { areSameTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
-import { visibleWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
+import { getVisibleDiagramWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
 import type { HighlightedChain } from './use-causal-chain.ts';
 
 export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
   /** Each server's history of roles, by server id. */
-  readonly lifelines: ReadonlyMap<number, readonly RolePiece[]>;
-  readonly strokes: readonly TimelineMessage[];
+  readonly lifelines: ReadonlyMap<number, readonly RoleSegment[]>;
+  readonly messages: readonly TimelineMessage[];
   readonly marks: readonly TimelineMark[];
-  readonly cuts: readonly LinkCutInterval[];
+  readonly partitions: readonly LinkCutInterval[];
   /** The events, in chronological order. */
-  readonly dots: readonly TimelineEvent[];
+  readonly events: readonly TimelineEvent[];
   readonly messagesOmitted: boolean;
   readonly eventsOmitted: boolean;
 }
@@ -45,26 +45,26 @@ export interface DiagramCoordinates {
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
   /** The time at x = 0. */
-  readonly base: Micros;
+  readonly originTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
 }
 /** Returns the position of an event on its server's or its client's row. */
 export const diagramPointOf = (
-  { ids, layout, base: baseTime, scale }: DiagramCoordinates,
-  { server, at, atClient = 0 }: DiagramEvent,
+  { ids, layout, originTime, scale }: DiagramCoordinates,
+  { server, at, clientId = 0 }: DiagramEvent,
 ): Point => ({
-  x: (at - baseTime) * scale,
+  x: (at - originTime) * scale,
   y:
     server === CLIENT_ROW_ID
-      ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.rowHeight)
+      ? (clientMessageY(layout, ids.length, clientId) ?? ids.length * layout.rowHeight)
       : diagramRowY(ids.indexOf(server), layout.rowHeight),
 });
 export interface DiagramEvent {
   /** A server id, or `CLIENT_ROW_ID`. */
   readonly server: number;
   /** The client at which the event happened, if any. */
-  readonly atClient?: number;
+  readonly clientId?: number;
   readonly at: Micros;
 }
 
@@ -75,15 +75,15 @@ export interface DiagramLayerProps extends DiagramCoordinates {
 }
 /** The props for layers that draw labels. */
 export interface AnnotatedLayerProps extends DiagramLayerProps {
-  readonly bands: readonly TimelineBand[];
-  readonly chain: HighlightedChain | null;
+  readonly partitionBands: readonly TimelinePartitionBand[];
+  readonly causalChain: HighlightedChain | null;
   /** The current time when the data was fetched. */
   readonly at: Micros;
   readonly compact: boolean;
   /** The time from which the single client has a row, or null if it has none. */
-  readonly firstWrite: Micros | null;
+  readonly firstWriteTime: Micros | null;
   /** Whether to omit all labels except those of the selection, as embeds do. */
-  readonly bare: boolean;
+  readonly hidesLabels: boolean;
 }
 
 export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
@@ -91,23 +91,23 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   const cuts = new Map<Micros, LinkCutInterval>();
   const marks = new Map<string, TimelineMark>();
   const dots = new Map<number, TimelineEvent>();
-  const piecesByServer = new Map<number, (readonly RolePiece[])[]>();
+  const segmentsByServer = new Map<number, (readonly RoleSegment[])[]>();
   for (const timeline of timelines) {
     for (const stroke of timeline.messages) strokes.set(stroke.id, stroke);
     for (const cut of timeline.partitions) cuts.set(cut.at, cut);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
     for (const dot of timeline.events) dots.set(dot.event, dot);
-    for (const { server, pieces } of timeline.tracks)
-      piecesByServer.set(server, [...(piecesByServer.get(server) ?? []), pieces]);
+    for (const { server, segments } of timeline.tracks)
+      segmentsByServer.set(server, [...(segmentsByServer.get(server) ?? []), segments]);
   }
   return {
     from: timelines[0]?.from ?? 0,
     to: timelines.at(-1)?.to ?? 0,
-    lifelines: new Map([...piecesByServer].map(([server, pieces]) => [server, joinPieces(pieces)])),
-    strokes: [...strokes.values()],
+    lifelines: new Map([...segmentsByServer].map(([server, segments]) => [server, joinSegments(segments)])),
+    messages: [...strokes.values()],
     marks: [...marks.values()],
-    cuts: [...cuts.values()],
-    dots: [...dots.values()].sort((a, b) => a.event - b.event),
+    partitions: [...cuts.values()],
+    events: [...dots.values()].sort((a, b) => a.event - b.event),
     messagesOmitted: timelines.some((timeline) => timeline.messagesOmitted),
     eventsOmitted: timelines.some((timeline) => timeline.eventsOmitted),
   };
@@ -120,21 +120,21 @@ interface FetchedTiles {
 }
 
 /** These limits apply to each tile. The diagram is about four tiles wide. */
-const MAX_STROKES = 600;
-const MAX_DOTS = 600;
+const MAX_MESSAGES = 600;
+const MAX_EVENTS = 600;
 const NO_TILES: FetchedTiles = { tiles: [], at: 0 };
 
 const isSameMoment = (a: State, b: State) =>
-  a.events === b.events && a.clock === b.clock && a.end.events === b.end.events && a.end.now === b.end.now;
-const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MAX_STROKES, MAX_DOTS);
+  a.eventCount === b.eventCount &&
+  a.clock === b.clock &&
+  a.recordedEnd.events === b.recordedEnd.events &&
+  a.recordedEnd.now === b.recordedEnd.now;
+const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MAX_MESSAGES, MAX_EVENTS);
 
-/**
- * Fetches the data for the viewport and keeps it up to date. `at` is the current time, and `tile` is the duration of
- * one tile.
- */
-export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
-  // The epoch changes whenever another run or branch is shown, which invalidates the cached tiles.
-  const epoch = useStore((state) => state.epoch);
+/** Fetches the data for the viewport and keeps it up to date. `at` is the current time. */
+export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tileDuration: Micros; readonly at: Micros } {
+  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cached tiles.
+  const historyVersion = useStore((state) => state.historyVersion);
   const [{ tiles, at }, setFetchedTiles] = useState(NO_TILES);
   const latestTiles = useRef(NO_TILES);
 
@@ -142,11 +142,14 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: 
     // `true` makes a message count for every tile that it passes through, not only the tile in which it was sent.
     const cache = new TileCache(fetchTile, true);
     const refresh = async (isStopped: () => boolean) => {
-      const { clock, end } = useStore.getState();
-      await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), isStopped);
+      const { clock, recordedEnd } = useStore.getState();
+      await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(clock, recordedEnd.now), isStopped);
       if (isStopped()) return;
       // `false` leaves out missing tiles, instead of filling them in by extending the previous tile.
-      const fetchedTiles = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
+      const fetchedTiles = {
+        tiles: cache.tiles(diagramTiling(getVisibleDiagramWindow()), false),
+        at: useStore.getState().clock,
+      };
       const previousTiles = latestTiles.current;
       const areTilesEqual = areSameTiles(fetchedTiles.tiles, previousTiles.tiles);
       // After a zoom, keep the old tiles until the new ones arrive.
@@ -170,16 +173,16 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: 
       stop();
       latestTiles.current = NO_TILES;
     };
-  }, [epoch]);
+  }, [historyVersion]);
 
   const diagram = useMemo(() => diagramOf(tiles.map(({ from, to, timeline }) => ({ ...timeline, from, to }))), [tiles]);
-  return { diagram, tile: tiles[0] ? tiles[0].to - tiles[0].from : 1, at };
+  return { diagram, tileDuration: tiles[0] ? tiles[0].to - tiles[0].from : 1, at };
 }
 
-interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | 'stopY'> {
+interface StrokePlacementOptions extends Omit<StrokePlacementInput, 'messages' | 'rowY' | 'blockedMessageEndY'> {
   readonly diagram: SpaceTimeData;
   readonly ids: readonly number[];
-  readonly row: number;
+  readonly rowHeight: number;
   /** Returns the y position of a client's row. Messages of a client without a row are not drawn. */
   readonly clientY?: (client: number) => number | undefined;
 }
@@ -188,28 +191,28 @@ interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | '
 export function useStrokePlacement({
   diagram,
   ids,
-  row: rowHeight,
+  rowHeight,
   clientY,
-  originTime: baseTime,
+  originTime,
   scale,
   collapsesHeartbeats: foldsHeartbeats,
   tickHalfHeight: tickHeight,
   nextDeliveryAt: nextStepTime,
-}: PlacingInput) {
-  const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, rowHeight), [diagram, ids, rowHeight]);
+}: StrokePlacementOptions) {
+  const bands = useMemo(() => partitionBandsOf(diagram.partitions, ids, rowHeight), [diagram, ids, rowHeight]);
   const placed = useMemo(() => {
     const rowY = (server: number, client = 0) =>
       server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * rowHeight : undefined;
     return placeStrokes({
-      strokes: diagram.strokes,
-      originTime: baseTime,
+      messages: diagram.messages,
+      originTime,
       scale,
       rowY,
-      stopY: stopAtBands(bands, rowHeight),
+      blockedMessageEndY: createBlockedMessageEndY(bands, rowHeight),
       collapsesHeartbeats: foldsHeartbeats,
       tickHalfHeight: tickHeight,
       nextDeliveryAt: nextStepTime,
     });
-  }, [diagram, ids, rowHeight, clientY, bands, baseTime, scale, foldsHeartbeats, tickHeight, nextStepTime]);
+  }, [diagram, ids, rowHeight, clientY, bands, originTime, scale, foldsHeartbeats, tickHeight, nextStepTime]);
   return { bands, placed };
 }

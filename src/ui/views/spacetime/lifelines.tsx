@@ -4,14 +4,14 @@ import type { Box } from '../../geometry/plane.ts';
 import { chooseUnobstructedFlags, FLAG_GAP } from '../../geometry/spacetime/labels.ts';
 import { isCommitEvent } from '../../geometry/spacetime/event-marks.ts';
 import { type DiagramLayout, diagramRowY } from '../../geometry/spacetime/rows.ts';
-import { pieceAfter, pieceAt, layOutRow } from '../../geometry/timeline/role-bars.ts';
-import { preVoteSigns } from '../../geometry/timeline/strokes.ts';
+import { segmentAfter, segmentAt, layOutRow } from '../../geometry/timeline/role-bars.ts';
+import { placePreVoteMarks } from '../../geometry/timeline/strokes.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { PreVoteMarks, Lifeline, CompactionMarks, RowMarks } from '../../components/timeline/shapes.tsx';
 import { isSnapshot } from '../../components/timeline/tiles.ts';
 import type { DiagramLayerProps } from './diagram.ts';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
@@ -26,20 +26,20 @@ export type LifelineLayout = Pick<
 interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
   readonly layout: LifelineLayout;
   /** The last known state of each server is drawn up to this time. */
-  readonly until: Micros;
+  readonly endTime: Micros;
 }
 
 /** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
-  const { diagram, ids, layout, base: baseTime, scale, until, viewAs } = props;
+  const { diagram, ids, layout, originTime, scale, endTime, viewAs } = props;
   const { from, lifelines } = diagram;
   const { leaderThickness: leader, candidateThickness: candidate, followerThickness: follower } = layout;
   const heights = { leader, candidate, follower, paused: candidate / 2 };
   return (
-    <g className={styles.lifelines} transform={`translate(${(from - baseTime) * scale} 0)`}>
+    <g className={styles.lifelines} transform={`translate(${(from - originTime) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...dimIfUnknown(id, viewAs)}>
-          {layOutRow(lifelines.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
+          {layOutRow(lifelines.get(id) ?? [], { from, to: endTime, scale }).bars.map((bar, j) => (
             <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.rowHeight)} heights={heights} />
           ))}
         </g>
@@ -53,18 +53,18 @@ export const LifelineMarks = memo(function LifelineMarks({
   diagram,
   ids,
   layout,
-  base: baseTime,
+  originTime,
   scale,
   viewAs,
 }: DiagramLayerProps) {
-  const { from, to, lifelines, marks, strokes } = diagram;
+  const { from, to, lifelines, marks, messages } = diagram;
   const { bulletRadius, rowHeight } = layout;
-  const x = (at: Micros) => (at - baseTime) * scale;
+  const x = (at: Micros) => (at - originTime) * scale;
   const snapshots = marks.filter(isSnapshot);
   return ids.map((id, i) => (
     <g key={id} {...dimIfUnknown(id, viewAs)}>
       <PreVoteMarks
-        preVotes={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, rowHeight) : undefined))}
+        preVotes={placePreVoteMarks(messages, x, (server) => (server === id ? diagramRowY(i, rowHeight) : undefined))}
         radius={bulletRadius}
       />
       <CompactionMarks
@@ -73,17 +73,17 @@ export const LifelineMarks = memo(function LifelineMarks({
           .map(({ at }) => ({
             x: x(at),
             y: diagramRowY(i, rowHeight),
-            term: pieceAt(lifelines.get(id) ?? [], at)?.term ?? 0,
+            term: segmentAt(lifelines.get(id) ?? [], at)?.term ?? 0,
           }))}
-        unit={bulletRadius * 0.8}
+        glyphSize={bulletRadius * 0.8}
       />
       <RowMarks
         row={layOutRow(lifelines.get(id) ?? [], { from, to, scale })}
-        x={(from - baseTime) * scale}
+        x={(from - originTime) * scale}
         y={diagramRowY(i, rowHeight)}
         radius={bulletRadius}
-        candidate={bulletRadius * 1.1}
-        unit={bulletRadius * 0.75}
+        candidateRadius={bulletRadius * 1.1}
+        glyphSize={bulletRadius * 0.75}
       />
     </g>
   ));
@@ -103,12 +103,12 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   diagram,
   ids,
   layout,
-  base: baseTime,
+  originTime,
   scale,
   viewAs,
   occupiedBoxes,
 }: CommitsProps) {
-  const commits = diagram.dots.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
+  const commits = diagram.events.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
   const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];
   const rows = useEventRows(labeledCommits.map(({ event }) => event));
   // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
@@ -116,9 +116,9 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   const baseline = top + 16;
   const flags = commits.map(({ event, server, at }) => {
     const row = rows.get(event);
-    const index = row ? committedTo(row) : 0;
+    const index = row ? newCommitIndexOf(row) : 0;
     const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + baseline;
-    return { event, server, x: (at - baseTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
+    return { event, server, x: (at - originTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
   const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_SIZE, occupiedBoxes);
   return flags.map(({ event, server, x, text }, i) => {
@@ -141,35 +141,37 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
 });
 
 /** Returns the index to which an event advanced its server's commitIndex, or 0 if it didn't. */
-function committedTo({ happenings }: EventRow): number {
-  for (const happening of happenings)
-    if (happening.what === 'commits' || happening.what === 'learnsCommit') return happening.last;
+function newCommitIndexOf({ outcomes }: EventRow): number {
+  for (const outcome of outcomes)
+    if (outcome.what === 'commits' || outcome.what === 'learnsCommit') return outcome.lastIndex;
   return 0;
 }
 
 /** The distance in pixels from the left edge to the term bullets. Wider bullets move further right. */
 const EDGE_INSET = 21;
 
-/** Shows each row's term at the left edge, which is at time `left`, unless another bullet is nearby. */
-export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 'base'> & { readonly left: Micros }) {
-  const { diagram, ids, layout, left, scale, viewAs } = props;
+/** Shows each row's term at the left edge, unless another bullet is nearby. */
+export const EdgeTerms = memo(function EdgeTerms(
+  props: Omit<DiagramLayerProps, 'originTime'> & { readonly leftEdgeTime: Micros },
+) {
+  const { diagram, ids, layout, leftEdgeTime, scale, viewAs } = props;
   const { bulletRadius, headerHeight, height, rowHeight } = layout;
-  const edgeTime = left + EDGE_INSET / scale;
+  const edgeTime = leftEdgeTime + EDGE_INSET / scale;
   return (
-    <svg className={lines.still} width={EDGE_INSET * 4} height={height}>
+    <svg className={shapeStyles.still} width={EDGE_INSET * 4} height={height}>
       {ids.map((id, i) => {
-        const pieces = diagram.lifelines.get(id) ?? [];
-        const piece = pieceAt(pieces, edgeTime);
-        const nextPiece = pieceAfter(pieces, edgeTime);
-        const changesNearby = nextPiece && (nextPiece.at - edgeTime) * scale < 2.2 * bulletRadius;
-        const startsNearby = piece && (edgeTime - piece.at) * scale < 2.2 * bulletRadius;
-        if (!piece || piece.status === 'down' || changesNearby || startsNearby) return null;
+        const segments = diagram.lifelines.get(id) ?? [];
+        const segment = segmentAt(segments, edgeTime);
+        const nextSegment = segmentAfter(segments, edgeTime);
+        const changesNearby = nextSegment && (nextSegment.at - edgeTime) * scale < 2.2 * bulletRadius;
+        const startsNearby = segment && (edgeTime - segment.at) * scale < 2.2 * bulletRadius;
+        if (!segment || segment.status === 'down' || changesNearby || startsNearby) return null;
         return (
           <g key={id} {...dimIfUnknown(id, viewAs)}>
             <TermBulletShape
-              term={piece.term}
+              term={segment.term}
               radius={bulletRadius}
-              x={Math.max(EDGE_INSET, termBulletHalfWidth(piece.term, bulletRadius))}
+              x={Math.max(EDGE_INSET, termBulletHalfWidth(segment.term, bulletRadius))}
               y={headerHeight + diagramRowY(i, rowHeight)}
             />
           </g>

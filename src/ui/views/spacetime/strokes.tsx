@@ -1,7 +1,7 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { segmentsPath } from '../../geometry/paths.ts';
 import { diagramRowY } from '../../geometry/spacetime/rows.ts';
-import { type PlacedStroke, strokeCrosses, strokePaths } from '../../geometry/spacetime/strokes.ts';
+import { type PlacedStroke, lostMessageCrossesPath, strokePaths } from '../../geometry/spacetime/strokes.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { live, type State, useStore } from '../../store/index.ts';
@@ -17,17 +17,17 @@ interface StrokesProps {
    * `chain` is in the selected causal chain, `faint` is outside it, and `unknown` is invisible from the chosen server's
    * perspective.
    */
-  readonly look: 'plain' | 'faint' | 'unknown' | 'chain';
+  readonly emphasis: 'plain' | 'faint' | 'unknown' | 'chain';
   /** Whether this layer is to the right of the playhead, where all messages are dotted. */
-  readonly isAhead: boolean;
+  readonly isAfterPlayhead: boolean;
 }
 
 /** Draws messages, with a cross where a message was lost. */
-export const MessageStrokes = memo(function MessageStrokes({ strokes, look, isAhead }: StrokesProps) {
+export const MessageStrokes = memo(function MessageStrokes({ strokes, emphasis, isAfterPlayhead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
-  const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
+  const crosses = useMemo(() => lostMessageCrossesPath(strokes), [strokes]);
   return (
-    <g className={styles.strokes} data-emphasis={look} data-ahead={isAhead || undefined}>
+    <g className={styles.strokes} data-emphasis={emphasis} data-ahead={isAfterPlayhead || undefined}>
       <StrokePaths paths={paths} classes={styles} />
       <LostMessageMarks path={crosses} />
     </g>
@@ -39,8 +39,7 @@ export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
   const { chainStrokes, chain, ids, layout } = props;
-  // `sentBy` and `endedBy` are the events in which a message was sent, and in which it arrived or was lost.
-  const connectedEventIds = new Set(chainStrokes.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
+  const connectedEventIds = new Set(chainStrokes.flatMap(({ message }) => [message.sendEventId, message.endEventId]));
   const isolatedEvents = [...(chain?.events.values() ?? [])].filter(
     ({ id, server }) => !connectedEventIds.has(id) && ids.includes(server),
   );
@@ -71,7 +70,7 @@ const selectServer = (state: State) => (state.selection.kind === 'server' ? stat
 export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
-  const { ids, layout, base: baseTime, scale, chain, at } = props;
+  const { ids, layout, originTime, scale, chain, at } = props;
   const selectedServer = useStore(selectServer) || (chain?.event?.server ?? 0);
   const runningTimer = useRunningTimer(selectedServer, at);
   const timers = useMemo(
@@ -85,12 +84,12 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
     .filter(({ server }) => ids.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
       const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + layout.rowHeight * 0.3;
-      const [x0, x1] = [(setAt - baseTime) * scale, (endsAt - baseTime) * scale];
+      const [x0, x1] = [(setAt - originTime) * scale, (endsAt - originTime) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
-          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - baseTime) * scale))}`} />
+          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - originTime) * scale))}`} />
           {!expired && (
-            <path className={styles.timerAhead} d={`M${Math.max(x0, (at - baseTime) * scale)},${y}H${x1}`} />
+            <path className={styles.timerAhead} d={`M${Math.max(x0, (at - originTime) * scale)},${y}H${x1}`} />
           )}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
           {layout.rowHeight >= 60 && chain === null && (
@@ -109,11 +108,11 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
 });
 
 /** Returns the election timer that expired in this event, if any. */
-function expiredTimers({ happenings, server, at }: EventRow): readonly Timer[] {
+function expiredTimers({ outcomes, server, at }: EventRow): readonly Timer[] {
   // `waited` is the time from when the timer was set until the election started.
-  return happenings.flatMap((happening) =>
-    happening.what === 'startsElection' && happening.waited > 0
-      ? [{ server, setAt: at - happening.waited, endsAt: at, expired: true }]
+  return outcomes.flatMap((outcome) =>
+    outcome.what === 'startsElection' && outcome.waited > 0
+      ? [{ server, setAt: at - outcome.waited, endsAt: at, expired: true }]
       : [],
   );
 }

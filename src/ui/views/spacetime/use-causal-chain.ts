@@ -41,8 +41,10 @@ export function highlightedChainOf(explanation: Explanation, selection: Selectio
 }
 
 /** Whether a message is in the chain: it connects two of the chain's events, or is one of its messages in flight. */
-export const isInChain = ({ events, inFlight }: HighlightedChain, { id, sentBy, endedBy }: TimelineMessage): boolean =>
-  inFlight.has(id) || (events.has(sentBy) && events.has(endedBy));
+export const isInChain = (
+  { events, inFlight }: HighlightedChain,
+  { id, sendEventId, endEventId }: TimelineMessage,
+): boolean => inFlight.has(id) || (events.has(sendEventId) && events.has(endEventId));
 
 /** The maximum numbers of events to fetch in one batch and to keep cached. */
 const MAX_BATCH = 24;
@@ -50,10 +52,10 @@ const MAX_CACHED = 400;
 
 /** Fetches the details of some events, and returns those that have loaded so far. */
 export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
-  // The epoch changes whenever another run or branch is shown, which invalidates the cache.
-  const epoch = useStore((state) => state.epoch);
-  const [cache, setCache] = useState({ epoch, rows: NO_ROWS });
-  const rows = cache.epoch === epoch ? cache.rows : NO_ROWS;
+  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cache.
+  const historyVersion = useStore((state) => state.historyVersion);
+  const [cache, setCache] = useState({ historyVersion, rows: NO_ROWS });
+  const rows = cache.historyVersion === historyVersion ? cache.rows : NO_ROWS;
   const missingIds = events
     .filter((event) => !rows.has(event))
     .slice(0, MAX_BATCH)
@@ -65,14 +67,15 @@ export function useEventRows(events: readonly number[]): ReadonlyMap<number, Eve
       const loadedRows = replies.filter((row) => row !== null);
       if (isCurrent && loadedRows.length > 0)
         setCache((previousCache) => {
-          const keptRows = previousCache.epoch === epoch ? [...previousCache.rows].slice(-MAX_CACHED) : [];
-          return { epoch, rows: new Map([...keptRows, ...loadedRows.map((row) => [row.id, row] as const)]) };
+          const keptRows =
+            previousCache.historyVersion === historyVersion ? [...previousCache.rows].slice(-MAX_CACHED) : [];
+          return { historyVersion, rows: new Map([...keptRows, ...loadedRows.map((row) => [row.id, row] as const)]) };
         });
     });
     return () => {
       isCurrent = false;
     };
-  }, [missingIds, epoch]);
+  }, [missingIds, historyVersion]);
   return rows;
 }
 

@@ -5,11 +5,11 @@ import { useAxisWheel } from '../../components/time-axis/use-axis-wheel.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { diagramScale } from '../../geometry/spacetime/window.ts';
 import { timeAt } from '../../geometry/time-axis/scale.ts';
-import { panBy, visibleWindow, zoomBy } from '../../store/viewports/space-time.ts';
+import { panDiagramBy, getVisibleDiagramWindow, zoomDiagramBy } from '../../store/viewports/space-time.ts';
 
 interface DiagramPointerOptions {
   /** The width of the margin to the left of the plot, in pixels. */
-  readonly gutter: number;
+  readonly gutterWidth: number;
   /** The width of the plot. */
   readonly width: number;
   readonly onClick: (at: Point) => void;
@@ -24,24 +24,24 @@ const MIN_PINCH = 8;
 const WHEEL_PER_DOUBLING = 320;
 
 export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, options: DiagramPointerOptions) {
-  const { gutter, width, onClick, onDoubleClick } = options;
-  const pan = (pixels: number) => panBy((pixels * visibleWindow().span) / width);
+  const { gutterWidth, width, onClick, onDoubleClick } = options;
+  const pan = (pixels: number) => panDiagramBy((pixels * getVisibleDiagramWindow().span) / width);
   const zoom = (factor: number, x: number) => {
-    const { origin, span } = visibleWindow();
-    zoomBy(factor, timeAt(x, origin, diagramScale(span, width)));
+    const { origin, span } = getVisibleDiagramWindow();
+    zoomDiagramBy(factor, timeAt(x, origin, diagramScale(span, width)));
   };
 
   useAxisWheel(scroller, {
-    gutter,
+    gutterWidth,
     onZoom: (delta, x) => zoom(2 ** (delta / WHEEL_PER_DOUBLING), x),
     onPan: pan,
     scrollsRows: ({ deltaX, deltaY }) => Math.abs(deltaY) > Math.abs(deltaX) && canScroll(scroller.current),
   });
   const { handlers, positionOf, hasMoved } = useAxisPointer({
-    gutter,
+    gutterWidth,
     startsDrag: (distanceX) => distanceX >= DRAG_THRESHOLD,
     onDrag: (x, previousX) => pan(previousX - x),
-    onPinch({ before: oldDistance, after: newDistance, middle: centerX }) {
+    onPinch({ previousDistance: oldDistance, distance: newDistance, midpointX: centerX }) {
       if (oldDistance > MIN_PINCH && newDistance > MIN_PINCH) zoom(oldDistance / newDistance, centerX);
     },
   });

@@ -12,19 +12,21 @@ import styles from './Stage.module.css';
 type MarkKind = 'halo' | 'pick';
 
 /** Draws a lesson's highlights under the servers and messages. */
-export function LessonMarks({ arrangement, messages, animator }: StageContent) {
+export function LessonMarks({ stageLayout, messages, animator }: StageContent) {
   const highlights = useStore(selectHighlights);
   const pickedAnswer = useStore(selectPickedAnswer);
-  const { positions, ring, wideRingServers } = arrangement;
+  const { positions, ring, wideRingServers } = stageLayout;
   const serverMark = (markKind: MarkKind, id: number) => {
-    const { x, y } = positions[id] ?? ring.centre;
+    const { x, y } = positions[id] ?? ring.center;
     // Large enough to clear the background circle that hides the links near a server.
     const scale = timerRingRadius(wideRingServers.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
-    return <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.radius * scale} />;
+    return (
+      <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.serverRadius * scale} />
+    );
   };
   const messageMark = (markKind: MarkKind, ref: AnswerMessageRef) => {
     const id = findMessage(messages, ref)?.id;
-    return id !== undefined && <MovingMark key={`${markKind} ${id}`} id={id} look={markKind} animator={animator} />;
+    return id !== undefined && <MovingMark key={`${markKind} ${id}`} id={id} markKind={markKind} animator={animator} />;
   };
   return (
     <svg className={styles.layer} aria-hidden="true">
@@ -38,18 +40,18 @@ export function LessonMarks({ arrangement, messages, animator }: StageContent) {
 
 function MovingMark({
   id,
-  look: markKind,
+  markKind,
   animator,
 }: {
   readonly id: number;
-  readonly look: MarkKind;
+  readonly markKind: MarkKind;
   readonly animator: StageAnimator;
 }) {
   const circle = useRef<SVGCircleElement>(null);
   useLayoutEffect(
     () =>
       onAnimationFrame(() => {
-        const position = animator.place(id);
+        const position = animator.messagePosition(id);
         const transform = position ? `translate(${position.x.toFixed(1)} ${position.y.toFixed(1)})` : 'scale(0)';
         circle.current?.setAttribute('transform', transform);
         return useStore.getState().playing;

@@ -1,15 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import type { ServerState, State, TimelineMessage } from '../../store/index.ts';
-import { makeMessage, sceneMessages, scene, makeServer, sceneServers } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
-import { arrangeStage, type ArrangementInput } from './layout/arrangement.ts';
+import { makeMessage, sampleMessages, sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
+import { layOutStage, type StageLayoutInput } from './layout/arrangement.ts';
 import { createStageAnimator } from './layout/animator.ts';
 import { Scene, type SceneProps } from './Scene.tsx';
-import { placeSnapshotNotes, snapshotTransfersKey } from './servers/snapshot-notes.ts';
+import { placeSnapshotLabels, snapshotTransfersKey } from './servers/snapshot-notes.ts';
 
-const { cuts, sides } = scene.network;
-const input: ArrangementInput = {
+const { cuts, sides } = sampleState.network;
+const input: StageLayoutInput = {
   width: 1020,
   height: 520,
   size: 5,
@@ -20,24 +20,24 @@ const input: ArrangementInput = {
 };
 
 interface Changes extends Partial<SceneProps> {
-  readonly input?: Partial<ArrangementInput>;
+  readonly input?: Partial<StageLayoutInput>;
   readonly state?: Partial<State>;
 }
 
 function draw({ state, ...changes }: Changes = {}): string {
-  showScene(state);
-  const arrangement = arrangeStage({ ...input, ...changes.input });
+  loadSampleState(state);
+  const stageLayout = layOutStage({ ...input, ...changes.input });
   const props: SceneProps = {
-    arrangement,
-    cluster: scene,
-    messages: sceneMessages,
-    inFlight: sceneMessages,
+    stageLayout,
+    cluster: sampleState,
+    messages: sampleMessages,
+    allMessagesInFlight: sampleMessages,
     groups: [],
     blockedMessages: [],
     unansweredRequests: [],
-    snapshots: [],
+    snapshotLabels: [],
     linkFaults: [],
-    roles: (changes.cluster ?? scene).servers.map((item) => item?.role ?? 'follower'),
+    roles: (changes.cluster ?? sampleState).servers.map((item) => item?.role ?? 'follower'),
     selection: { kind: 'none' },
     showsGlyphs: true,
     lassoedServers: [],
@@ -50,7 +50,10 @@ function draw({ state, ...changes }: Changes = {}): string {
 
 const count = (text: string, part: string) => text.split(part).length - 1;
 const withServer = (changedServer: ServerState) => ({
-  cluster: { ...scene, servers: sceneServers.map((item, id) => (id === changedServer.id ? changedServer : item)) },
+  cluster: {
+    ...sampleState,
+    servers: sampleServers.map((item, id) => (id === changedServer.id ? changedServer : item)),
+  },
 });
 
 describe('servers', () => {
@@ -69,7 +72,7 @@ describe('servers', () => {
   });
 
   test('that are down are crossed out, and show the crash time instead of a role and timer', () => {
-    const html = draw(withServer(makeServer(2, { status: 'down', since: 1_200_000 })));
+    const html = draw(withServer(makeServer(2, { status: 'down', statusChangedAt: 1_200_000 })));
     expect(html).toContain('data-status="down"');
     expect(html).toContain('>Down<');
     expect(html).toContain('crashed at 1.200 s');
@@ -77,7 +80,9 @@ describe('servers', () => {
   });
 
   test('that are paused show how many messages are queued', () => {
-    expect(draw(withServer(makeServer(2, { status: 'paused', since: 1_000_000, inbox: 2 })))).toContain('2 queued');
+    expect(
+      draw(withServer(makeServer(2, { status: 'paused', statusChangedAt: 1_000_000, queuedInputCount: 2 }))),
+    ).toContain('2 queued');
   });
 
   test('have no election timer while they are the leader', () => {
@@ -103,7 +108,7 @@ describe('servers', () => {
 
 describe('protocol extensions', () => {
   const withWideTimerRings = (...ids: readonly number[]) => ({
-    arrangement: { ...arrangeStage(input), wideRingServers: ids },
+    stageLayout: { ...layOutStage(input), wideRingServers: ids },
   });
 
   test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {
@@ -115,8 +120,7 @@ describe('protocol extensions', () => {
   });
 
   test('draws the CheckQuorum ring with an arc for each server and a bar at the majority', () => {
-    // `heard` lists the servers that replied recently.
-    const leader = makeServer(1, { role: 'leader', heard: [1, 2, 3, 5] });
+    const leader = makeServer(1, { role: 'leader', respondedServers: [1, 2, 3, 5] });
     const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
     const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
     expect([countArcs('heard'), countArcs('silent'), countArcs('majority')]).toEqual([4, 1, 1]);
@@ -133,10 +137,9 @@ describe('protocol extensions', () => {
   });
 
   test('draws each ignored request with a hollow dot, and one "no reply" label for all of them', () => {
-    // `sentBy` and `endedBy` are event ids.
-    const timing = { sentAt: 0, endAt: 1, sentBy: 7, endedBy: 8 };
+    const timing = { sentAt: 0, endAt: 1, sendEventId: 7, endEventId: 8 };
     const ignoredRequest = (id: number, to: number): TimelineMessage => ({
-      ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, count: 0, end: 'arrived', ignored: true },
+      ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, entryCount: 0, end: 'arrived', ignored: true },
       ...timing,
     });
     const html = draw({
@@ -149,13 +152,12 @@ describe('protocol extensions', () => {
   });
 
   test('labels a snapshot transfer with its chunk and the entries that follow it', () => {
-    // S1 is sending S5 chunk 3 of 4 of a snapshot that ends at index 4.
-    const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 10 }];
-    const withTransfer = withServer(makeServer(1, { role: 'leader', lastIndex: 6, sending }));
-    const arrangement = arrangeStage({ ...input, cuts: [], sides: [] });
-    const cluster = { ...withTransfer.cluster, network: { ...scene.network, cuts: [] } };
-    const snapshots = placeSnapshotNotes(snapshotTransfersKey(cluster, { kind: 'none' }), arrangement);
-    const html = draw({ cluster, arrangement, snapshots });
+    const outgoingSnapshots = [{ to: 5, last: 4, chunkNumber: 3, chunkCount: 4, chunkSize: 10 }];
+    const withTransfer = withServer(makeServer(1, { role: 'leader', lastIndex: 6, outgoingSnapshots }));
+    const stageLayout = layOutStage({ ...input, cuts: [], sides: [] });
+    const cluster = { ...withTransfer.cluster, network: { ...sampleState.network, cuts: [] } };
+    const snapshotLabels = placeSnapshotLabels(snapshotTransfersKey(cluster, { kind: 'none' }), stageLayout);
+    const html = draw({ cluster, stageLayout, snapshotLabels });
     for (const text of ['InstallSnapshot, chunk 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
   });
 });
@@ -185,7 +187,7 @@ describe('messages', () => {
 
   test('from a client start at the client, which shows its status', () => {
     const changes = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
-    const html = draw({ ...changes, input: { clients: 1 } });
+    const html = draw({ ...changes, input: { clientCount: 1 } });
     for (const text of ['Client', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
     // The message is still drawn if there is no room for the client.
@@ -196,7 +198,7 @@ describe('messages', () => {
 
   test('from a client have no status line when viewing as a server', () => {
     const perspective = { viewAs: 3, beliefs: new Map(), diffLabels: new Map() };
-    const html = draw({ perspective, input: { clients: 1 } });
+    const html = draw({ perspective, input: { clientCount: 1 } });
     expect(html).toContain('>Client<');
     expect(html).not.toContain('to S1');
   });
@@ -234,14 +236,14 @@ describe('the network', () => {
   });
 
   test('shows where a partition blocked a message', () => {
-    const timing = { sentAt: 0, endAt: 0, sentBy: 7, endedBy: 8 };
+    const timing = { sentAt: 0, endAt: 0, sendEventId: 7, endEventId: 8 };
     const blocked: TimelineMessage = {
       id: 9,
       from: 4,
       to: 1,
       kind: 'voteRequest',
       term: 4,
-      count: 0,
+      entryCount: 0,
       end: 'cut',
       ...timing,
     };
@@ -250,15 +252,15 @@ describe('the network', () => {
 });
 
 test('shows the double-click hint only when it is due, and not in a presentation', () => {
-  expect(draw({ state: { hint: 'crashLeader', presenting: true } })).not.toContain('Double-click');
-  expect(draw({ state: { hint: 'crashLeader' } })).toContain('Double-click to crash it.');
+  expect(draw({ state: { firstVisitHint: 'crashLeader', presenting: true } })).not.toContain('Double-click');
+  expect(draw({ state: { firstVisitHint: 'crashLeader' } })).toContain('Double-click to crash it.');
   expect(draw()).not.toContain('Double-click');
 });
 
 describe('viewing as S3', () => {
   const perspective = {
     viewAs: 3,
-    beliefs: new Map([[1, { role: ['Leader of term 3'], line: ['last heard 12 ms ago'] }]]),
+    beliefs: new Map([[1, { roleVariants: ['Leader of term 3'], statusVariants: ['last heard 12 ms ago'] }]]),
     diffLabels: new Map<number, string>(),
   };
 
@@ -292,9 +294,9 @@ test('labels a server whose state differs in the compared branch', () => {
 
 test('keeps the compared branch’s label inside the server’s label slot on a phone', () => {
   const phone = { width: 390, height: 300, cuts: [], sides: [], hasPartitionButton: true };
-  const { slots } = arrangeStage({ ...input, ...phone });
+  const { labelSlots } = layOutStage({ ...input, ...phone });
   for (const id of [1, 2, 3, 4, 5]) {
-    const { top, bottom } = slots[id]!;
+    const { top, bottom } = labelSlots[id]!;
     const diffLabels = new Map([[id, 'Branch 1: leader']]);
     const html = draw({ input: phone, perspective: { viewAs: 0, beliefs: new Map(), diffLabels } });
     const [, y] = /y="([\d.]+)"[^>]*>Branch 1: leader</.exec(html)!;
@@ -311,12 +313,12 @@ test('shortens the pre-candidate label on a phone', () => {
 });
 
 test('shows a pending disk write next to its server only while paused', () => {
-  const withPendingWrite = withServer(makeServer(2, { writesUnderWay: 1 }));
+  const withPendingWrite = withServer(makeServer(2, { pendingWriteCount: 1 }));
   expect(draw(withPendingWrite)).toMatch(/class="[^"]*write/);
   expect(draw({ ...withPendingWrite, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
   // The label is to the right of S2 and to the left of S5. The icon goes on the opposite side.
   const iconOffset = (id: number) => {
-    const html = draw(withServer(makeServer(id, { writesUnderWay: 1 })));
+    const html = draw(withServer(makeServer(id, { pendingWriteCount: 1 })));
     const xOf = (pattern: RegExp) => Number(pattern.exec(html)![1]);
     const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><path[^>]*></path><text[^>]*>S${id}<`));
     return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - tokenX;
@@ -328,14 +330,14 @@ test('shows a pending disk write next to its server only while paused', () => {
 test('does not mark waiting messages as held with the manual clock', () => {
   const held = { messages: [makeMessage(1, { fate: 'held', deliverAt: Infinity })] };
   expect(draw(held)).toMatch(/class="[^"]*plate[^"]*" r="8"/);
-  expect(draw({ ...held, state: { manual: true } })).not.toMatch(/class="[^"]*plate[^"]*" r="8"/);
+  expect(draw({ ...held, state: { isManualClock: true } })).not.toMatch(/class="[^"]*plate[^"]*" r="8"/);
 });
 
 test('outlines the joint consensus configurations, and numbers disjoint majorities', () => {
   const jointHtml = draw({
     groups: [
-      { look: 'old', servers: [1, 2, 3] },
-      { look: 'new', servers: [3, 4, 5] },
+      { kind: 'old', servers: [1, 2, 3] },
+      { kind: 'new', servers: [3, 4, 5] },
     ],
   });
   expect(jointHtml.match(/<path class="[^"]*old/g)).toHaveLength(1);
@@ -343,8 +345,8 @@ test('outlines the joint consensus configurations, and numbers disjoint majoriti
   expect(jointHtml).not.toContain('no server');
   const disjointHtml = draw({
     groups: [
-      { look: 'first', servers: [2, 3] },
-      { look: 'second', servers: [1, 4, 5] },
+      { kind: 'first', servers: [2, 3] },
+      { kind: 'second', servers: [1, 4, 5] },
     ],
   });
   expect(disjointHtml.match(/<g class="[^"]*number/g)).toHaveLength(2);

@@ -2,7 +2,7 @@ import { memo, useMemo } from 'react';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 import type { MessageInFlight, Selection, ServerState, TimelineMessage } from '../../store/index.ts';
-import type { Arrangement, LinkShape } from './layout/arrangement.ts';
+import type { StageLayout, LinkShape } from './layout/arrangement.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
 import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
 import { LinkFaults } from './network/LinkFaults.tsx';
@@ -15,18 +15,18 @@ import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx
 import type { StageAnimator } from './layout/animator.ts';
 import { useQuorumResponses } from './servers/QuorumRing.tsx';
 import { ServerLabels } from './servers/ServerLabels.tsx';
-import { TokenBackdrop, ServerToken, DiskWrites } from './servers/tokens.tsx';
-import type { SnapshotNote } from './servers/snapshot-notes.ts';
+import { ServerBackdrop, ServerIcon, DiskWrites } from './servers/tokens.tsx';
+import type { SnapshotLabel } from './servers/snapshot-notes.ts';
 import { SnapshotTransfers } from './servers/SnapshotTransfers.tsx';
 import styles from './Stage.module.css';
-import { tokenStyleOf, quorumAt } from './servers/membership-status.ts';
+import { membershipStyleOf, quorumKnownTo } from './servers/membership-status.ts';
 import type { StageCluster } from './servers/status-lines.ts';
 import { placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
 /** The props that the drawing and its interactive controls share. */
 export interface StageContent {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly cluster: StageCluster;
   /** The role to draw for each server, indexed by id. It can lag behind the real role during playback. */
   readonly roles: readonly RoleName[];
@@ -38,12 +38,12 @@ export interface StageContent {
 
 export interface SceneProps extends StageContent {
   /** All messages in flight, including those that are collapsed into piles. */
-  readonly inFlight: readonly MessageInFlight[];
+  readonly allMessagesInFlight: readonly MessageInFlight[];
   readonly groups: readonly ServerGroup[];
   readonly blockedMessages: readonly TimelineMessage[];
   /** Vote requests that were ignored because of leader stickiness. */
   readonly unansweredRequests: readonly TimelineMessage[];
-  readonly snapshots: readonly SnapshotNote[];
+  readonly snapshotLabels: readonly SnapshotLabel[];
   readonly linkFaults: readonly LinkFaultArrow[];
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly showsGlyphs: boolean;
@@ -55,43 +55,47 @@ export interface SceneProps extends StageContent {
 /** Draws the cluster in three SVG layers: links and timers, servers and labels, and messages. */
 export const Scene = memo(function Scene(props: SceneProps) {
   const {
-    arrangement: baseArrangement,
+    stageLayout: baseLayout,
     cluster,
     roles,
     messages,
-    inFlight,
+    allMessagesInFlight,
     selection,
     showsGlyphs,
     lassoedServers,
     linksToCut,
     animator,
   } = props;
-  const { groups, blockedMessages, unansweredRequests, snapshots, linkFaults, perspective } = props;
-  const { playing, hint, lesson, presenting } = useStoreFields('playing', 'hint', 'lesson', 'presenting');
-  const unansweredLayout = useMemo(
-    () => placeUnanswered(unansweredRequests, baseArrangement),
-    [unansweredRequests, baseArrangement],
+  const { groups, blockedMessages, unansweredRequests, snapshotLabels, linkFaults, perspective } = props;
+  const { playing, firstVisitHint, lesson, presenting } = useStoreFields(
+    'playing',
+    'firstVisitHint',
+    'lesson',
+    'presenting',
   );
-  const { arrangement } = unansweredLayout;
-  // `letters` has the letter of each server's partition side.
-  const { ring, positions, wideRingServers, letters } = arrangement;
-  const hulls = useMemo(() => groupOutlinesOf(groups, arrangement), [groups, arrangement]);
+  const unansweredLayout = useMemo(
+    () => placeUnanswered(unansweredRequests, baseLayout),
+    [unansweredRequests, baseLayout],
+  );
+  const { stageLayout } = unansweredLayout;
+  const { ring, positions, wideRingServers, sideLetters } = stageLayout;
+  const groupOutlines = useMemo(() => groupOutlinesOf(groups, stageLayout), [groups, stageLayout]);
   const servers = cluster.servers.slice(1);
-  const showsHint = hint === 'crashLeader' && showsGlyphs && lesson === null && !presenting;
+  const showsHint = firstVisitHint === 'crashLeader' && showsGlyphs && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   const replyCounts = useQuorumResponses(cluster, playing);
   // `viewAs` is the server whose perspective is shown, or 0. `diffLabels` has the servers that differ in the compared
   // branch or the planned configuration.
   const { viewAs, diffLabels } = perspective;
   const isDimmed = (id: number) => viewAs !== 0 && viewAs !== id;
-  const tokenProps = (server: ServerState) => ({
+  const serverProps = (server: ServerState) => ({
     id: server.id,
     ...positions[server.id]!,
-    radius: ring.radius,
-    isWide: wideRingServers.includes(server.id),
+    radius: ring.serverRadius,
+    hasWideTimerRing: wideRingServers.includes(server.id),
     role: roles[server.id]!,
     status: server.status,
-    look: tokenStyleOf(server),
+    membershipStyle: membershipStyleOf(server),
     isDimmed: isDimmed(server.id),
   });
   const highlightOf = (id: number) => {
@@ -102,73 +106,78 @@ export const Scene = memo(function Scene(props: SceneProps) {
   return (
     <>
       <svg className={styles.layer} aria-hidden="true">
-        <GroupOutlines hulls={hulls} />
+        <GroupOutlines outlines={groupOutlines} />
         <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
           <NetworkLinks
-            arrangement={arrangement}
+            stageLayout={stageLayout}
             selected={selection.kind === 'link' ? selection : null}
             linksToCut={linksToCut}
           />
           <LinkFaults linkFaults={linkFaults} />
-          <BlockedMessages blocked={blockedMessages} arrangement={arrangement} />
-          <UnansweredRequests notes={unansweredLayout.notes} label={unansweredLayout.label} />
-          <PendingRequestLines arrangement={arrangement} />
+          <BlockedMessages blocked={blockedMessages} stageLayout={stageLayout} />
+          <UnansweredRequests marks={unansweredLayout.marks} label={unansweredLayout.label} />
+          <PendingRequestLines stageLayout={stageLayout} />
         </g>
         {servers.map((server) => (
-          <TokenBackdrop
+          <ServerBackdrop
             key={server.id}
-            {...tokenProps(server)}
-            {...quorumRingCounts(server, replyCounts[server.id], quorumAt(cluster, server.id))}
+            {...serverProps(server)}
+            {...quorumRingCounts(server, replyCounts[server.id], quorumKnownTo(cluster, server.id))}
             term={server.currentTerm}
-            isInsideOutline={hulls.some((hull) => hull.servers.includes(server.id))}
-            ring={highlightOf(server.id)}
+            isInsideOutline={groupOutlines.some((hull) => hull.servers.includes(server.id))}
+            highlight={highlightOf(server.id)}
             animator={animator}
           />
         ))}
       </svg>
       <svg className={styles.layer} aria-hidden="true">
         {servers.map((server) => (
-          <ServerToken key={server.id} {...tokenProps(server)} term={server.currentTerm} letter={letters[server.id]!} />
+          <ServerIcon
+            key={server.id}
+            {...serverProps(server)}
+            term={server.currentTerm}
+            sideLetter={sideLetters[server.id]!}
+          />
         ))}
         {servers.map(
           ({ id, lease, status, currentTerm }) =>
             lease &&
             status === 'up' &&
             !isDimmed(id) && (
-              <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.radius} />
+              <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.serverRadius} />
             ),
         )}
         <ServerLabels
-          arrangement={arrangement}
+          stageLayout={stageLayout}
           cluster={cluster}
           perspective={perspective}
           replyCounts={replyCounts}
-          snapshots={snapshots}
-          unanswered={unansweredLayout.notes}
+          snapshotLabels={snapshotLabels}
+          ignoredRequests={unansweredLayout.marks}
           hintedLeader={hintedLeader?.id ?? 0}
         />
-        <SnapshotTransfers snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
-        <DisjointMajorityLabels groups={groups} hulls={hulls} arrangement={arrangement} />
-        {!playing && <DiskWrites servers={servers} arrangement={arrangement} />}
+        <SnapshotTransfers snapshotLabels={snapshotLabels} cluster={cluster} viewAs={viewAs} />
+        <DisjointMajorityLabels groups={groups} outlines={groupOutlines} stageLayout={stageLayout} />
+        {!playing && <DiskWrites servers={servers} stageLayout={stageLayout} />}
       </svg>
       <svg className={styles.layer} aria-hidden="true">
         <MessagesInFlight
-          arrangement={arrangement}
+          stageLayout={stageLayout}
           messages={messages}
-          snapshots={snapshots}
-          selected={selection.kind === 'message' ? selection.message : 0}
+          snapshotLabels={snapshotLabels}
+          selectedMessageId={selection.kind === 'message' ? selection.message : 0}
           viewAs={viewAs}
           showsGlyphs={showsGlyphs}
           animator={animator}
         />
         {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
         <Clients
-          arrangement={arrangement}
-          selected={selection.kind === 'client' ? selection.client : 0}
+          stageLayout={stageLayout}
+          selectedClientId={selection.kind === 'client' ? selection.client : 0}
           isDimmed={viewAs !== 0}
         />
-        {hintedLeader && <LeaderHint leader={hintedLeader.id} arrangement={arrangement} />}
-        <LostMessages arrangement={arrangement} messages={inFlight} showsGlyphs={showsGlyphs} />
+        {hintedLeader && <LeaderHint leader={hintedLeader.id} stageLayout={stageLayout} />}
+        <LostMessages stageLayout={stageLayout} messages={allMessagesInFlight} showsGlyphs={showsGlyphs} />
       </svg>
     </>
   );
@@ -180,11 +189,11 @@ export const Scene = memo(function Scene(props: SceneProps) {
 function quorumRingCounts(
   { role, transferee }: ServerState,
   replyCount: number | undefined,
-  { total, needed }: ReturnType<typeof quorumAt>,
+  { voterCount, quorumSize }: ReturnType<typeof quorumKnownTo>,
 ) {
-  if (role === 'leader' && replyCount !== undefined) return { replyCount, total, needed };
+  if (role === 'leader' && replyCount !== undefined) return { replyCount, voterCount, quorumSize };
   // `transferee` is the target of a leadership transfer in progress.
   return transferee === undefined ? NO_RING : TIMER_ONLY;
 }
-const NO_RING = { replyCount: 0, total: 1, needed: 1 };
-const TIMER_ONLY = { replyCount: 1, total: 1, needed: 1 };
+const NO_RING = { replyCount: 0, voterCount: 1, quorumSize: 1 };
+const TIMER_ONLY = { replyCount: 1, voterCount: 1, quorumSize: 1 };

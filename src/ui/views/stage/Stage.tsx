@@ -16,7 +16,7 @@ import type { Box, Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ScenarioStrip } from '../scenario/ScenarioStrip.tsx';
-import { arrangeStage } from './layout/arrangement.ts';
+import { layOutStage } from './layout/arrangement.ts';
 import { RunCaption, selectHasNarratedScenario, SideCaptions } from './captions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
 import type { StageAction } from './controls/available-actions.ts';
@@ -29,7 +29,7 @@ import { Scene } from './Scene.tsx';
 import { plannedChangeLabels } from './servers/membership-status.ts';
 import styles from './Stage.module.css';
 import { useThrottledRoles, useTimerRingLayout } from './servers/tokens.tsx';
-import { useSnapshotNotes } from './servers/SnapshotTransfers.tsx';
+import { useSnapshotLabels } from './servers/SnapshotTransfers.tsx';
 import { LessonMarks } from './LessonMarks.tsx';
 import { isSelected, runDefaultAction, type StageTarget, type StageActionContext } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
@@ -38,7 +38,12 @@ import { useBlockedMessages } from './network/links.tsx';
 import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
 import { useServerPerspective } from './servers/use-server-perspective.ts';
 import { useGestures } from './controls/use-gestures.ts';
-import { selectAnimatesRoles, selectStagePace, selectPausedTime, useVisibleMessages } from './network/use-messages.ts';
+import {
+  selectAnimatesRoles,
+  selectMessageDisplayMode,
+  selectPausedTime,
+  useVisibleMessages,
+} from './network/use-messages.ts';
 import { stageText } from './text.ts';
 
 /** Preloaded when the browser is idle, so that the card is ready when the user picks the Membership tool. */
@@ -57,7 +62,7 @@ const ContextMenu = lazyComponent(
 
 /** The size to assume until the element has been measured. It matches a 1440 x 900 window. */
 const DEFAULT_SIZE = { width: 1020, height: 520 };
-const selectPlannedConfiguration = ({ members }: State) => plannedConfiguration(members);
+const selectPlannedConfiguration = ({ membership }: State) => plannedConfiguration(membership);
 const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
 /** How long an error message is shown, in real milliseconds. */
@@ -69,17 +74,17 @@ const LARGE_CLUSTER = 26;
  * Returns the servers that get a label in a cluster of 10 or more: the selected one, and any that isn't a plain
  * follower.
  */
-const selectLabeledServers = ({ servers, size, selection }: State): readonly number[] =>
-  servers.slice(1).flatMap(({ id, role, status, standing, clockRate }) => {
-    // `standing` is the membership status, where 'none' is a non-member. `clockRate` is set for a drifting clock.
-    const isNonVoter = standing === 'learner' || standing === 'none';
+const selectLabeledServers = ({ servers, serverCount, selection }: State): readonly number[] =>
+  servers.slice(1).flatMap(({ id, role, status, nonVoterStatus, clockRate }) => {
+    // 'none' is a non-member. `clockRate` is set only for a drifting clock.
+    const isNonVoter = nonVoterStatus === 'learner' || nonVoterStatus === 'none';
     const isNotable =
       role !== 'follower' ||
       status !== 'up' ||
       isNonVoter ||
       clockRate !== undefined ||
       isSelected({ kind: 'server', server: id }, selection);
-    return size >= 10 && isNotable ? [id] : [];
+    return serverCount >= 10 && isNotable ? [id] : [];
   });
 
 /** The cluster view, below the scenario's narration strip if there is one. */
@@ -97,10 +102,10 @@ export function StageWithScenario() {
 export function Stage() {
   const root = useRef<HTMLElement>(null);
   const { width, height } = useSize(root, DEFAULT_SIZE);
-  const clusterState = useStoreFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
-  const { selection, tool, playing, presenting, embedded } = useStoreFields(
+  const clusterState = useStoreFields('servers', 'serverCount', 'membership', 'network', 'logs', 'disabledRules');
+  const { selection, pointerTool, playing, presenting, embedded } = useStoreFields(
     'selection',
-    'tool',
+    'pointerTool',
     'playing',
     'presenting',
     'embedded',
@@ -109,104 +114,116 @@ export function Stage() {
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
   const labeledServers = useStore(useShallow(selectLabeledServers));
   const pausedTime = useStore(selectPausedTime);
-  // How messages are drawn at the current speed. 'lines' and 'votes' are too fast for glyphs.
-  const pace = useStore(selectStagePace);
-  const allMessages = useVisibleMessages(pace);
+  const messageDisplayMode = useStore(selectMessageDisplayMode);
+  const allMessages = useVisibleMessages(messageDisplayMode);
   const blocked = useBlockedMessages();
   const unanswered = useUnansweredRequests();
   const perspective = useServerPerspective();
   const [animator] = useState(createStageAnimator);
   useManualTimers(animator);
-  const { servers, size, network } = cluster;
-  const [draggedServers, setDraggedServers] = useState({ size, places: NO_MOVED_SERVERS });
+  const { servers, serverCount, network } = cluster;
+  const [draggedServers, setDraggedServers] = useState({ size: serverCount, positions: NO_MOVED_SERVERS });
   const [menu, setMenu] = useState<{ target: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
-  const [notice, setNotice] = useState({ sentence: '', tool });
+  const [notice, setNotice] = useState({ message: '', tool: pointerTool });
   // Hide the error after a change of tool, because it would be confusing there.
-  const error = notice.tool === tool ? notice.sentence : '';
-  const showError = (sentence: string) => setNotice({ sentence, tool });
+  const error = notice.tool === pointerTool ? notice.message : '';
+  const showError = (message: string) => setNotice({ message, tool: pointerTool });
 
   const { cuts, sides } = network;
   const [draftConfiguration, setDraftConfiguration] = useState<PlannedConfiguration | null>(null);
-  const isMembershipTool = tool === 'members';
+  const isMembershipTool = pointerTool === 'members';
 
-  const draggedPositions = draggedServers.size === size ? draggedServers.places : NO_MOVED_SERVERS;
-  // One chip shows that rules are turned off (`unsafe`), and another that protocol options are on.
-  const chipCount = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
+  const draggedPositions = draggedServers.size === serverCount ? draggedServers.positions : NO_MOVED_SERVERS;
+  // One chip shows the disabled rules, and another the protocol options.
+  const chipCount = Number(cluster.disabledRules.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message can arrive in an animation frame before the store knows about the client.
-  const clients = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
-  const numbersClients = useStore(selectClientsAreNumbered);
-  const baseArrangement = useMemo(
+  const clientCount = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
+  const showsClientNumbers = useStore(selectClientsAreNumbered);
+  const baseLayout = useMemo(
     () =>
-      arrangeStage({
+      layOutStage({
         width,
         height,
-        size,
+        size: serverCount,
         cuts,
         sides,
         draggedPositions,
         groups: groups.map(({ servers }) => servers),
         // The first group is C_old during joint consensus.
-        hasGroupCaptions: groups[0]?.look === 'old',
+        hasGroupCaptions: groups[0]?.kind === 'old',
         labeledServers,
         chipCount,
-        clients,
-        numbersClients,
-        presentation: presenting,
-        hasPartitionButton: !embedded && !presenting && size > 1,
-        isDrawing: tool !== 'select' && tool !== 'members',
-        hasMembershipCard: tool === 'members',
+        clientCount,
+        showsClientNumbers,
+        isPresentation: presenting,
+        hasPartitionButton: !embedded && !presenting && serverCount > 1,
+        isDrawing: pointerTool !== 'select' && pointerTool !== 'members',
+        hasMembershipCard: pointerTool === 'members',
       }),
     [
       width,
       height,
-      size,
+      serverCount,
       cuts,
       sides,
       draggedPositions,
       groups,
       labeledServers,
       chipCount,
-      clients,
-      numbersClients,
+      clientCount,
+      showsClientNumbers,
       presenting,
       embedded,
-      tool,
+      pointerTool,
     ],
   );
   const inFlight = useMemo(() => {
-    if (size < LARGE_CLUSTER) return allMessages;
+    if (serverCount < LARGE_CLUSTER) return allMessages;
     const selectedServer = selection.kind === 'server' ? selection.server : 0;
     return allMessages.filter(
       ({ id, from, to }) =>
         from === selectedServer || to === selectedServer || isSelected({ kind: 'message', message: id }, selection),
     );
-  }, [allMessages, size, selection]);
+  }, [allMessages, serverCount, selection]);
   const roles = useThrottledRoles(servers, playing);
-  const { linkFaults, arrangement: withFaults } = useLinkFaults(
+  const { linkFaults, stageLayout: withFaults } = useLinkFaults(
     network,
-    useTimerRingLayout(baseArrangement, servers, roles),
+    useTimerRingLayout(baseLayout, servers, roles),
   );
-  const { snapshots, arrangement: withSnapshots } = useSnapshotNotes(withFaults, cluster, selection);
-  const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, withSnapshots, selection);
-  const context: StageActionContext = { ...cluster, messages };
+  const { snapshotLabels, stageLayout: withSnapshots } = useSnapshotLabels(withFaults, cluster, selection);
+  const {
+    messages: messagesInFlight,
+    stageLayout,
+    piles,
+    onOpen,
+  } = useMessagePiles(inFlight, withSnapshots, selection);
+  const context: StageActionContext = { ...cluster, messagesInFlight };
   const [actionsBox, setActionsBox] = useState<Box | null>(null);
   const withActions = useMemo(
-    () => (actionsBox ? { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, actionsBox] } : arrangement),
-    [arrangement, actionsBox],
+    () => (actionsBox ? { ...stageLayout, occupiedBoxes: [...stageLayout.occupiedBoxes, actionsBox] } : stageLayout),
+    [stageLayout, actionsBox],
   );
   const currentPlan = useStore(selectPlannedConfiguration);
   const shownPerspective = useMemo(
     () =>
       draftConfiguration
-        ? { ...perspective, diffLabels: plannedChangeLabels(currentPlan, draftConfiguration, size) }
+        ? { ...perspective, diffLabels: plannedChangeLabels(currentPlan, draftConfiguration, serverCount) }
         : perspective,
-    [perspective, currentPlan, draftConfiguration, size],
+    [perspective, currentPlan, draftConfiguration, serverCount],
   );
-  const content = { arrangement, cluster, roles, messages, selection, perspective: shownPerspective, animator };
+  const content = {
+    stageLayout,
+    cluster,
+    roles,
+    messages: messagesInFlight,
+    selection,
+    perspective: shownPerspective,
+    animator,
+  };
 
   useEffect(() => {
-    if (notice.sentence === '') return;
-    const timer = setTimeout(() => setNotice({ ...notice, sentence: '' }), NOTICE_DURATION);
+    if (notice.message === '') return;
+    const timer = setTimeout(() => setNotice({ ...notice, message: '' }), NOTICE_DURATION);
     return () => clearTimeout(timer);
   }, [notice]);
 
@@ -216,15 +233,16 @@ export function Stage() {
     () => (hasRun ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
     [hasRun],
   );
-  useEffect(() => onAnimationFrame(() => animator.write()), [animator]);
-  useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messages]);
+  useEffect(() => onAnimationFrame(() => animator.drawFrame()), [animator]);
+  useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messagesInFlight]);
 
   const gestures = useGestures({
     ...content,
-    onMove: (server, to) => setDraggedServers({ size, places: new Map(draggedPositions).set(server, to) }),
+    onMove: (server, to) =>
+      setDraggedServers({ size: serverCount, positions: new Map(draggedPositions).set(server, to) }),
     onDefaultAction: (target, at) =>
-      void runDefaultAction(target, context, { at, arrangement, playing }).then(showError),
-    onResetPositions: () => setDraggedServers({ size, places: NO_MOVED_SERVERS }),
+      void runDefaultAction(target, context, { at, stageLayout, playing }).then(showError),
+    onResetPositions: () => setDraggedServers({ size: serverCount, positions: NO_MOVED_SERVERS }),
     onMenu: (target, at) => setMenu({ target, at }),
     onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
     showError,
@@ -236,56 +254,58 @@ export function Stage() {
   };
 
   // Phones and presentations have no toolbar or title.
-  const bare = arrangement.compact || presenting;
-  const instructions = stageText.instructions[tool];
+  const hidesToolbar = stageLayout.compact || presenting;
+  const instructions = stageText.instructions[pointerTool];
   const note =
-    error || instructions || (size >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
-  const isBesideTools = instructions !== '' && !bare;
+    error ||
+    instructions ||
+    (serverCount >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
+  const isBesideTools = instructions !== '' && !hidesToolbar;
   return (
     <section
       ref={root}
       data-picture="stage"
       aria-label={stageText.stage}
       className={styles.stage}
-      data-tool={tool}
+      data-tool={pointerTool}
       data-morphs={useStore(selectAnimatesRoles)}
-      data-grows={useIsResizing(size) || undefined}
+      data-grows={useIsResizing(serverCount) || undefined}
       {...gestures.handlers}
     >
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <Scene
         {...content}
-        arrangement={withActions}
-        inFlight={inFlight}
+        stageLayout={withActions}
+        allMessagesInFlight={inFlight}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blockedMessages={blocked}
         unansweredRequests={unanswered}
-        snapshots={snapshots}
+        snapshotLabels={snapshotLabels}
         linkFaults={linkFaults}
-        showsGlyphs={pace !== 'lines' && pace !== 'votes'}
-        lassoedServers={gestures.caught}
-        linksToCut={gestures.crossed}
+        showsGlyphs={messageDisplayMode !== 'lines' && messageDisplayMode !== 'linesWithoutHeartbeats'}
+        lassoedServers={gestures.lassoedServers}
+        linksToCut={gestures.linksToCut}
       />
-      {gestures.drawing && (
+      {gestures.drawingTool && (
         <svg className={styles.layer} aria-hidden="true">
           <polyline className={styles.gestureOutline} points={pointsOf(gestures.outline)} />
-          <polyline className={styles.stroke} data-drawing={gestures.drawing} points={pointsOf(gestures.stroke)} />
+          <polyline className={styles.stroke} data-drawing={gestures.drawingTool} points={pointsOf(gestures.stroke)} />
         </svg>
       )}
-      <RunCaption note={isBesideTools ? '' : note} isError={error !== ''} bare={bare} />
+      <RunCaption note={isBesideTools ? '' : note} isError={error !== ''} hidesTitle={hidesToolbar} />
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
-      {perspective.viewAs === 0 && <SideCaptions arrangement={arrangement} cluster={cluster} />}
-      {perspective.viewAs === 0 && <GroupCaptions arrangement={arrangement} cluster={cluster} />}
+      {perspective.viewAs === 0 && <SideCaptions stageLayout={stageLayout} cluster={cluster} />}
+      {perspective.viewAs === 0 && <GroupCaptions stageLayout={stageLayout} cluster={cluster} />}
       <KeyboardTargets
         {...content}
-        pace={pace}
+        messageDisplayMode={messageDisplayMode}
         onMenu={openMenu}
         onEnter={(target) =>
           playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showError)
         }
       />
       <ContextActions
-        arrangement={arrangement}
+        stageLayout={stageLayout}
         selection={selection}
         context={context}
         linkFaults={linkFaults}
@@ -295,14 +315,18 @@ export function Stage() {
       />
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
       <MessagePiles piles={piles} onOpen={onOpen} />
-      {arrangement.button && <PartitionButton box={arrangement.button} />}
-      {!bare && (
+      {stageLayout.partitionButton && <PartitionButton box={stageLayout.partitionButton} />}
+      {!hidesToolbar && (
         <div className={styles.foot} data-control="">
           <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
       {isMembershipTool && (
-        <MembershipCard draft={draftConfiguration} onDraftChange={setDraftConfiguration} bare={bare} />
+        <MembershipCard
+          draft={draftConfiguration}
+          onDraftChange={setDraftConfiguration}
+          isToolbarHidden={hidesToolbar}
+        />
       )}
       {menu && (
         <ContextMenu
@@ -310,7 +334,7 @@ export function Stage() {
           target={menu.target}
           context={context}
           at={menu.at}
-          chosen={menu.chosen}
+          chosenAction={menu.chosen}
           onClose={() => setMenu(null)}
           showError={showError}
         />

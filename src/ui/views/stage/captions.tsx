@@ -24,19 +24,19 @@ export const selectHasNarratedScenario = ({ scenario }: State): boolean =>
 const selectTitle = (state: State): string =>
   selectHasNarratedScenario(state) || state.lesson !== null
     ? ''
-    : state.scenario?.title || stageText.caption(state.size);
+    : state.scenario?.title || stageText.caption(state.serverCount);
 
 /** Returns the line below the title: the branch, the manual clock, or otherwise the cluster size or the seed. */
 const selectSubtitle = (state: State): string | null => {
-  const { run, scenario, branch, branches, manual, size, members } = state;
+  const { run, scenario, branch, branches, isManualClock, serverCount, membership } = state;
   if (run === null) return null;
   const currentBranch = branches.length > 1 ? branches.find(({ id }) => id === branch) : undefined;
   if (currentBranch) return stageText.branch(branch, branchName(currentBranch));
-  if (manual) return stageText.manualClock(size);
+  if (isManualClock) return stageText.manualClock(serverCount);
   if (selectHasNarratedScenario(state)) return '';
   return scenario?.title
-    ? stageText.servers(size)
-    : stageText.seed(run.seed, quorumOf({ size, members }), members.now.voters.length);
+    ? stageText.servers(serverCount)
+    : stageText.seed(run.seed, quorumOf({ serverCount, membership }), membership.current.voters.length);
 };
 
 interface RunCaptionProps {
@@ -44,36 +44,35 @@ interface RunCaptionProps {
   readonly note: string;
   /** Whether `note` is an error message, which is highlighted. */
   readonly isError: boolean;
-  readonly bare: boolean;
+  readonly hidesTitle: boolean;
 }
 
 /**
- * The title and details of the run, at the top left. `bare` hides everything but the note and the "Viewing as" box.
+ * The title and details of the run, at the top left. `hidesTitle` leaves only the note and the "Viewing as" box.
  */
-export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunCaptionProps) {
-  // The server whose perspective is shown, or 0 for none.
-  const { viewAs } = useStoreFields('viewAs');
+export const RunCaption = memo(function RunCaption({ note, isError, hidesTitle }: RunCaptionProps) {
+  const { viewAsServer } = useStoreFields('viewAsServer');
   const title = useStore(selectTitle);
   const subtitle = useStore(selectSubtitle);
-  const hasDisabledRules = useStore((state) => state.unsafe.length > 0);
+  const hasDisabledRules = useStore((state) => state.disabledRules.length > 0);
   return (
     <div className={styles.caption}>
-      {!bare && title !== '' && (
+      {!hidesTitle && title !== '' && (
         <b>
           <SubscriptText text={title} />
         </b>
       )}
-      {!bare && note === '' && viewAs === 0 && subtitle !== null && (
+      {!hidesTitle && note === '' && viewAsServer === 0 && subtitle !== null && (
         <span>
           <SubscriptText text={subtitle} />
         </span>
       )}
-      {!bare && hasDisabledRules && <DisabledRuleChip />}
-      {!bare && <OptionsChip />}
-      {viewAs !== 0 && (
+      {!hidesTitle && hasDisabledRules && <DisabledRuleChip />}
+      {!hidesTitle && <OptionsChip />}
+      {viewAsServer !== 0 && (
         <div className={styles.viewAs} data-control="">
-          <b>{stageText.seenBy(viewAs)}</b>
-          <Button onClick={() => actions.setViewAs(0)}>{stageText.seeAll}</Button>
+          <b>{stageText.viewingAs(viewAsServer)}</b>
+          <Button onClick={() => actions.setViewAsServer(0)}>{stageText.showEverything}</Button>
         </div>
       )}
       <p role="status" data-error={isError || undefined}>
@@ -84,18 +83,24 @@ export const RunCaption = memo(function RunCaption({ note, isError, bare }: RunC
 });
 
 /** A caption for each side of a partition, with its size and whether it can elect a leader or commit. */
-export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent, 'arrangement' | 'cluster'>) {
-  const { arrangement, cluster } = props;
-  const { size, members, network } = cluster;
+export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent, 'stageLayout' | 'cluster'>) {
+  const { stageLayout, cluster } = props;
+  const { serverCount, membership, network } = cluster;
   return network.sides.map((side, i) => {
-    const box = arrangement.captions[i];
+    const box = stageLayout.sideCaptions[i];
     if (!box) return null;
-    const { agreed: voterCount, needed: majority, of: total } = quorumStatusForCluster({ size, members }, side);
+    const {
+      agreedCount: voterCount,
+      needed: majority,
+      voterCount: total,
+    } = quorumStatusForCluster({ serverCount, membership }, side);
     const isMajority = voterCount >= majority;
     // Without a band between the sides, they are identified by letter.
-    const { band, compact } = arrangement;
-    const names = band ? stageText.side[isMajority ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
-    const name = arrangement.captionIsOffSide[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
+    const { partitionBand, compact } = stageLayout;
+    const names = partitionBand
+      ? stageText.side[isMajority ? 'majority' : 'minority']
+      : stageText.side.lettered(sideLetter(i));
+    const name = stageLayout.captionIsOffSide[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div
         key={i}

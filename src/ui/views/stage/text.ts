@@ -7,26 +7,26 @@ export const stageText = {
   stage: 'Cluster',
   targets: 'Servers and messages',
   client: 'Client',
-  answeredBy: (server: number) => [`response from S${server}`, `from S${server}`],
-  noAnswerYet: ['no response yet', 'waiting'],
+  responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
+  noResponseYet: ['no response yet', 'waiting'],
   caption: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
   servers: (n: number) => pluralize(n, 'server', 'servers'),
   seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · a majority is ${majority} of ${servers}`,
   manualClock: (servers: number) => `Manual clock · ${pluralize(servers, 'server', 'servers')}`,
   branch: (id: number, name: string) => `Branch ${id} · ${name}`,
-  seenBy: (id: number) => `Viewing as S${id}`,
-  seeAll: 'Show everything',
+  viewingAs: (id: number) => `Viewing as S${id}`,
+  showEverything: 'Show everything',
   accordingTo: (belief: string, observer: number) => `${belief}, according to S${observer}`,
   unknownRole: 'Unknown',
-  believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
+  believedRole: (role: RoleName | 'preVoteGranter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
-    if (role === 'supporter') return [`Pre-vote granted, term ${term}`, 'Pre-voted'];
+    if (role === 'preVoteGranter') return [`Pre-vote granted, term ${term}`, 'Pre-voted'];
     return [`${stageText.role[role]}, term ${term}?`, `${stageText.role[role]}?`];
   },
   /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
   believedName: (id: number, role = '', line = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
-  heard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
+  lastHeard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
@@ -34,19 +34,19 @@ export const stageText = {
 
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
   /** A server's place in the configuration, when it isn't an ordinary voter. */
-  standing: {
+  membership: {
     /** What the chosen membership change will make of the server. */
     planned: { voter: 'will join', learner: 'will be a learner', none: 'will leave' },
     learner: 'Learner',
-    joins: 'New server',
+    newServer: 'New server',
     none: 'Non-member',
-    catchesUp: (round: number) => [`catching up, round ${round}`, 'catching up'],
+    catchingUp: (round: number) => [`catching up, round ${round}`, 'catching up'],
     notVoting: ['not a voter', ''],
-    learns: ['receives all entries', 'gets all entries'],
-    isOld: ['only in C_old', 'in C_old'],
-    isNew: ['only in C_new', 'in C_new'],
-    isBoth: ['in C_old and C_new', 'in both'],
-    leaves: ['only in C_old, will step down', 'only in C_old', 'in C_old'],
+    learnerStatus: ['receives all entries', 'gets all entries'],
+    onlyInOld: ['only in C_old', 'in C_old'],
+    onlyInNew: ['only in C_new', 'in C_new'],
+    inOldAndNew: ['in C_old and C_new', 'in both'],
+    leaderWillStepDown: ['only in C_old, will step down', 'only in C_old', 'in C_old'],
   },
   /** The short label of a pre-candidate. */
   preVote: 'PreVote',
@@ -61,12 +61,12 @@ export const stageText = {
     `${count} of ${needed} votes`,
     `${count} of ${needed}`,
   ],
-  votesOfBoth: (oldVotes: number, newVotes: number) => [
+  jointVotes: (oldVotes: number, newVotes: number) => [
     `votes: ${oldVotes} in C_old, ${newVotes} in C_new`,
     `votes: ${oldVotes} old, ${newVotes} new`,
     `${oldVotes} old, ${newVotes} new`,
   ],
-  needsBoth: ['needs both majorities', 'needs both'],
+  needsBothMajorities: ['needs both majorities', 'needs both'],
   cannotCommit: ['no new commits'],
   staleAndIsolated: ['stale, no new commits', 'no new commits'],
   replicas: (index: number, count: number, needed: number) => [
@@ -94,34 +94,38 @@ export const stageText = {
     `${heard} of ${total} active`,
   ],
   /** The CheckQuorum count just after it has restarted, when the missing replies are still expected. */
-  newCountLines: (heard: number, total: number) =>
+  quorumCheckInProgressLines: (heard: number, total: number) =>
     [['checking its quorum', 'quorum check'], [`${heard} of ${total} so far`]] as const,
-  newCount: (heard: number, total: number) => [
+  quorumCheckInProgress: (heard: number, total: number) => [
     `quorum check: ${heard} of ${total} so far`,
     `quorum check: ${heard} of ${total}`,
     `${heard} of ${total} so far`,
   ],
-  ignores: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
-  logBegins: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
-  logEnds: (index: number) =>
+  ignoring: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
+  logStartsAt: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
+  logEndsAt: (index: number) =>
     index === 0 ? ['log is empty'] : [`log ends at index ${index}`, `log ends at ${index}`, `log to ${index}`],
-  getsSnapshot: (last: number) => [
-    `receiving snapshot ${stageText.entries(1, last)}`,
+  receivingSnapshot: (last: number) => [
+    `receiving snapshot ${stageText.indexRange(1, last)}`,
     'receiving snapshot',
     'InstallSnapshot',
     'snapshot',
   ],
-  getsChunk: (chunk: number, total: number) => [`receiving chunk ${chunk} of ${total}`, `chunk ${chunk} of ${total}`],
-  stillIn: (term: number) => [`still in term ${term}`, `term ${term}`],
-  lost: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
+  receivingChunk: (chunk: number, total: number) => [
+    `receiving chunk ${chunk} of ${total}`,
+    `chunk ${chunk} of ${total}`,
+  ],
+  stillInTerm: (term: number) => [`still in term ${term}`, `term ${term}`],
+  lostContact: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
   waitingForLeader: ['waiting for a leader', 'waiting'],
 
-  snapshot: (last: number, chunk: number, total: number) =>
+  snapshotTitle: (last: number, chunk: number, total: number) =>
     `InstallSnapshot, ${total === 1 ? `up to entry ${last}` : `chunk ${chunk} of ${total}`}`,
-  part: (chunk: number, total: number) => (total === 1 ? 'InstallSnapshot' : `InstallSnapshot ${chunk}/${total}`),
-  entries: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
+  shortSnapshotTitle: (chunk: number, total: number) =>
+    total === 1 ? 'InstallSnapshot' : `InstallSnapshot ${chunk}/${total}`,
+  indexRange: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
   then: 'then',
-  noAnswer: 'no reply',
+  noReply: 'no reply',
 
   side: {
     majority: ['Majority side', 'Majority'],
@@ -129,12 +133,12 @@ export const stageText = {
     lettered: (letter: string) => [`Side ${letter}`],
     named: (servers: readonly number[]) => servers.map((id) => `S${id}`).join(', '),
     title: (name: string, size: number, total: number) => `${name}: ${size} of ${total}`,
-    leads: (leader: number) => `S${leader} is the leader and can commit`,
+    leaderCanCommit: (leader: number) => `S${leader} is the leader and can commit`,
     canElect: 'can elect a leader and commit',
     canElectIfAll: (n: number) => `can commit only if all ${n} respond`,
-    needs: (n: number) => `needs ${n} more running ${plural(n, 'server', 'servers')}`,
-    stillLeads: (leader: number) => `S${leader} is still a leader but cannot commit new entries`,
-    cannot: 'cannot elect a leader',
+    needsMoreServers: (n: number) => `needs ${n} more running ${plural(n, 'server', 'servers')}`,
+    leaderCannotCommit: (leader: number) => `S${leader} is still a leader but cannot commit new entries`,
+    cannotElect: 'cannot elect a leader',
   },
 
   tools: 'Cluster tools',
@@ -146,7 +150,7 @@ export const stageText = {
   network: (delay: string, loss: string) => `Delay ${delay} · Loss ${loss}`,
   manualLoss: 'You choose what is lost',
   networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open the network settings.`,
-  range: (from: number, to: number) => (from === to ? `${from} ms` : `${from}–${to} ms`),
+  delayRange: (from: number, to: number) => (from === to ? `${from} ms` : `${from}–${to} ms`),
   instructions: {
     select: '',
     partition: 'Draw around the servers on one side, or draw a line between the two sides.',
@@ -182,7 +186,7 @@ export const stageText = {
     return target.kind === 'message' ? `m${target.message}` : stageText.targetName(target);
   },
   /** The heading of a list of target servers. */
-  to: (label: string) => `${label} to`,
+  targetMenuTitle: (label: string) => `${label} to`,
   canWin: 'Can it be elected?',
   isolate: 'Isolate',
   writeHere: 'Write here',

@@ -2,7 +2,7 @@ import { memo, useCallback, useMemo, useRef } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import type { RowLayout } from '../../geometry/row-layout.ts';
 import { overviewBands, type OverviewMarkKind, overviewMarks, overviewSpan } from '../../geometry/timeline/overview.ts';
-import { leaderPieces, pieceAt } from '../../geometry/timeline/role-bars.ts';
+import { leaderSegments, segmentAt } from '../../geometry/timeline/role-bars.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import {
@@ -19,45 +19,45 @@ import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { OverviewSlider } from '../../components/time-axis/OverviewSlider.tsx';
 import { useBranchBookmarks } from './overlays.tsx';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './RunOverview.module.css';
 
 interface Props {
   readonly layout: RowLayout;
-  readonly time: TimelineScale;
+  readonly axis: TimelineScale;
 }
 
 /** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
-const selectSpan = ({ end, clock, manual }: State) =>
-  overviewSpan(Math.max(end.now, clock), manual ? MANUAL_CLOCK_SPAN : undefined);
+const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
 
 /**
  * An overview of the whole run below the timeline, which is also the page's time slider. It shows terms, leaders,
  * elections, faults, writes, commits, violations and bookmarks, with a frame around the timeline's viewport.
  */
-export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
+export const RunOverview = memo(function RunOverview({ layout, axis }: Props) {
   const height = layout.overviewHeight;
-  const { width } = time;
+  const { width } = axis;
   const timeline = useWholeRunTimeline();
   const span = useStore(selectSpan);
   const scale = width / span;
-  const frameWidth = Math.max(6, Math.min(width, (width / time.scale) * scale));
+  const frameWidth = Math.max(6, Math.min(width, (width / axis.scale) * scale));
   const getOffsets = useCallback(
     () => ({
-      frame: Math.round(leftEdge(getTimelineOrigin(time), time) * scale),
+      frame: Math.round(leftEdge(getTimelineOrigin(axis), axis) * scale),
       now: Math.round(live.playhead * scale) - 1,
     }),
-    [time, scale],
+    [axis, scale],
   );
   const slider = useSlider(timeline);
-  const onDrag = useDrag(time, scale, frameWidth);
+  const onDrag = useDrag(axis, scale, frameWidth);
   return (
     <section className={styles.overview} style={{ height }} aria-label={timelineText.wholeRun}>
       <span aria-hidden="true" className={styles.label} style={{ width: layout.gutterWidth }}>
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
-      <OverviewSlider {...slider} {...{ width, frameWidth, places: getOffsets, onDrag }} coverable>
+      <OverviewSlider {...slider} {...{ width, frameWidth, getPositions: getOffsets, onDrag }} canHideFuture>
         <OverviewPlot timeline={timeline} scale={scale} width={width} height={height} />
       </OverviewSlider>
     </section>
@@ -67,26 +67,26 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
 /** Returns the slider's props, including text that names the leader at the current time. */
 function useSlider(timeline: TimelineData | null) {
   const clock = useStore((state) => state.clock);
-  const end = useStore((state) => state.end.now);
-  const leaders = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
-  // A piece is a period with the same leader and term. Its `server` is 0 if there is no leader.
-  const piece = pieceAt(leaders, clock) as (typeof leaders)[number] | undefined;
-  const positionText = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
+  const end = useStore((state) => state.recordedEnd.now);
+  const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
+  // A segment is a period with the same leader and term. Its `server` is 0 if there is no leader.
+  const segment = segmentAt(leaders, clock) as (typeof leaders)[number] | undefined;
+  const positionText = timelineText.sliderPosition(clock, end, segment?.server ?? 0, segment?.term ?? 0);
   return { label: timelineText.time, clock, end, positionText };
 }
 
 /**
  * A drag that starts inside the frame pans the timeline, unless the frame covers most of the run. Any other drag seeks.
  */
-function useDrag(time: TimelineScale, scale: number, frameWidth: number) {
+function useDrag(axis: TimelineScale, scale: number, frameWidth: number) {
   const isPanning = useRef(false);
   return (x: number, previousX: number | null) => {
     if (previousX === null) {
-      const from = getLeftEdgeTime(time) * scale;
-      isPanning.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
+      const from = getLeftEdgeTime(axis) * scale;
+      isPanning.current = x >= from && x <= from + frameWidth && frameWidth < axis.width * 0.8;
     }
-    if (!isPanning.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
-    else if (previousX !== null) panTimeline(((x - previousX) / scale) * time.scale, time);
+    if (!isPanning.current) actions.seek(Math.max(0, Math.min(useStore.getState().recordedEnd.now, x / scale)));
+    else if (previousX !== null) panTimeline(((x - previousX) / scale) * axis.scale, axis);
   };
 }
 
@@ -103,7 +103,7 @@ const OverviewPlot = memo(function OverviewPlot(props: {
   const barHalfHeight = Math.min(5, height / 4);
   return (
     <svg width={width} height={height} aria-hidden="true">
-      <path className={lines.dotted} d={`M0,${centerY}H${width}`} />
+      <path className={shapeStyles.dotted} d={`M0,${centerY}H${width}`} />
       {bands.map(({ x, width, term, hasLeader }) => (
         <rect
           key={x}
@@ -133,7 +133,7 @@ function layOutOverview(timeline: TimelineData | null, scale: number) {
     return kind === null ? [] : [{ at: mark.at, kind }];
   });
   return {
-    bands: overviewBands(leaderPieces(timeline.tracks), timeline.to, scale),
+    bands: overviewBands(leaderSegments(timeline.tracks), timeline.to, scale),
     marks: overviewMarks([...commits, ...marks], scale),
   };
 }

@@ -3,10 +3,10 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { CommandName } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
+import { DEFAULT_ZOOM_LEVEL } from '../../geometry/time-axis/zoom-steps.ts';
 import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { TimelineData, TimelineMark } from '../../store/index.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
 import { TimelineCommitFlags } from './overlays.tsx';
 import { TimelineHeader, markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { Timeline } from './Timeline.tsx';
@@ -15,19 +15,18 @@ import { TilePendingArrivals, TileLines, TileMarks } from '../../components/time
 import type { TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 
-// The ids of the events that sent and ended a message. These tests don't depend on their values.
-const eventIds = { sentBy: 1, endedBy: 2 };
+const eventIds = { sendEventId: 1, endEventId: 2 };
 const IDS = [1, 2, 3, 4, 5];
 const follower = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
 const timeline: TimelineData = {
   from: 1100 * MS,
   to: 1300 * MS,
   tracks: [
-    { server: 1, pieces: [{ ...follower, role: 'leader' }] },
-    { server: 2, pieces: [follower, { ...follower, at: 1150 * MS, status: 'down' }] },
-    { server: 3, pieces: [follower] },
-    { server: 4, pieces: [follower, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
-    { server: 5, pieces: [follower] },
+    { server: 1, segments: [{ ...follower, role: 'leader' }] },
+    { server: 2, segments: [follower, { ...follower, at: 1150 * MS, status: 'down' }] },
+    { server: 3, segments: [follower] },
+    { server: 4, segments: [follower, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
+    { server: 5, segments: [follower] },
   ],
   marks: [
     { at: 1104 * MS, event: 50, server: 0, kind: 'command', name: 'partition', args: { sides: [[1, 2]] } },
@@ -42,7 +41,7 @@ const timeline: TimelineData = {
       endAt: 1140 * MS,
       kind: 'heartbeat',
       term: 3,
-      count: 0,
+      entryCount: 0,
       end: 'arrived',
       ...eventIds,
     },
@@ -54,7 +53,7 @@ const timeline: TimelineData = {
       endAt: 1140 * MS,
       kind: 'heartbeat',
       term: 3,
-      count: 0,
+      entryCount: 0,
       end: 'cut',
       ...eventIds,
     },
@@ -66,8 +65,8 @@ const timeline: TimelineData = {
       endAt: 1310 * MS,
       kind: 'voteRequest',
       term: 4,
-      count: 0,
-      end: 'flying',
+      entryCount: 0,
+      end: 'inFlight',
       ...eventIds,
     },
   ],
@@ -92,10 +91,10 @@ const timeline: TimelineData = {
   ],
 };
 const tile: TimelineTile = { index: 11, from: timeline.from, to: timeline.to, timeline };
-const props = { tile, scale: timelineScale(DEFAULT_WINDOW_STEP, 904).scale, x: 0, ids: IDS, row: 39 };
-const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hiddenCount: 0, hiddenAboveCount: 0, pinned: 0 };
+const props = { tile, scale: timelineScale(DEFAULT_ZOOM_LEVEL, 904).scale, x: 0, serverIds: IDS, rowHeight: 39 };
+const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hiddenCount: 0, hiddenAboveCount: 0, pinnedCount: 0 };
 
-beforeEach(() => showScene());
+beforeEach(() => loadSampleState());
 
 describe('a tile', () => {
   test('draws a line for a follower, bars for a leader and a candidate, and a gap for a crashed server', () => {
@@ -124,14 +123,16 @@ test('the header labels faults and key events, except on a phone', () => {
     tiles: [tile],
     bookmarks: [],
     scale: props.scale,
-    base: timeline.from,
+    originTime: timeline.from,
     height: 26,
     rowsHeight: 195,
   };
-  const html = renderToStaticMarkup(<TimelineHeader {...headerProps} flag={null} hidesLabels={false} />);
+  const html = renderToStaticMarkup(<TimelineHeader {...headerProps} playheadFlag={null} hidesLabels={false} />);
   expect(html).toContain('Partition');
   expect(html).toContain('S4 times out');
-  expect(renderToStaticMarkup(<TimelineHeader {...headerProps} flag={null} hidesLabels />)).not.toContain('Partition');
+  expect(renderToStaticMarkup(<TimelineHeader {...headerProps} playheadFlag={null} hidesLabels />)).not.toContain(
+    'Partition',
+  );
 });
 
 test("an action's label names its target or its range", () => {
@@ -149,10 +150,10 @@ test('only faults are drawn in the danger color', () => {
   const headerProps = {
     bookmarks: [],
     scale: props.scale,
-    base: timeline.from,
+    originTime: timeline.from,
     height: 26,
     rowsHeight: 195,
-    flag: null,
+    playheadFlag: null,
   };
   const renderCommand = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
@@ -178,10 +179,10 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
   const headerProps = {
     bookmarks: [],
     scale: props.scale,
-    base: timeline.from,
+    originTime: timeline.from,
     height: 26,
     rowsHeight: 195,
-    flag: null,
+    playheadFlag: null,
   };
   const text = renderToStaticMarkup(
     <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels={false} />,
@@ -192,16 +193,18 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
 });
 
 test('commits are drawn as flags below the leader, with the index if there is room', () => {
-  const flagProps = { tiles: [tile], base: timeline.from, scale: props.scale, ids: IDS };
-  const html = renderToStaticMarkup(<TimelineCommitFlags {...flagProps} row={39} />);
+  const flagProps = { tiles: [tile], originTime: timeline.from, scale: props.scale, ids: IDS };
+  const html = renderToStaticMarkup(<TimelineCommitFlags {...flagProps} rowHeight={39} />);
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
   expect(html.match(/<text[^>]*>\d+/g)!.map((text) => text.slice(-1))).toEqual(['5', '7']);
-  expect(renderToStaticMarkup(<TimelineCommitFlags {...flagProps} row={27} />)).not.toContain('<text');
+  expect(renderToStaticMarkup(<TimelineCommitFlags {...flagProps} rowHeight={27} />)).not.toContain('<text');
 });
 
 describe('the grid', () => {
   const html = () =>
-    renderToStaticMarkup(<TimelineGrid rows={rows} tiles={[tile]} showsSideLetters={false} onRing={() => {}} />);
+    renderToStaticMarkup(
+      <TimelineGrid rows={rows} tiles={[tile]} showsSideLetters={false} onFocusRingChange={() => {}} />,
+    );
 
   test('describes each role, mark and commit in a sentence', () => {
     expect(html()).toContain('S4, candidate in term 4, starting at 1.270 s.');
@@ -220,7 +223,7 @@ describe('the grid', () => {
 test('the timeline renders before any history has loaded', () => {
   const html = renderToStaticMarkup(<Timeline />);
   expect(html).toContain(timelineText.now);
-  expect(html).toContain(timelineText.widen);
+  expect(html).toContain(timelineText.zoomOut);
 });
 
 test.each([

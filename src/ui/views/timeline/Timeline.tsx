@@ -3,18 +3,18 @@ import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { Button, useTooltip } from '../../kit/controls/index.ts';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
+import { branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { leaderPieces } from '../../geometry/timeline/role-bars.ts';
+import { leaderSegments } from '../../geometry/timeline/role-bars.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
-import { clampStep, heartbeatWindowStep, WINDOW_STEPS } from '../../geometry/time-axis/zoom-steps.ts';
+import { clampZoomLevel, heartbeatZoomLevel, ZOOM_LEVEL_SPANS } from '../../geometry/time-axis/zoom-steps.ts';
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
-import { useAutomaticStep } from '../../components/time-axis/use-automatic-step.ts';
+import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
 import { leaderOf } from '../../../narration/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { Deferred } from '../../components/loading/Deferred.tsx';
-import { useCanFoldTimeline, useScreen } from '../../hooks/use-screen.ts';
+import { useCanCollapseTimeline, useScreenClass } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { scrollRows, useServerRows } from '../../components/timeline/server-rows.tsx';
 import {
@@ -26,16 +26,16 @@ import {
   useTimelineViewport,
   zoomTimeline,
 } from '../../store/viewports/timeline.ts';
-import { commitsOf, marksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { commitsOf, headerMarksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { BranchStrip } from '../branches/BranchStrip.tsx';
-import { type TimelineRing, useSelectedEventChain } from './overlays.tsx';
+import { type HighlightRing, useSelectedEventChain } from './overlays.tsx';
 import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
 import { useRowDrag, useTimelineWheel } from './use-timeline-pointer.ts';
 import { useTiles } from './use-tiles.ts';
 import { RunOverview } from './RunOverview.tsx';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
 /** The margin to the right of the plot, which separates it from the logs. */
@@ -52,21 +52,21 @@ const DEFAULT_WIDTH = 1020;
 
 /** The timeline has a row for each server, with time running to the right and messages drawn between the rows. */
 export const Timeline = memo(function Timeline() {
-  const screen = useScreen();
+  const screen = useScreenClass();
   // Both `short` and `low` screens lack the height for all rows, but on a `low` screen the user can unfold them.
   if (screen !== 'low') return screen === 'short' ? <LeaderStrip /> : <FullTimeline />;
   return (
     <div className={styles.folded}>
       <LeaderStrip screen="low" />
-      <Button look="quiet" onClick={() => actions.setTimelineUnfolded(true)}>
-        {timelineText.unfold}
+      <Button variant="quiet" onClick={() => actions.setTimelineExpanded(true)}>
+        {timelineText.expand}
       </Button>
     </div>
   );
 });
 
 function FullTimeline() {
-  const screen = useScreen();
+  const screen = useScreenClass();
   const rows = useServerRows(screen);
   const { layout, ids } = rows;
   const element = useRef<HTMLElement>(null);
@@ -74,14 +74,14 @@ function FullTimeline() {
   const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(120, width - layout.gutterWidth - margin);
-  const automaticStep = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
-  // The zoom level, as an index into `WINDOW_STEPS`. A higher step shows a longer time span.
-  const step = clampStep(automaticStep + zoom);
+  const automaticZoomLevel = useAutomaticZoomStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
+  // A higher zoom level shows a longer time span.
+  const zoomLevel = clampZoomLevel(automaticZoomLevel + zoom);
   const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
-  const time = useMemo(() => timelineScale(step, plotWidth, reservedWidth), [step, plotWidth, reservedWidth]);
+  const axis = useMemo(() => timelineScale(zoomLevel, plotWidth, reservedWidth), [zoomLevel, plotWidth, reservedWidth]);
   const zoomBy = (steps: number, x: number) => {
-    const newStep = clampStep(step + steps);
-    zoomTimeline(newStep - automaticStep, x, time, timelineScale(newStep, plotWidth, reservedWidth));
+    const newZoomLevel = clampZoomLevel(zoomLevel + steps);
+    zoomTimeline(newZoomLevel - automaticZoomLevel, x, axis, timelineScale(newZoomLevel, plotWidth, reservedWidth));
   };
   const latestZoomBy = useRef(zoomBy);
   useEffect(() => {
@@ -89,27 +89,27 @@ function FullTimeline() {
   });
   const onZoom = useCallback((steps: number, x: number) => latestZoomBy.current(steps, x), []);
   // A double click zooms in to one heartbeat round, and a second double click zooms back out.
-  const onRound = useCallback(
+  const onZoomToHeartbeat = useCallback(
     (x: number) => {
-      const roundStep = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
-      latestZoomBy.current(step > roundStep ? roundStep - step : automaticStep - step, x);
+      const heartbeatLevel = heartbeatZoomLevel(useStore.getState().network.settings.heartbeatInterval);
+      latestZoomBy.current(zoomLevel > heartbeatLevel ? heartbeatLevel - zoomLevel : automaticZoomLevel - zoomLevel, x);
     },
-    [step, automaticStep],
+    [zoomLevel, automaticZoomLevel],
   );
   useTimelineWheel(element, {
-    gutter: layout.gutterWidth,
+    gutterWidth: layout.gutterWidth,
     onZoom: zoomBy,
-    onPan: (pixels) => panTimeline(pixels, time),
+    onPan: (pixels) => panTimeline(pixels, axis),
     onScrollRows: (steps) => scrollRows(steps, rows),
   });
   const dragHandlers = useRowDrag(layout.rowHeight, (steps) => scrollRows(steps, rows));
-  const tiles = useTiles(time);
+  const tiles = useTiles(axis);
   const chain = useSelectedEventChain();
-  const canFold = useCanFoldTimeline();
+  const canCollapse = useCanCollapseTimeline();
 
   const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
-  const showsBranches = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
-  const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
+  const showsBranches = useStore((state) => state.branches.length > 1) && branchListHeight(2, screen) > 0;
+  const [focusRing, setFocusRing] = useState<HighlightRing | null>(null);
   const selectedRing = useSelectedRing(tiles, ids, chain);
   const rings = useMemo(() => [selectedRing, focusRing].filter((ring) => ring !== null), [selectedRing, focusRing]);
 
@@ -121,7 +121,7 @@ function FullTimeline() {
 
   return (
     <div className={styles.dock} data-picture="timeline">
-      {showsBranches && <BranchStrip layout={layout} time={time} />}
+      {showsBranches && <BranchStrip layout={layout} axis={axis} />}
       <section
         ref={element}
         className={styles.timeline}
@@ -130,7 +130,7 @@ function FullTimeline() {
         aria-label={timelineText.timeline}
         {...dragHandlers}
       >
-        <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
+        <svg className={shapeStyles.still} aria-hidden="true" width="100%" height={layout.height}>
           {range(1, layout.visibleRowCount).map((rowIndex) => {
             const y = layout.headerHeight + rowIndex * layout.rowHeight;
             return <line key={rowIndex} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
@@ -138,40 +138,40 @@ function FullTimeline() {
         </svg>
         <TimelinePlot
           rows={rows}
-          time={time}
+          axis={axis}
           tiles={tiles}
           rings={rings}
-          chain={chain}
+          causalChain={chain}
           onZoom={onZoom}
-          onRound={onRound}
+          onZoomToHeartbeat={onZoomToHeartbeat}
         />
         {isScrolledAway && (
           <Button className={styles.back} onClick={followPlayhead}>
             {timelineText.backToNow}
           </Button>
         )}
-        <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={showsSideLetters} onRing={setFocusRing} />
-        <Clients layout={layout} time={time} />
+        <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={showsSideLetters} onFocusRingChange={setFocusRing} />
+        <Clients layout={layout} axis={axis} />
         {layout.axisHeight >= 20 && (
           <div className={styles.zoom}>
             <ZoomButton
-              label={timelineText.widen}
+              label={timelineText.zoomOut}
               iconPath="M4,8h8"
-              isDisabled={step >= WINDOW_STEPS.length - 1}
-              onClick={() => onZoom(1, time.nowX)}
+              isDisabled={zoomLevel >= ZOOM_LEVEL_SPANS.length - 1}
+              onClick={() => onZoom(1, axis.originX)}
             />
             <ZoomButton
-              label={timelineText.narrow}
+              label={timelineText.zoomIn}
               iconPath="M4,8h8M8,4v8"
-              isDisabled={step <= 0}
-              onClick={() => onZoom(-1, time.nowX)}
+              isDisabled={zoomLevel <= 0}
+              onClick={() => onZoom(-1, axis.originX)}
             />
-            {canFold && (
+            {canCollapse && (
               <ZoomButton
-                label={timelineText.fold}
+                label={timelineText.collapse}
                 iconPath="M4,6l4,4l4,-4"
                 isDisabled={false}
-                onClick={() => actions.setTimelineUnfolded(false)}
+                onClick={() => actions.setTimelineExpanded(false)}
               />
             )}
           </div>
@@ -180,7 +180,7 @@ function FullTimeline() {
       {layout.overviewHeight > 0 && (
         <div style={{ height: layout.overviewHeight }}>
           <Deferred>
-            <RunOverview layout={layout} time={time} />
+            <RunOverview layout={layout} axis={axis} />
           </Deferred>
         </div>
       )}
@@ -193,24 +193,32 @@ const ClientRows = lazyComponent(
   afterFirstPaint,
 );
 
-function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimelineScale }) {
+function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: TimelineScale }) {
   const {
     clientRowCount: clients,
     clientRowHeight: clientRow,
     headerHeight,
     visibleRowCount: visibleRows,
     rowHeight,
-    gutterWidth: gutter,
+    gutterWidth,
   } = layout;
-  const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
+  const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(axis), axis), [axis]);
   if (clients === 0) return null;
-  const placement = { top: headerHeight + visibleRows * rowHeight, gutter, width: time.width };
-  return <ClientRows rows={clients} row={clientRow} {...placement} scale={time.scale} left={getLeftEdge} />;
+  const placement = { top: headerHeight + visibleRows * rowHeight, gutterWidth, width: axis.width };
+  return (
+    <ClientRows
+      rowCount={clients}
+      rowHeight={clientRow}
+      {...placement}
+      scale={axis.scale}
+      getLeftEdgeTime={getLeftEdge}
+    />
+  );
 }
 
 function ZoomButton(props: { label: string; iconPath: string; isDisabled: boolean; onClick: () => void }) {
   const { label, iconPath, isDisabled, onClick } = props;
-  const { handlers, tip } = useTooltip(label);
+  const { handlers, tooltipElement } = useTooltip(label);
   return (
     <>
       <button
@@ -223,7 +231,7 @@ function ZoomButton(props: { label: string; iconPath: string; isDisabled: boolea
           <path d={iconPath} stroke="currentColor" strokeWidth="2" />
         </svg>
       </button>
-      {tip}
+      {tooltipElement}
     </>
   );
 }
@@ -237,16 +245,16 @@ function useSelectedRing(
   const selection = useStore((state) => state.selection);
   const eventRows = useStore((state) => state.eventList.rows);
   // Whether client operations are drawn as bars. Client events have server id 0.
-  const hasBars = useStore((state) => state.verdict.clients > 0);
-  return useMemo((): TimelineRing | null => {
+  const hasClientBars = useStore((state) => state.clientVerdict.clientCount > 0);
+  return useMemo((): HighlightRing | null => {
     if (selection.kind !== 'event') return null;
     const row = eventRows.find(({ id }) => id === selection.event);
-    const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
+    const mark = [...headerMarksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
     const selectedEvent = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
     // A client's event has no mark in the header, so its operation bar gets the ring instead.
-    if (hasBars && !mark && selectedEvent?.server === 0) return null;
+    if (hasClientBars && !mark && selectedEvent?.server === 0) return null;
     return selectedEvent ? { key: 'selected', row: ids.indexOf(selectedEvent.server), at: selectedEvent.at } : null;
-  }, [selection, eventRows, tiles, ids, chain, hasBars]);
+  }, [selection, eventRows, tiles, ids, chain, hasClientBars]);
 }
 
 const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;
@@ -261,17 +269,17 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const { layout } = useServerRows(screen);
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
-  const step = useAutomaticStep() - (layout.clientRowCount > 0 && width < NARROW_WIDTH ? 1 : 0);
+  const zoomLevel = useAutomaticZoomStep() - (layout.clientRowCount > 0 && width < NARROW_WIDTH ? 1 : 0);
   const time = useMemo(
-    () => timelineScale(step, Math.max(120, width - layout.gutterWidth - 12)),
-    [step, width, layout],
+    () => timelineScale(zoomLevel, Math.max(120, width - layout.gutterWidth - 12)),
+    [zoomLevel, width, layout],
   );
   const tiles = useTiles(time);
   const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
   const term = useStore(selectTerm);
   const rows = useMemo(
-    () => ({ layout, ids: [LEADERS_ROW_ID], hiddenCount: 0, hiddenAboveCount: 0, pinned: 0 }),
+    () => ({ layout, ids: [LEADERS_ROW_ID], hiddenCount: 0, hiddenAboveCount: 0, pinnedCount: 0 }),
     [layout],
   );
   return (
@@ -288,14 +296,14 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
       </div>
       <TimelinePlot
         rows={rows}
-        time={time}
+        axis={time}
         tiles={leaderTiles}
         rings={NO_RINGS}
-        chain={null}
+        causalChain={null}
         onZoom={noop}
-        onRound={noop}
+        onZoomToHeartbeat={noop}
       />
-      <Clients layout={layout} time={time} />
+      <Clients layout={layout} axis={time} />
     </section>
   );
 });
@@ -305,12 +313,12 @@ const NO_RINGS: readonly never[] = [];
 const noop = () => undefined;
 
 function onlyLeaders(tile: TimelineTile): TimelineTile {
-  const pieces = leaderPieces(tile.timeline.tracks);
+  const segments = leaderSegments(tile.timeline.tracks);
   return {
     ...tile,
     timeline: {
       ...tile.timeline,
-      tracks: [{ server: LEADERS_ROW_ID, pieces }],
+      tracks: [{ server: LEADERS_ROW_ID, segments }],
       messages: [],
       partitions: [],
       configurations: [],

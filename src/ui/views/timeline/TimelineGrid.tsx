@@ -5,10 +5,10 @@ import { actions, type Bookmark, useStore } from '../../store/index.ts';
 import { type RovingCell, useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { RowHeader, type ServerRows, scrollRows } from '../../components/timeline/server-rows.tsx';
-import { commitsOf, marksOf, rowPieces, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { commitsOf, headerMarksOf, lifelineSegmentsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
-import { type TimelineRing, useBranchBookmarks } from './overlays.tsx';
-import lines from '../../components/timeline/shapes.module.css';
+import { type HighlightRing, useBranchBookmarks } from './overlays.tsx';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
 /**
@@ -23,7 +23,7 @@ interface Props {
   readonly tiles: readonly TimelineTile[];
   readonly showsSideLetters: boolean;
   /** Reports the focused cell, so that the plot can draw a focus ring. */
-  readonly onRing: (ring: TimelineRing | null) => void;
+  readonly onFocusRingChange: (ring: HighlightRing | null) => void;
 }
 
 /**
@@ -31,8 +31,7 @@ interface Props {
  * period and each commit in view, are invisible, because the plot draws them and their focus ring. The first row
  * contains the header's marks.
  */
-export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideLetters, onRing }: Props) {
-  // If not all servers fit, the first `rows.pinned` rows stay at the top and the others scroll.
+export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideLetters, onFocusRingChange }: Props) {
   const { layout, ids } = rows;
   const bookmarks = useBranchBookmarks();
   const maxCommits = useStore((state) => state.playing) ? MAX_COMMITS_WHILE_PLAYING : MAX_COMMITS;
@@ -47,7 +46,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
     if (cell) cell.activate();
     else if (server !== undefined) actions.select({ kind: 'server', server });
   };
-  const { at, focused, gridProps, cellProps } = useRovingGrid(
+  const { activeCell, hasFocus, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
     (row) => 1 + (cells[row]?.length ?? 0),
     (event, current) => {
@@ -57,17 +56,17 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
       }
       if (event.key === 'ArrowDown' && current.row === ids.length && rows.hiddenAboveCount < rows.hiddenCount)
         scrollRows(1, rows);
-      else if (event.key === 'ArrowUp' && current.row === rows.pinned + 1 && rows.hiddenAboveCount > 0)
+      else if (event.key === 'ArrowUp' && current.row === rows.pinnedCount + 1 && rows.hiddenAboveCount > 0)
         scrollRows(-1, rows);
       else return false;
       return true;
     },
   );
 
-  const cell = focused ? cells[at.row]?.[at.column - 1] : undefined;
-  const ring = cell ? { key: 'focus', row: at.row - 1, at: cell.at, until: cell.until } : null;
+  const cell = hasFocus ? cells[activeCell.row]?.[activeCell.column - 1] : undefined;
+  const ring = cell ? { key: 'focus', row: activeCell.row - 1, at: cell.at, until: cell.until } : null;
   const ringText = JSON.stringify(ring);
-  useEffect(() => onRing(JSON.parse(ringText) as TimelineRing | null), [ringText, onRing]);
+  useEffect(() => onFocusRingChange(JSON.parse(ringText) as HighlightRing | null), [ringText, onFocusRingChange]);
 
   const renderCells = (row: number) =>
     cells[row]?.map(({ key, name }, i) => (
@@ -80,12 +79,12 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
       {...gridProps}
       role="grid"
       aria-label={timelineText.timeline}
-      className={lines.grid}
+      className={shapeStyles.grid}
       data-picture="heads"
       style={{ width: layout.gutterWidth }}
     >
-      <div role="row" className={lines.row} style={{ height: layout.headerHeight }}>
-        <span role="rowheader" className={lines.rowHead} {...cellProps(0, 0)}>
+      <div role="row" className={shapeStyles.row} style={{ height: layout.headerHeight }}>
+        <span role="rowheader" className={shapeStyles.rowHead} {...cellProps(0, 0)}>
           <span className="visually-hidden">{timelineText.marks}</span>
           {rows.hiddenCount > 0 && (
             <span className={styles.count} aria-hidden="true">
@@ -96,14 +95,18 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
         {renderCells(0)}
       </div>
       {ids.map((id, i) => (
-        <div key={id} role="row" className={lines.row} style={{ height: layout.rowHeight }}>
+        <div key={id} role="row" className={shapeStyles.row} style={{ height: layout.rowHeight }}>
           <span
             role="rowheader"
-            className={lines.rowHead}
+            className={shapeStyles.rowHead}
             onClick={() => actions.select({ kind: 'server', server: id })}
             {...cellProps(i + 1, 0)}
           >
-            <RowHeader id={id} small={layout.rowHeight < 30 || ids.length > 5} letters={showsSideLetters} />
+            <RowHeader
+              id={id}
+              isSmall={layout.rowHeight < 30 || ids.length > 5}
+              showsPartitionSide={showsSideLetters}
+            />
           </span>
           {renderCells(i + 1)}
         </div>
@@ -124,7 +127,7 @@ interface GridCell {
 
 /** Returns the cells of the first row: the marks, followed by the user's bookmarks. */
 const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmark[]): readonly GridCell[] => [
-  ...marksOf(tiles).map((mark, i) => ({
+  ...headerMarksOf(tiles).map((mark, i) => ({
     key: `mark ${i}`,
     name: timelineText.mark(markLabel(mark), mark.at),
     at: mark.at,
@@ -141,12 +144,12 @@ const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmar
 /** Returns a server's role periods and its latest `maxCommits` commits, in chronological order. */
 function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: number): readonly GridCell[] {
   const [from, to] = [tiles[0]?.from ?? 0, tiles.at(-1)?.to ?? 0];
-  const pieces = rowPieces(tiles, id);
-  const periods = pieces.map(({ role, status, term, at }, i) => ({
+  const segments = lifelineSegmentsOf(tiles, id);
+  const periods = segments.map(({ role, status, term, at }, i) => ({
     key: `piece ${at}`,
-    name: timelineText.piece(id, role, status, term, at),
+    name: timelineText.lifelineSegment(id, role, status, term, at),
     at: Math.max(at, from),
-    until: pieces[i + 1]?.at ?? to,
+    until: segments[i + 1]?.at ?? to,
     activate: () => {
       actions.select({ kind: 'server', server: id });
       actions.seek(at);

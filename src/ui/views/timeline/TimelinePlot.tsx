@@ -2,7 +2,7 @@ import { max, min } from 'd3';
 import { memo, useMemo, useReducer } from 'react';
 import { allRowsHeight } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { pieceAfter, pieceAt } from '../../geometry/timeline/role-bars.ts';
+import { segmentAfter, segmentAt } from '../../geometry/timeline/role-bars.ts';
 import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
@@ -24,10 +24,10 @@ import {
 import { TilePendingArrivals, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
 import {
   stripOrigin,
-  cutsOf,
-  marksOf,
+  linkCutIntervalsOf,
+  headerMarksOf,
   configurationSpansOf,
-  rowPieces,
+  lifelineSegmentsOf,
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
@@ -35,25 +35,32 @@ import {
   CausalChainOverlay,
   TimelineCommitFlags,
   ForkLine,
-  type TimelineRing,
-  TimelineRings,
+  type HighlightRing,
+  HighlightRings,
   useBranchBookmarks,
 } from './overlays.tsx';
-import { FutureRows, nowFlagOffset, nowFlagWidth, NowLine, EdgeTermBullets, DimmedRows } from './fixed-layers.tsx';
+import {
+  FutureRows,
+  playheadFlagOffset,
+  playheadFlagWidth,
+  Playhead,
+  EdgeTermBullets,
+  DimmedRows,
+} from './fixed-layers.tsx';
 import { seekToClicked, useTimelinePointer } from './use-timeline-pointer.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
 interface Props {
   readonly rows: ServerRows;
-  readonly time: TimelineScale;
+  readonly axis: TimelineScale;
   readonly tiles: readonly TimelineTile[];
-  readonly rings: readonly TimelineRing[];
+  readonly rings: readonly HighlightRing[];
   /** The selected event's causal chain. All other messages are dimmed. */
-  readonly chain: readonly EventRow[] | null;
+  readonly causalChain: readonly EventRow[] | null;
   /** Zooms by one step around `x`. */
   readonly onZoom: (by: 1 | -1, x: number) => void;
   /** Zooms to the heartbeat round at `x`, or back out. */
-  readonly onRound: (x: number) => void;
+  readonly onZoomToHeartbeat: (x: number) => void;
 }
 
 /** The distance in pixels from the left edge to the term bullets. */
@@ -69,73 +76,84 @@ const FLAG_CLEARANCE = 10;
  * instead.
  */
 export const TimelinePlot = memo(function TimelinePlot({
-  rows: { layout, ids },
-  time,
+  rows: { layout, ids: serverIds },
+  axis,
   tiles,
   rings,
-  chain,
+  causalChain,
   onZoom,
-  onRound,
+  onZoomToHeartbeat,
 }: Props) {
-  const [, edgePassed] = useReducer((count: number) => count + 1, 0);
-  const { scale, width, tile: tileDuration } = time;
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const { scale, width, tileDuration } = axis;
   const { rowHeight, headerHeight, axisHeight } = layout;
   const rowsHeight = layout.visibleRowCount * rowHeight;
   const bottom = headerHeight + allRowsHeight(layout);
 
   const from = tiles[0]?.from ?? 0;
   const to = (tiles.at(-1)?.to ?? 0) + tileDuration;
-  const baseTime = stripOrigin(from, tileDuration);
-  const bands = useMemo(() => partitionBandsOf(cutsOf(tiles), ids, rowHeight), [tiles, ids, rowHeight]);
-  const pieces = useMemo(() => ids.map((id) => rowPieces(tiles, id)), [tiles, ids]);
+  const originTime = stripOrigin(from, tileDuration);
+  const bands = useMemo(
+    () => partitionBandsOf(linkCutIntervalsOf(tiles), serverIds, rowHeight),
+    [tiles, serverIds, rowHeight],
+  );
+  const segments = useMemo(() => serverIds.map((id) => lifelineSegmentsOf(tiles, id)), [tiles, serverIds]);
   const bookmarks = useBranchBookmarks();
 
-  // This deliberately reads a value that isn't React state. `edgePassed` triggers a render when a term at the edge
+  // This deliberately reads a value that isn't React state. `rerender` is called when a term at the edge
   // changes.
-  const edgeTime = getLeftEdgeTime(time) + EDGE_INSET / scale;
-  const edgePieces = pieces.map((serverPieces) => pieceAt(serverPieces, edgeTime));
-  const edgeTerms = edgePieces.map((piece) => (piece && piece.status !== 'down' ? piece.term : -1));
-  const changedAt = max(edgePieces, (piece) => piece?.at) ?? -Infinity;
-  const nextChange = min(pieces, (serverPieces) => pieceAfter(serverPieces, edgeTime)?.at) ?? Infinity;
+  const edgeTime = getLeftEdgeTime(axis) + EDGE_INSET / scale;
+  const edgeSegments = segments.map((serverSegments) => segmentAt(serverSegments, edgeTime));
+  const edgeTerms = edgeSegments.map((segment) => (segment && segment.status !== 'down' ? segment.term : -1));
+  const changedAt = max(edgeSegments, (segment) => segment?.at) ?? -Infinity;
+  const nextChange = min(segments, (serverSegments) => segmentAfter(serverSegments, edgeTime)?.at) ?? Infinity;
   // Dim the other messages only if the causal chain is in view.
   const [visibleFrom, visibleTo] = [edgeTime - EDGE_INSET / scale, edgeTime + (width - EDGE_INSET) / scale];
-  const isChainVisible = chain?.some(({ at }) => at >= visibleFrom && at <= visibleTo) ?? false;
+  const isChainVisible = causalChain?.some(({ at }) => at >= visibleFrom && at <= visibleTo) ?? false;
   const getOffsets = useMemo(
-    () => createOffsetGetter(baseTime, time, { from: changedAt, until: nextChange, passed: edgePassed }),
-    [baseTime, time, changedAt, nextChange],
+    () => createOffsetGetter(originTime, axis, { from: changedAt, until: nextChange, onLeave: rerender }),
+    [originTime, axis, changedAt, nextChange],
   );
   const strips = useTranslateX(STRIPS, getOffsets);
   const pointer = useTimelinePointer(
-    time,
+    axis,
     ({ x, y }) =>
-      seekToClicked({ at: getTimeAtX(x, time), y: y - headerHeight, tiles, ids, row: rowHeight, scale, bookmarks }),
+      seekToClicked({
+        at: getTimeAtX(x, axis),
+        y: y - headerHeight,
+        tiles,
+        ids: serverIds,
+        rowHeight,
+        scale,
+        bookmarks,
+      }),
     onZoom,
   );
 
-  const x = (at: Micros) => (at - baseTime) * scale;
-  const layerProps = { tiles, base: baseTime, scale, ids, row: rowHeight };
-  const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), ids, row: rowHeight });
+  const x = (at: Micros) => (at - originTime) * scale;
+  const layerProps = { tiles, originTime, scale, ids: serverIds, rowHeight };
+  const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), serverIds, rowHeight });
   const pausedTime = useStore(selectPausedTime);
   // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
-  const overlayTiles = useStore((state) => state.viewAs !== 0) ? [] : tiles;
+  const overlayTiles = useStore((state) => state.viewAsServer !== 0) ? [] : tiles;
   const until = Number.isNaN(pausedTime) ? Infinity : pausedTime;
   const flagMovesAside = useMemo(
     () =>
-      [...marksOf(tiles), ...configurationSpansOf(tiles)].some(
+      [...headerMarksOf(tiles), ...configurationSpansOf(tiles)].some(
         ({ at }) => at <= pausedTime && at > pausedTime - FLAG_CLEARANCE / scale,
       ),
     [tiles, pausedTime, scale],
   );
   const flag = useMemo(() => {
-    const nowX = (pausedTime - baseTime) * scale;
+    const nowX = (pausedTime - originTime) * scale;
     return Number.isNaN(pausedTime)
       ? null
-      : { from: nowX - 2, to: nowX + nowFlagOffset(flagMovesAside) + nowFlagWidth(layout) };
-  }, [pausedTime, baseTime, scale, layout, flagMovesAside]);
-  const ruler = axisHeight >= 20 && <TimeTicks base={baseTime} from={from} to={to} scale={scale} y={bottom} />;
+      : { from: nowX - 2, to: nowX + playheadFlagOffset(flagMovesAside) + playheadFlagWidth(layout) };
+  }, [pausedTime, originTime, scale, layout, flagMovesAside]);
+  const ruler = axisHeight >= 20 && <TimeTicks originTime={originTime} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
-      <PartitionBands bands={bands} from={from} to={to} scale={scale} row={rowHeight} />
+      <PartitionBands bands={bands} from={from} to={to} scale={scale} rowHeight={rowHeight} />
     </g>
   );
   const layerStyle = { left: 0, width };
@@ -144,23 +162,23 @@ export const TimelinePlot = memo(function TimelinePlot({
       className={styles.plot}
       style={{ left: layout.gutterWidth, width, height: layout.height }}
       {...pointer}
-      onDoubleClick={(event) => onRound(pointerPositionIn(event).x)}
+      onDoubleClick={(event) => onZoomToHeartbeat(pointerPositionIn(event).x)}
       aria-hidden="true"
     >
-      <div className={styles.part} ref={strips.known} style={layerStyle}>
-        <SlidingStrip moving={strips.knownStrip} dim={isChainVisible}>
+      <div className={styles.part} ref={strips.recordedClip} style={layerStyle}>
+        <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
           {ruler}
-          <ForkLine base={baseTime} scale={scale} height={bottom} />
+          <ForkLine originTime={originTime} scale={scale} height={bottom} />
           {headerHeight > 0 && (
             <TimelineHeader
               tiles={tiles}
               bookmarks={bookmarks}
               scale={scale}
-              base={baseTime}
+              originTime={originTime}
               height={headerHeight}
               rowsHeight={rowsHeight}
               hidesLabels={layout.screen === 'phone'}
-              flag={flag}
+              playheadFlag={flag}
             />
           )}
           <g transform={`translate(0 ${headerHeight})`}>
@@ -168,24 +186,24 @@ export const TimelinePlot = memo(function TimelinePlot({
             {tiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
-            {chain && <CausalChainOverlay {...layerProps} chain={chain} />}
+            {causalChain && <CausalChainOverlay {...layerProps} chain={causalChain} />}
             {tiles.map((tile) => (
               <TileMarks key={tile.index} {...tileProps(tile)} />
             ))}
             <TimelineCommitFlags {...layerProps} />
-            <TimelineRings rings={rings} base={baseTime} scale={scale} row={rowHeight} />
+            <HighlightRings rings={rings} originTime={originTime} scale={scale} rowHeight={rowHeight} />
           </g>
         </SlidingStrip>
       </div>
       <div
         className={styles.ahead}
-        ref={strips.ahead}
+        ref={strips.dimOverlay}
         data-veil=""
         style={{ ...layerStyle, top: headerHeight, height: rowsHeight }}
       />
-      <div className={styles.part} ref={strips.beyond} style={layerStyle} data-beyond="">
+      <div className={styles.part} ref={strips.pendingClip} style={layerStyle} data-beyond="">
         <FutureRows layout={layout} width={width} />
-        <SlidingStrip moving={strips.beyondStrip}>
+        <SlidingStrip stripRef={strips.pendingStrip}>
           {ruler}
           <g transform={`translate(0 ${headerHeight})`}>
             {hatching}
@@ -204,23 +222,23 @@ export const TimelinePlot = memo(function TimelinePlot({
         </>
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
-      <DimmedRows layout={layout} ids={ids} width={width} />
-      <NowLine layout={layout} box={strips.nowLine} flagMovesAside={flagMovesAside} />
+      <DimmedRows layout={layout} ids={serverIds} width={width} />
+      <Playhead layout={layout} elementRef={strips.playhead} flagMovesAside={flagMovesAside} />
       <div
         className={styles.part}
-        ref={strips.just}
+        ref={strips.latestMarksClip}
         data-just=""
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >
-        <SlidingStrip moving={strips.justStrip}>
+        <SlidingStrip stripRef={strips.latestMarksStrip}>
           {headerHeight > 0 && (
-            <HeaderMarks tiles={tiles} base={baseTime} scale={scale} height={headerHeight} until={until} />
+            <HeaderMarks tiles={tiles} originTime={originTime} scale={scale} height={headerHeight} until={until} />
           )}
           <g transform={`translate(0 ${headerHeight})`}>
             {overlayTiles.map((tile) => (
-              <TileMarks key={tile.index} {...tileProps(tile)} until={(until - tile.from) * scale + 0.5} />
+              <TileMarks key={tile.index} {...tileProps(tile)} maxX={(until - tile.from) * scale + 0.5} />
             ))}
-            <TimelineRings rings={rings} base={baseTime} scale={scale} row={rowHeight} />
+            <HighlightRings rings={rings} originTime={originTime} scale={scale} rowHeight={rowHeight} />
           </g>
         </SlidingStrip>
       </div>
@@ -229,43 +247,60 @@ export const TimelinePlot = memo(function TimelinePlot({
 });
 
 /**
- * The elements that move on every frame. `known` clips the recorded history, `beyond` clips the messages in flight
- * after it, and `just` redraws the latest marks on top of the playhead. Each of those contains a strip that slides.
- * `ahead` dims the recorded history after the current time.
+ * The elements that move on every frame. Each clip contains a strip that slides: the recorded history, the messages in
+ * flight after it, and the latest marks on top of the playhead. `dimOverlay` dims the history after the current time.
  */
-const STRIPS = ['known', 'knownStrip', 'beyond', 'beyondStrip', 'ahead', 'nowLine', 'just', 'justStrip'] as const;
+const STRIPS = [
+  'recordedClip',
+  'recordedStrip',
+  'pendingClip',
+  'pendingStrip',
+  'dimOverlay',
+  'playhead',
+  'latestMarksClip',
+  'latestMarksStrip',
+] as const;
 
 /** The range of pixels around the playhead in which marks are drawn on top of it. */
 const OVERLAY_RANGE = { before: 32, after: 18 };
 
 /**
- * Returns a function that computes the x offset of each moving element. It calls `edge.passed` once, when the left edge
+ * Returns a function that computes the x offset of each moving element. It calls `edge.onLeave` once, when the left edge
  * leaves the range from `edge.from` to `edge.until`.
  */
 function createOffsetGetter(
-  baseTime: Micros,
-  time: TimelineScale,
-  edge: { readonly from: Micros; readonly until: Micros; readonly passed: () => void },
+  originTime: Micros,
+  axis: TimelineScale,
+  edge: { readonly from: Micros; readonly until: Micros; readonly onLeave: () => void },
 ): () => Readonly<Record<(typeof STRIPS)[number], number>> {
-  const { width, scale } = time;
+  const { width, scale } = axis;
   let hasNotified = false;
   return () => {
-    const origin = getTimelineOrigin(time);
-    const left = leftEdge(origin, time) + EDGE_INSET / scale;
+    const origin = getTimelineOrigin(axis);
+    const left = leftEdge(origin, axis) + EDGE_INSET / scale;
     if (!hasNotified && (left >= edge.until || left < edge.from)) {
       hasNotified = true;
-      edge.passed();
+      edge.onLeave();
     }
     const { now, end } = getTimelineRunExtent();
-    const baseX = Math.round(xOfTime(baseTime, origin, time));
-    const nowX = Math.round(xOfTime(now, origin, time));
+    const baseX = Math.round(xOfTime(originTime, origin, axis));
+    const nowX = Math.round(xOfTime(now, origin, axis));
     // Clip the recorded history at its end, or just outside the plot.
-    const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, time)));
-    const [known, knownStrip] = showLeftOf(endX, baseX, width);
-    const [beyond, beyondStrip] = showRightOf(endX, baseX);
-    const [just, justStrip] = showRightOf(nowX - OVERLAY_RANGE.before, baseX);
+    const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, axis)));
+    const [recordedClip, recordedStrip] = showLeftOf(endX, baseX, width);
+    const [pendingClip, pendingStrip] = showRightOf(endX, baseX);
+    const [latestMarksClip, latestMarksStrip] = showRightOf(nowX - OVERLAY_RANGE.before, baseX);
     // Move the dimming overlay out of view if the playhead is at the end of the run.
-    const ahead = endX > nowX ? nowX : width + 1;
-    return { known, knownStrip, beyond, beyondStrip, ahead, nowLine: nowX, just, justStrip };
+    const dimOverlay = endX > nowX ? nowX : width + 1;
+    return {
+      recordedClip,
+      recordedStrip,
+      pendingClip,
+      pendingStrip,
+      dimOverlay,
+      playhead: nowX,
+      latestMarksClip,
+      latestMarksStrip,
+    };
   };
 }

@@ -3,7 +3,7 @@ import { termBulletHalfWidth, TermBulletShape } from '../../kit/glyphs/index.ts'
 import { allRowsHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { useStore } from '../../store/index.ts';
 import { bulletRadius } from '../../components/timeline/tile-layers.tsx';
-import lines from '../../components/timeline/shapes.module.css';
+import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 import { timelineText } from '../../components/timeline/text.ts';
 
@@ -18,7 +18,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   const { rowHeight, headerHeight } = layout;
   const radius = bulletRadius(rowHeight);
   return (
-    <svg className={lines.still} width="60" height={layout.height}>
+    <svg className={shapeStyles.still} width="60" height={layout.height}>
       {edgeTerms.map(
         (term, i) =>
           term >= 0 && (
@@ -43,10 +43,10 @@ export const DimmedRows = memo(function DimmedRows(props: {
 }) {
   const { layout, ids, width } = props;
   const { rowHeight, headerHeight, height } = layout;
-  const viewAs = useStore((state) => state.viewAs);
+  const viewAs = useStore((state) => state.viewAsServer);
   if (viewAs === 0) return null;
   return (
-    <svg className={lines.still} width={width} height={height}>
+    <svg className={shapeStyles.still} width={width} height={height}>
       {ids.map(
         (id, i) =>
           id !== viewAs && (
@@ -67,9 +67,9 @@ export const DimmedRows = memo(function DimmedRows(props: {
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
   const { rowHeight, headerHeight, visibleRowCount: visibleRows, height } = layout;
   return (
-    <svg className={lines.still} width={width} height={height}>
+    <svg className={shapeStyles.still} width={width} height={height}>
       {Array.from({ length: visibleRows }, (_, i) => (
-        <path key={i} className={lines.dotted} d={`M0,${headerHeight + (i + 0.5) * rowHeight}H${width}`} />
+        <path key={i} className={shapeStyles.dotted} d={`M0,${headerHeight + (i + 0.5) * rowHeight}H${width}`} />
       ))}
     </svg>
   );
@@ -77,7 +77,7 @@ export const FutureRows = memo(function FutureRows({ layout, width }: { layout: 
 
 interface Props {
   readonly layout: RowLayout;
-  readonly box: RefCallback<HTMLElement>;
+  readonly elementRef: RefCallback<HTMLElement>;
   /** Whether a mark is at the playhead, so that the flag must move aside. */
   readonly flagMovesAside: boolean;
 }
@@ -85,18 +85,18 @@ interface Props {
 /** The gap between the playhead and its flag that leaves room for a mark. */
 const FLAG_GAP = 13;
 /** Returns the x offset of the flag from the playhead. */
-export const nowFlagOffset = (flagMovesAside: boolean): number => (flagMovesAside ? FLAG_GAP - 2 : -2);
-export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
+export const playheadFlagOffset = (flagMovesAside: boolean): number => (flagMovesAside ? FLAG_GAP - 2 : -2);
+export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
-export function NowLine({ layout, box, flagMovesAside }: Props) {
+export function Playhead({ layout, elementRef, flagMovesAside }: Props) {
   const { headerHeight, screen, axisHeight, height } = layout;
   const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 6 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
-  const [x, width] = [nowFlagOffset(flagMovesAside), nowFlagWidth(layout)];
+  const [x, width] = [playheadFlagOffset(flagMovesAside), playheadFlagWidth(layout)];
   const [y, flagHeight] = screen === 'phone' ? [0, 19] : [1, 22];
   return (
-    <div ref={box} className={styles.nowLine}>
+    <div ref={elementRef} className={styles.nowLine}>
       <svg width="1" height={height}>
         <path className={styles.now} d={gap > 0 ? `M${gap},2H0V${bottom}` : `M0,4V${bottom}`} />
         {headerHeight > 0 && (

@@ -18,12 +18,11 @@ import styles from '../../components/timeline/Timeline.module.css';
 export interface TimelineLayerProps {
   readonly tiles: readonly TimelineTile[];
   /** The time at x = 0. */
-  readonly base: Micros;
+  readonly originTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
   readonly ids: readonly number[];
-  /** The height of a row, in pixels. */
-  readonly row: number;
+  readonly rowHeight: number;
 }
 
 const FLAG_HEIGHT = 6;
@@ -34,17 +33,17 @@ const MIN_LABELED_ROW = 36;
 /** Draws a flag below the leader's bar wherever it advanced commitIndex, labeled with the index if there is room. */
 export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   tiles,
-  base: baseTime,
+  originTime,
   scale,
   ids,
-  row: rowHeight,
+  rowHeight,
 }: TimelineLayerProps) {
   const { lines, labels } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
       const y = timelineRowY(ids, rowHeight, server);
       return y === undefined
         ? []
-        : [{ event, server, index, x: (at - baseTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
+        : [{ event, server, index, x: (at - originTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
     });
     const maxLabelWidth = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
     const labeledIndexes =
@@ -53,7 +52,7 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
       labels: flags.filter((_, i) => labeledIndexes.has(i)),
     };
-  }, [tiles, baseTime, scale, ids, rowHeight]);
+  }, [tiles, originTime, scale, ids, rowHeight]);
   return (
     <g className={styles.commits}>
       <path d={lines} />
@@ -67,21 +66,21 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
 });
 
 /** A ring around a point in a row, or around a period if `until` is set. Row -1 is the header. */
-export interface TimelineRing {
+export interface HighlightRing {
   readonly key: string;
   readonly row: number;
   readonly at: Micros;
   readonly until?: Micros;
 }
 
-interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> {
-  readonly rings: readonly TimelineRing[];
+interface RingsProps extends Pick<TimelineLayerProps, 'originTime' | 'scale' | 'rowHeight'> {
+  readonly rings: readonly HighlightRing[];
 }
 
 /** Draws the focus and selection rings. */
-export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime, scale, row: rowHeight }: RingsProps) {
+export const HighlightRings = memo(function TimelineRings({ rings, originTime, scale, rowHeight }: RingsProps) {
   return rings.map((ring) => {
-    const x = (ring.at - baseTime) * scale;
+    const x = (ring.at - originTime) * scale;
     const y = ring.row < 0 ? -13 : (ring.row + 0.5) * rowHeight;
     if (ring.until === undefined)
       return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={ring.row < 0 ? 11 : 13} />;
@@ -103,51 +102,54 @@ export const TimelineRings = memo(function TimelineRings({ rings, base: baseTime
  * Selects the time at which the two compared branches diverge, or -1 if there is no comparison or neither is the
  * other's parent.
  */
-const selectFork = ({ branch, branches, comparedBranch }: State): Micros => {
+const selectForkTime = ({ branch, branches, comparedBranch }: State): Micros => {
   if (comparedBranch === 0) return -1;
   const [currentBranch, otherBranch] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
   if (currentBranch?.parent === comparedBranch) return currentBranch.fork.now;
   return otherBranch?.parent === branch ? otherBranch.fork.now : -1;
 };
 
-/** Draws a vertical line where the compared branches diverge. The `base` prop is the time at x = 0. */
-export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: number; height: number }) {
-  const { base: baseTime, scale, height } = props;
-  const fork = useStore(selectFork);
+/** Draws a vertical line where the compared branches diverge. `originTime` is the time at x = 0. */
+export const ForkLine = memo(function ForkLine(props: { originTime: Micros; scale: number; height: number }) {
+  const { originTime, scale, height } = props;
+  const fork = useStore(selectForkTime);
   if (fork < 0) return null;
-  return <path className={styles.forkLine} d={`M${(fork - baseTime) * scale},0V${height}`} />;
+  return <path className={styles.forkLine} d={`M${(fork - originTime) * scale},0V${height}`} />;
 });
 
 /** Highlights the selected event's causes and effects, and the messages that connect them. */
 export const CausalChainOverlay = memo(function CausalChainOverlay(
   props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
 ) {
-  const { chain, tiles, base: baseTime, scale, ids, row: rowHeight } = props;
+  const { chain, tiles, originTime, scale, ids, rowHeight } = props;
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
-    // `sentBy` and `endedBy` are the events that sent and ended a message. `endedBy` is negative while it is in flight.
+    // `endEventId` is negative while a message is in flight.
     const strokes = tiles.flatMap((tile) =>
       tile.timeline.messages.filter(
-        ({ sentAt, sentBy, endedBy }) =>
-          sentAt >= tile.from && sentAt < tile.to && events.has(sentBy) && (endedBy < 0 || events.has(endedBy)),
+        ({ sentAt, sendEventId, endEventId }) =>
+          sentAt >= tile.from &&
+          sentAt < tile.to &&
+          events.has(sendEventId) &&
+          (endEventId < 0 || events.has(endEventId)),
       ),
     );
-    // Positions are relative to `baseTime`, like everything else in the strip.
-    const range = { from: baseTime, to: tiles.at(-1)?.to ?? 0, scale };
+    // Positions are relative to `originTime`, like everything else in the strip.
+    const range = { from: originTime, to: tiles.at(-1)?.to ?? 0, scale };
     return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, rowHeight, server)).paths;
-  }, [chain, tiles, baseTime, scale, ids, rowHeight]);
+  }, [chain, tiles, originTime, scale, ids, rowHeight]);
   return (
     <>
-      {paths.map(({ key, look, term, lines }) => (
-        <g key={key} data-term={termColorSlot(term)} data-look={look} className={styles.chain}>
-          <path className={styles.halo} d={lines} />
-          <path d={lines} />
+      {paths.map(({ key, lineStyle, term, linesPath }) => (
+        <g key={key} data-term={termColorSlot(term)} data-look={lineStyle} className={styles.chain}>
+          <path className={styles.halo} d={linesPath} />
+          <path d={linesPath} />
         </g>
       ))}
       {chain.map(({ id, server, at }) => {
         const y = timelineRowY(ids, rowHeight, server);
         return y === undefined ? null : (
-          <circle key={id} className={styles.haloPoint} cx={(at - baseTime) * scale} cy={y} r="12" />
+          <circle key={id} className={styles.haloPoint} cx={(at - originTime) * scale} cy={y} r="12" />
         );
       })}
     </>

@@ -9,31 +9,32 @@ import { areSameTiles, drawableTiles, type TimelineTile, TileCache } from '../..
 /** Each step of the manual clock takes this many microseconds. */
 const MANUAL_STEP = 1000;
 /** A tile with more messages than this is drawn without them. */
-const MAX_STROKES = 1000;
+const MAX_MESSAGES = 1000;
 
-const isSameMoment = (a: State, b: State) => a.events === b.events && a.clock === b.clock && a.end === b.end;
+const isSameMoment = (a: State, b: State) =>
+  a.eventCount === b.eventCount && a.clock === b.clock && a.recordedEnd === b.recordedEnd;
 
 /** Returns the tiles for the viewport, and refreshes them a few times a second. */
-export function useTiles(time: TimelineScale): readonly TimelineTile[] {
-  // The epoch changes whenever another run or branch is shown, which invalidates the cached tiles.
-  const epoch = useStore((state) => state.epoch);
+export function useTiles(axis: TimelineScale): readonly TimelineTile[] {
+  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cached tiles.
+  const historyVersion = useStore((state) => state.historyVersion);
   const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
   const shownTiles = useRef<readonly TimelineTile[]>([]);
 
   useEffect(() => {
     const cache = new TileCache(fetchTile);
     const show = () => {
-      const newTiles = cache.tiles(timelineTiling(getTimelineOrigin(time), time));
+      const newTiles = cache.tiles(timelineTiling(getTimelineOrigin(axis), axis));
       if (areSameTiles(newTiles, shownTiles.current)) return;
       shownTiles.current = newTiles;
       setTiles(newTiles);
     };
     const refresh = async (isStopped: () => boolean) => {
-      const { clock, end } = useStore.getState();
-      const origin = getTimelineOrigin(time);
+      const { clock, recordedEnd } = useStore.getState();
+      const origin = getTimelineOrigin(axis);
       // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
       const target = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
-      await cache.refresh(timelineTiling(target, time), end.now, isStopped);
+      await cache.refresh(timelineTiling(target, axis), recordedEnd.now, isStopped);
       if (!isStopped()) show();
     };
     const getInterval = () => refreshIntervalAt(useStore.getState().speed);
@@ -47,17 +48,17 @@ export function useTiles(time: TimelineScale): readonly TimelineTile[] {
         useTimelineViewport.subscribe(handleChange),
       ];
     });
-  }, [time, epoch]);
+  }, [axis, historyVersion]);
 
-  return useMemo(() => drawableTiles(tiles, time.tile), [tiles, time]);
+  return useMemo(() => drawableTiles(tiles, axis.tileDuration), [tiles, axis]);
 }
 
 /** Under the manual clock, a message has no arrival time, so it is drawn as arriving in the next step. */
 async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
-  const timeline = await actions.fetchTimeline(from, to, MAX_STROKES);
-  const { manual, end } = useStore.getState();
-  if (!manual) return timeline;
-  const endAt = end.now + MANUAL_STEP;
-  const isHeld = (stroke: TimelineMessage) => stroke.end === 'flying' && !Number.isFinite(stroke.endAt);
+  const timeline = await actions.fetchTimeline(from, to, MAX_MESSAGES);
+  const { isManualClock, recordedEnd } = useStore.getState();
+  if (!isManualClock) return timeline;
+  const endAt = recordedEnd.now + MANUAL_STEP;
+  const isHeld = (stroke: TimelineMessage) => stroke.end === 'inFlight' && !Number.isFinite(stroke.endAt);
   return { ...timeline, messages: timeline.messages.map((stroke) => (isHeld(stroke) ? { ...stroke, endAt } : stroke)) };
 }

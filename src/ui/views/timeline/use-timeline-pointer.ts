@@ -1,14 +1,14 @@
 /** Handles mouse, wheel and touch input on the timeline. */
 import { least } from 'd3';
 import { type PointerEvent, type RefObject, useRef } from 'react';
-import { timelineStrokeAt } from '../../geometry/timeline/hit-testing.ts';
+import { timelineMessageAt } from '../../geometry/timeline/hit-testing.ts';
 import { timeAt } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type Bookmark } from '../../store/index.ts';
 import { getTimelineOrigin, panTimeline, getTimelineRunExtent, getTimeAtX } from '../../store/viewports/timeline.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
-import { commitsOf, marksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
+import { commitsOf, headerMarksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { useAxisPointer } from '../../components/time-axis/use-axis-pointer.ts';
 import { type AxisWheelActions, useAxisWheel } from '../../components/time-axis/use-axis-wheel.ts';
@@ -22,7 +22,7 @@ const PINCH_RATIO = 1.5;
 type ZoomByStep = (steps: 1 | -1, x: number) => void;
 
 /** A drag scrubs through the recorded history. A drag that starts outside the history pans, and a pinch zooms. */
-export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) => void, onZoom: ZoomByStep) {
+export function useTimelinePointer(axis: TimelineScale, onTap: (point: Point) => void, onZoom: ZoomByStep) {
   const drag = useRef<'scrub' | 'pan' | null>(null);
   /** The distance between the fingers at the start of the pinch, or at its latest zoom step. */
   const pinchStart = useRef<number | null>(null);
@@ -33,14 +33,14 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
       pinchStart.current = null;
     },
     onDragStart(x) {
-      const at = timeAt(x, getTimelineOrigin(time), time);
-      drag.current = at < 0 || at > getTimelineRunExtent().end + DRAG_THRESHOLD / time.scale ? 'pan' : 'scrub';
+      const at = timeAt(x, getTimelineOrigin(axis), axis);
+      drag.current = at < 0 || at > getTimelineRunExtent().end + DRAG_THRESHOLD / axis.scale ? 'pan' : 'scrub';
     },
     onDrag(x, previousX) {
-      if (drag.current === 'pan') panTimeline(previousX - x, time);
-      else if (drag.current === 'scrub') actions.seek(getTimeAtX(x, time));
+      if (drag.current === 'pan') panTimeline(previousX - x, axis);
+      else if (drag.current === 'scrub') actions.seek(getTimeAtX(x, axis));
     },
-    onPinch({ before: oldDistance, after: newDistance, x }) {
+    onPinch({ previousDistance: oldDistance, distance: newDistance, x }) {
       pinchStart.current ??= oldDistance;
       const ratio = newDistance / Math.max(1, pinchStart.current);
       if (ratio < PINCH_RATIO && ratio > 1 / PINCH_RATIO) return;
@@ -54,7 +54,7 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
 /** A click within this many pixels of a mark counts as a click on the mark. */
 const HIT_RADIUS = 12;
 
-interface TimelineClick extends Omit<TimelineLayerProps, 'base'> {
+interface TimelineClick extends Omit<TimelineLayerProps, 'originTime'> {
   readonly at: Micros;
   /** The distance from the top of the first row. It is negative in the header. */
   readonly y: number;
@@ -62,7 +62,7 @@ interface TimelineClick extends Omit<TimelineLayerProps, 'base'> {
 }
 
 /** Seeks to the bookmark, mark, commit or message that was clicked, or otherwise to the clicked time. */
-export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookmarks }: TimelineClick): void {
+export function seekToClicked({ at, y, tiles, ids, rowHeight, scale, bookmarks }: TimelineClick): void {
   const distanceTo = (time: Micros) => Math.abs(time - at) * scale;
   const nearest = <T>(items: readonly T[], timeOf: (item: T) => Micros): T | undefined =>
     least(
@@ -70,8 +70,8 @@ export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookma
       (item) => distanceTo(timeOf(item)),
     );
   const server = ids[Math.floor(y / rowHeight)];
-  const rowMarks = [...marksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
-  const marks = y < 0 ? marksOf(tiles) : rowMarks;
+  const rowMarks = [...headerMarksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
+  const marks = y < 0 ? headerMarksOf(tiles) : rowMarks;
   const mark = nearest(marks, (entry) => entry.at);
   const bookmark = y < 0 ? nearest(bookmarks, ({ moment }) => moment.now) : undefined;
   if (bookmark && (!mark || distanceTo(bookmark.moment.now) < distanceTo(mark.at)))
@@ -83,7 +83,7 @@ export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookma
   const commit = nearest(commits, (entry) => entry.at);
   if (commit) return actions.seekEvent(commit.event);
   const strokes = tiles.flatMap((tile) => tile.timeline.messages);
-  const hit = timelineStrokeAt(
+  const hit = timelineMessageAt(
     strokes,
     { x: at * scale, y },
     (time) => time * scale,
@@ -91,11 +91,10 @@ export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookma
     scale,
   );
   if (!hit) return actions.seek(Math.min(at, getTimelineRunExtent().end));
-  // Seek to the nearer end of the message. `share` is the click's position along the line, from 0 to 1, and `endedBy`
-  // is negative while the message is in flight.
-  const { id, sentBy, endedBy } = hit.stroke;
-  const event = endedBy >= 0 && hit.share > 0.5 ? endedBy : sentBy;
-  if (endedBy < 0 && getTimelineRunExtent().now >= getTimelineRunExtent().end)
+  // Seek to the nearer end of the message. `endEventId` is negative while the message is in flight.
+  const { id, sendEventId, endEventId } = hit.message;
+  const event = endEventId >= 0 && hit.fraction > 0.5 ? endEventId : sendEventId;
+  if (endEventId < 0 && getTimelineRunExtent().now >= getTimelineRunExtent().end)
     actions.select({ kind: 'message', message: id });
   else actions.seekEvent(event);
 }
@@ -103,7 +102,7 @@ export function seekToClicked({ at, y, tiles, ids, row: rowHeight, scale, bookma
 /** The wheel delta for one step, in pixels. */
 const WHEEL_STEP = 40;
 
-interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutter' | 'onPan'> {
+interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutterWidth' | 'onPan'> {
   readonly onZoom: ZoomByStep;
   readonly onScrollRows: (steps: 1 | -1) => void;
 }

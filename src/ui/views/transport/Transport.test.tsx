@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type State, useStore } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
 import { moreMenuItems, timeMenuItems } from './menus.tsx';
 import { Transport } from './Transport.tsx';
 import { transportText } from './text.ts';
@@ -17,8 +17,8 @@ describe('the playback controls', () => {
       transportText.play,
       transportText.stepBack,
       transportText.step,
-      transportText.nextKey,
-      transportText.otherMoves,
+      transportText.nextKeyEvent,
+      transportText.moreNavigation,
     ])
       expect(button(name)).toBeVisible();
   });
@@ -35,19 +35,19 @@ describe('the playback controls', () => {
       within(renderView(<Transport />, { playing: true, ...changes })).queryByText(/×$/, { selector: 'output' });
     expect(shownSpeed({ speedMode: { kind: 'auto' }, speed: 0.0512 })).toHaveTextContent('0.051×');
     expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 1 }, speed: 1 })).toBeNull();
-    expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, tooSlow: true })).toHaveTextContent(
+    expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, isTooSlow: true })).toHaveTextContent(
       '20× of 100×',
     );
   });
 
   test('have a button that returns from the space-time diagram', () => {
-    renderView(<Transport />, { dock: 'spaceTime' });
-    expect(button(transportText.toStage)).toBeVisible();
+    renderView(<Transport />, { historyView: 'spaceTime' });
+    expect(button(transportText.backToCluster)).toBeVisible();
   });
 });
 
 describe('the More menu', () => {
-  beforeEach(() => showScene());
+  beforeEach(() => loadSampleState());
 
   test('includes every action that has no button on a phone', () => {
     const hiddenIds = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
@@ -56,17 +56,17 @@ describe('the More menu', () => {
 
   test('offers to switch to the clock that is not in use', () => {
     expect(menuItemIds(false)).toContain('manual');
-    showScene({ manual: true });
+    loadSampleState({ isManualClock: true });
     expect(menuItemIds(false)).toContain('auto');
     expect(menuItemIds(false)).not.toContain('manual');
   });
 
   test('explains why the bookmark and branch lists are unavailable', () => {
     const unavailableReason = (id: string) =>
-      moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.unavailable;
+      moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.disabledReason;
     expect(unavailableReason('bookmarks')).toBe(transportText.noBookmarks);
     expect(unavailableReason('branches')).toBe(transportText.noBranches);
-    showScene({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });
+    loadSampleState({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });
     expect(unavailableReason('bookmarks')).toBe('');
   });
 });

@@ -8,13 +8,13 @@ import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
 /** Whether there are recorded events after the current one. With the manual clock, only those can be played. */
-const selectIsReplaying = (state: State) => state.events < state.end.events;
+const selectIsReplaying = (state: State) => state.eventCount < state.recordedEnd.events;
 
 /** The playback controls: play, step, the clock, the speed, undo and redo. */
 export function Transport() {
-  const manual = useStore((state) => state.manual);
+  const manual = useStore((state) => state.isManualClock);
   const isReplaying = useStore(selectIsReplaying);
-  const searchLabel = useStore((state) => state.search?.label ?? '');
+  const searchLabel = useStore((state) => state.timeSearch?.label ?? '');
   return (
     <section
       id="transport"
@@ -50,7 +50,7 @@ export function Transport() {
 function PlayButton() {
   const playing = useStore((state) => state.playing);
   return (
-    <Button id="play" look="primary" className={styles.play} onClick={actions.togglePlay}>
+    <Button id="play" variant="primary" className={styles.play} onClick={actions.togglePlay}>
       {playing ? <icons.Pause /> : <icons.Play />}
       {playing ? transportText.pause : transportText.play}
     </Button>
@@ -62,7 +62,7 @@ function UndoButton() {
   const label = useStore((state) => state.undoLabel);
   const name = label || transportText.nothingToUndo;
   return (
-    <Button className={styles.undo} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.undo}>
+    <Button className={styles.undo} unavailable={label === ''} aria-label={name} tooltip={name} onClick={actions.undo}>
       <icons.Undo />
       <span className={styles.actionName}>
         <SubscriptText text={label || transportText.undo} />
@@ -75,7 +75,7 @@ function RedoButton() {
   const label = useStore((state) => state.redoLabel);
   const name = label || transportText.nothingToRedo;
   return (
-    <Button className={styles.redo} unavailable={label === ''} aria-label={name} tip={name} onClick={actions.redo}>
+    <Button className={styles.redo} unavailable={label === ''} aria-label={name} tooltip={name} onClick={actions.redo}>
       <icons.Redo />
       <span className={styles.actionName}>
         <SubscriptText text={label || transportText.menuItems.redo} />
@@ -85,18 +85,19 @@ function RedoButton() {
 }
 
 function SpaceTimeButton() {
-  const dock = useStore((state) => state.dock);
+  const dock = useStore((state) => state.historyView);
   return (
     <Button
       className={styles.spaceTime}
-      onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}
+      onClick={() => actions.setHistoryView(dock === 'timeline' ? 'spaceTime' : 'timeline')}
     >
-      {dock === 'timeline' ? transportText.spaceTime : transportText.toStage}
+      {dock === 'timeline' ? transportText.spaceTime : transportText.backToCluster}
     </Button>
   );
 }
 
-const selectSearchedDuration = (state: State) => (state.search ? Math.max(0, state.clock - state.search.from) : 0);
+const selectSearchedDuration = (state: State) =>
+  state.timeSearch ? Math.max(0, state.clock - state.timeSearch.startedAt) : 0;
 
 /** Shows the progress of a running search for an event, with a button to cancel it. */
 function Searching({ label }: { readonly label: string }) {
@@ -105,7 +106,7 @@ function Searching({ label }: { readonly label: string }) {
       <span className={styles.searching} role="status">
         <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearchedDuration))}</span>
       </span>
-      <Button look="primary" onClick={actions.cancelSearch}>
+      <Button variant="primary" onClick={actions.cancelTimeSearch}>
         {transportText.cancel}
       </Button>
     </>

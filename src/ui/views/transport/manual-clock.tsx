@@ -11,29 +11,28 @@ const QUERY_KEY = 'all';
 export function ManualClockControls({ isReplaying }: { readonly isReplaying: boolean }) {
   const undoLabel = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
-  // `acts` are the commands that the choice offers, starting with its default.
-  const command = choice?.acts[0];
+  const command = choice?.commands[0];
   const label = catalog.commands.find(({ id }) => id === command?.name)?.label;
   return (
     <>
       {(command !== undefined || !isReplaying) && (
         <Button
-          {...(isReplaying ? {} : ({ id: 'play', look: 'primary' } as const))}
+          {...(isReplaying ? {} : ({ id: 'play', variant: 'primary' } as const))}
           className={styles.play}
           onClick={() => (command ? void actions.command(command.name, command.args) : showChoices())}
         >
           <icons.StepForward />
           {label === undefined
             ? transportText.choose
-            : choice === undefined || choice.what.kind === 'message'
+            : choice === undefined || choice.subject.kind === 'message'
               ? transportText.deliver
-              : transportText.commandAt(label, choice.what.server)}
+              : transportText.commandAt(label, choice.subject.server)}
         </Button>
       )}
       <Button
         unavailable={undoLabel === ''}
         aria-label={undoLabel || transportText.nothingToUndo}
-        tip={undoLabel || transportText.nothingToUndo}
+        tooltip={undoLabel || transportText.nothingToUndo}
         onClick={actions.undo}
       >
         <icons.Undo />
@@ -55,8 +54,8 @@ export function ClockSwitch() {
       label={transportText.clock}
       className={styles.clockSwitch}
       choices={[
-        { value: 'auto', label: transportText.running },
-        { value: 'manual', label: transportText.manual },
+        { value: 'auto', label: transportText.automaticClock },
+        { value: 'manual', label: transportText.manualClock },
       ]}
       value="manual"
       onChange={(clock) => void actions.command('setClock', { clock })}
@@ -71,7 +70,7 @@ const showChoices = () => actions.openPanel('events');
 function useSelectedChoice(): NextEventChoice | undefined {
   const choices = useWorkerQuery(actions.fetchNextEventChoices, QUERY_KEY);
   const selection = useStore((state) => state.selection);
-  return choices?.find(({ what: subject }) =>
+  return choices?.find(({ subject }) =>
     subject.kind === 'message'
       ? selection.kind === 'message' && selection.message === subject.message
       : selection.kind === 'server' && selection.server === subject.server,

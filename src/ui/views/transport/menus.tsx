@@ -30,7 +30,7 @@ function MenuButton(props: {
       <Button
         className={className}
         aria-label={label}
-        tip={label}
+        tooltip={label}
         aria-haspopup="menu"
         aria-expanded={openMenu !== undefined}
         onClick={({ currentTarget }) => {
@@ -44,7 +44,7 @@ function MenuButton(props: {
         <LazyMenu
           label={label}
           items={openMenu.items}
-          at={openMenu}
+          position={openMenu}
           onChoose={(id) => {
             close();
             openMenu.items.find((item) => item.id === id)?.onSelect();
@@ -59,12 +59,12 @@ function MenuButton(props: {
 /** The "Next key event" button, with a menu of the other ways to move through time. */
 export const NextKeyEventButton = () => (
   <span className={styles.nextKey}>
-    <Button aria-label={transportText.nextKey} tip={transportText.nextKey} onClick={actions.nextKeyEvent}>
+    <Button aria-label={transportText.nextKeyEvent} tooltip={transportText.nextKeyEvent} onClick={actions.nextKeyEvent}>
       <icons.NextKeyEvent />
-      <span className={styles.nextKeyName}>{transportText.nextKey}</span>
+      <span className={styles.nextKeyName}>{transportText.nextKeyEvent}</span>
     </Button>
-    <MenuButton label={transportText.otherMoves} className={styles.navigationMenu} getItems={timeMenuItems}>
-      <icons.Down />
+    <MenuButton label={transportText.moreNavigation} className={styles.navigationMenu} getItems={timeMenuItems}>
+      <icons.ChevronDown />
     </MenuButton>
   </span>
 );
@@ -86,45 +86,45 @@ export const MoreButton = () => (
 /** Returns the ways to move through time that have no button. */
 export const timeMenuItems = (): readonly ActionItem[] => [
   menuItem('previousKey', 'Shift + ←', actions.previousKeyEvent),
-  menuItem('nextMessage', 'Alt + Shift + →', actions.nextMessage),
-  menuItem('previousMessage', 'Alt + Shift + ←', actions.previousMessage),
+  menuItem('nextMessage', 'Alt + Shift + →', actions.goToNextMessageArrival),
+  menuItem('previousMessage', 'Alt + Shift + ←', actions.goToPreviousMessageArrival),
   menuItem('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
-  menuItem('goTo', 'G', () => actions.openDialog('goTo')),
+  menuItem('goTo', 'G', () => actions.openDialog('goToTime')),
   menuItem('stops', '', () => actions.openDialog('keyEvents')),
 ];
 
 /** Returns the items of the More menu. If `narrow`, it also includes the actions whose buttons are hidden. */
 export function moreMenuItems(state: State, narrow: boolean): readonly ActionItem[] {
-  const { branches, bookmarks, manual, dock, redoLabel } = state;
+  const { branches, bookmarks, isManualClock, historyView, redoLabel } = state;
   return [
     ...(narrow ? timeMenuItems() : []),
-    ...(narrow && manual ? [menuItem('random', '', actions.takeRandomEvent)] : []),
+    ...(narrow && isManualClock ? [menuItem('random', '', actions.takeRandomEvent)] : []),
     {
       ...menuItem('redo', 'Ctrl + Shift + Z', actions.redo),
       label: redoLabel || transportText.menuItems.redo,
-      unavailable: redoLabel === '' ? transportText.nothingToRedo : '',
+      disabledReason: redoLabel === '' ? transportText.nothingToRedo : '',
     },
-    dock === 'timeline'
-      ? menuItem('spaceTime', 'E', () => actions.setDock('spaceTime'))
-      : menuItem('toStage', 'E', () => actions.setDock('timeline')),
+    historyView === 'timeline'
+      ? menuItem('spaceTime', 'E', () => actions.setHistoryView('spaceTime'))
+      : menuItem('toStage', 'E', () => actions.setHistoryView('timeline')),
     menuItem('notes', 'Q', () => actions.openPanel('notes')),
     menuItem('bookmark', 'B', () => actions.addBookmark()),
     {
       ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
-      unavailable: bookmarks.length === 0 ? transportText.noBookmarks : '',
+      disabledReason: bookmarks.length === 0 ? transportText.noBookmarks : '',
     },
     {
       ...menuItem('branches', '', () => actions.openDialog('branches')),
-      unavailable: branches.length < 2 ? transportText.noBranches : '',
+      disabledReason: branches.length < 2 ? transportText.noBranches : '',
     },
-    manual
+    isManualClock
       ? menuItem('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
       : menuItem('manual', '', switchToManualClock),
     menuItem('ask', 'Shift + Q', () => actions.openModelChecker()),
-    menuItem('lost', '', () => actions.openModelChecker({ question: { kind: 'committedLost' } })),
+    menuItem('lost', '', () => actions.openModelChecker({ question: { kind: 'committedEntryLost' } })),
     menuItem('setLogs', 'Shift + E', () => actions.setPage('logEditor')),
-    menuItem('sameSeed', '', actions.sameSeedAgain),
-    menuItem('newSeed', '', actions.newSeed),
+    menuItem('sameSeed', '', actions.restartWithSameSeed),
+    menuItem('newSeed', '', actions.restartWithNewSeed),
   ];
 }
 
@@ -135,5 +135,5 @@ function switchToManualClock(): void {
 }
 
 function menuItem(id: keyof typeof transportText.menuItems, key: string, onSelect: () => void): ActionItem {
-  return { id, label: transportText.menuItems[id], key: key === '' ? undefined : key, onSelect };
+  return { id, label: transportText.menuItems[id], shortcut: key === '' ? undefined : key, onSelect };
 }

@@ -1,5 +1,5 @@
 /** The text of the playback controls. */
-import { formatSpan } from '../../../narration/core/numbers.ts';
+import { formatDuration } from '../../../narration/core/numbers.ts';
 
 export const transportText = {
   transport: 'Playback controls',
@@ -7,13 +7,13 @@ export const transportText = {
   pause: 'Pause',
   step: 'Step forward one event',
   stepBack: 'Step back one event',
-  nextKey: 'Next key event',
-  otherMoves: 'More ways to navigate',
+  nextKeyEvent: 'Next key event',
+  moreNavigation: 'More ways to navigate',
   speed: 'Speed',
   auto: 'Auto',
-  times: (speed: number) => `${speed}×`,
+  speedMultiplier: (speed: number) => `${speed}×`,
   /** The actual speed, and the requested speed if the simulation can't keep up with it. */
-  now: (speed: number, requestedSpeed: number | null) =>
+  actualSpeed: (speed: number, requestedSpeed: number | null) =>
     requestedSpeed === null ? `${round(speed)}×` : `${round(speed)}× of ${requestedSpeed}×`,
   undo: 'Undo',
   nothingToUndo: 'Nothing to undo',
@@ -24,12 +24,12 @@ export const transportText = {
   deliver: 'Deliver selected message',
   commandAt: (label: string, server: number) => `${label}: S${server}`,
   clock: 'Clock',
-  running: 'Automatic clock',
-  manual: 'Manual clock',
+  automaticClock: 'Automatic clock',
+  manualClock: 'Manual clock',
   spaceTime: 'Space-time ↑',
-  toStage: 'Back to cluster ↓',
+  backToCluster: 'Back to cluster ↓',
   more: 'More',
-  searched: (span: number) => `${formatSpan(span)} searched`,
+  searched: (span: number) => `${formatDuration(span)} searched`,
   cancel: 'Cancel',
   noBookmarks: 'You haven’t added any bookmarks yet.',
   noBranches: 'To create a branch, rewind and then take an action.',

@@ -5,12 +5,12 @@ import { actions, MANUAL_SPEEDS, SPEEDS, type State, useStore } from '../../stor
 import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
-const selectSpeedNow = (state: State) => {
+const selectActualSpeedText = (state: State) => {
   // A replay with the manual clock has no speed in simulated time.
-  if (!state.playing || state.manual) return '';
-  if (state.speedMode.kind === 'auto') return transportText.now(state.speed, null);
+  if (!state.playing || state.isManualClock) return '';
+  if (state.speedMode.kind === 'auto') return transportText.actualSpeed(state.speed, null);
   // If the simulation can't keep up, show the actual speed next to the requested speed.
-  return state.tooSlow ? transportText.now(state.speed, state.speedMode.speed) : '';
+  return state.isTooSlow ? transportText.actualSpeed(state.speed, state.speedMode.speed) : '';
 };
 
 /** Shows the simulated time, and below it the actual speed if the speed picker doesn't show that. */
@@ -18,7 +18,7 @@ export function ClockDisplay() {
   return (
     <span className={styles.clock}>
       <span>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
-      <output className={styles.now}>{useStore(selectSpeedNow)}</output>
+      <output className={styles.now}>{useStore(selectActualSpeedText)}</output>
     </span>
   );
 }
@@ -27,7 +27,7 @@ const AUTO = 'follow';
 
 /** The speed picker. With the manual clock, it scales the pace of the replay instead, and Auto means 1x. */
 export function SpeedControl() {
-  const manual = useStore((state) => state.manual);
+  const manual = useStore((state) => state.isManualClock);
   const speedMode = useStore((state) => state.speedMode);
   const manualSpeed = useStore((state) => state.manualSpeed);
   const autoClockValue = speedMode.kind === 'auto' ? AUTO : speedMode.speed;
@@ -44,7 +44,7 @@ export function SpeedControl() {
       <option value={AUTO}>{transportText.auto}</option>
       {(manual ? MANUAL_SPEEDS.filter((option) => option !== 1) : SPEEDS).map((speed) => (
         <option key={speed} value={speed}>
-          {transportText.times(speed)}
+          {transportText.speedMultiplier(speed)}
         </option>
       ))}
     </select>

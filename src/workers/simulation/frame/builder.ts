@@ -35,7 +35,7 @@ import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
 
 interface FrameContext {
   // Increases when a different sequence of events is shown, for example after undo or a branch switch.
-  readonly epoch: number;
+  readonly historyVersion: number;
   readonly branch: BranchId;
   readonly view: FrameViewport;
   /** Selects the events that the frame reports in `recentEvents`. */
@@ -44,7 +44,7 @@ interface FrameContext {
   readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
   readonly conditionMet: boolean;
-  readonly verdict: Frame['verdict'];
+  readonly clientVerdict: Frame['clientVerdict'];
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
 }
@@ -58,41 +58,41 @@ export function buildFrame(
 ): Frame {
   const { world } = history;
   const { view, eventFilter, ...passedFields } = context;
-  const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, view);
-  const { keyframe } = sent;
-  sent.keyframe = false;
+  const { messages, omittedCount } = selectMessagesInFlight(world, view);
+  const { needsFullState } = sent;
+  sent.needsFullState = false;
   const revision = ++sent.revision;
   const isNewConflict =
-    passedFields.verdict?.kind === 'notLinearizable' && passedFields.verdict.conflict.event >= sent.events;
-  const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !keyframe;
+    passedFields.clientVerdict?.kind === 'notLinearizable' && passedFields.clientVerdict.conflict.event >= sent.events;
+  const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !needsFullState;
   return {
     ...passedFields,
-    ...recentEventsOf(sent, history, eventFilter, keyframe),
-    keyframe,
+    ...recentEventsOf(sent, history, eventFilter, needsFullState),
+    isFullState: needsFullState,
     hasNewViolation,
     now: world.now,
     events: world.events,
-    manual: world.manual,
-    nextAt: nextAt(history),
+    manual: world.isClockManual,
+    nextEventAt: nextAt(history),
     eventsAtNow: world.eventsAtNow,
     end: endMoment(history),
-    // A `closed` history is held: it ends here, so that a lesson doesn't reveal what comes next.
-    hold: history.closed ? endMoment(history) : null,
+    // A frozen history ends here, so that a lesson doesn't reveal what comes next.
+    heldAt: history.isFrozen ? endMoment(history) : null,
     branches: newBranches(sent, branches),
     run: null,
     // Only a restore fills this in, with what could not be restored.
-    lost: [],
+    restoreProblems: [],
     commands: newCommands(sent, world),
     servers: newServers(sent, world, view, revision),
     timers: timersOf(world),
     messages,
-    messagesLeftOut: omittedCount,
+    omittedMessageCount: omittedCount,
     network: newNetwork(sent, world, revision),
-    members: newMembers(sent, world),
+    membership: newMembers(sent, world),
     logs: newLogs(sent, world, view, revision),
-    clients: newClients(sent, world),
+    clientOperations: newClients(sent, world),
     violations: newViolations(sent, world),
-    unsafe: newUnsafe(sent, world),
+    disabledRules: newDisabledRules(sent, world),
   };
 }
 
@@ -100,28 +100,28 @@ export function buildFrame(
  * Returns the time of the next event. For a held history it returns at most the hold's time, so as not to reveal what
  * follows.
  */
-function nextAt({ world, end, closed }: History): Micros {
-  if (!closed || world.events < end.events) return nextEventTime(world);
+function nextAt({ world, end, isFrozen }: History): Micros {
+  if (!isFrozen || world.events < end.events) return nextEventTime(world);
   return world.now < end.now ? end.now : Infinity;
 }
 
-const MAX_NEWS_ROWS = 4;
+const MAX_RECENT_EVENTS = 4;
 
-/** Returns the events since the last frame. A keyframe has at most the one event that led to its state. */
+/** Returns the events since the last frame. A full-state frame has at most the one event that led to its state. */
 function recentEventsOf(
   sent: SentState,
   history: History,
   filter: EventFilter,
-  keyframe: boolean,
+  isFullState: boolean,
 ): Pick<Frame, 'recentEvents' | 'skippedEventCount'> {
   const { events: eventCount } = history.world;
   const before = sent.events;
   sent.events = eventCount;
-  if (keyframe) return filter === 'all' ? { recentEvents: lastEvent(history), skippedEventCount: 0 } : NO_RECENT_EVENTS;
-  // Key events are the important ones, such as elections, commits and faults.
+  if (isFullState)
+    return filter === 'all' ? { recentEvents: lastEvent(history), skippedEventCount: 0 } : NO_RECENT_EVENTS;
   const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
   if (newEventCount === 0) return NO_RECENT_EVENTS;
-  const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_NEWS_ROWS });
+  const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_RECENT_EVENTS });
   return { recentEvents: rows, skippedEventCount: Math.max(0, newEventCount - rows.length) };
 }
 
@@ -151,12 +151,12 @@ function newBranches(sent: SentState, branches: readonly BranchInfo[]): Frame['b
 function newServers(
   sent: SentState,
   world: World,
-  { inspected: inspectedServer }: FrameViewport,
+  { inspectedServer }: FrameViewport,
   revision: number,
 ): Frame['servers'] {
   // A newly inspected server must be sent again, because earlier frames had only part of its key-value store.
-  if (sent.inspected !== inspectedServer) sent.servers[inspectedServer] = [];
-  sent.inspected = inspectedServer;
+  if (sent.inspectedServer !== inspectedServer) sent.servers[inspectedServer] = [];
+  sent.inspectedServer = inspectedServer;
   const nodes = takeChangedNodes(sent, world);
   const sampleStore = createKeyValueSampler(nodes, inspectedServer);
   const members = displayedConfiguration(world);
@@ -177,7 +177,7 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
   sent.commands = commands;
   return sharedCount === before.length && sharedCount === commands.length
     ? null
-    : { keep: sharedCount, added: commands.slice(sharedCount) };
+    : { keptCount: sharedCount, added: commands.slice(sharedCount) };
 }
 
 /**
@@ -185,7 +185,7 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
  */
 function timersOf({ nodes, now }: World): Float64Array {
   const timers = new Float64Array(2 * nodes.length).fill(NaN);
-  nodes.forEach(({ status, statusChangedAt: pausedAt, election: { setAt, deadline, remaining } }, i) => {
+  nodes.forEach(({ status, statusChangedAt: pausedAt, electionTimer: { setAt, deadline, remaining } }, i) => {
     const isPaused = status === 'paused';
     const remainingTime = isPaused ? remaining : deadline - now;
     if (status === 'down' || remainingTime === Infinity) return;
@@ -197,30 +197,30 @@ function timersOf({ nodes, now }: World): Float64Array {
 
 function newNetwork(sent: SentState, world: World, revision: number): Frame['network'] {
   const dependencies = networkDependencies(world);
-  if (sameList(sent.networkParts, dependencies)) return null;
-  sent.networkParts = dependencies;
+  if (sameList(sent.networkInputs, dependencies)) return null;
+  sent.networkInputs = dependencies;
   return networkState(world, revision);
 }
 
-function newMembers(sent: SentState, world: World): Frame['members'] {
+function newMembers(sent: SentState, world: World): Frame['membership'] {
   const dependencies = membershipDependencies(world);
-  if (sameList(sent.membersParts, dependencies)) return null;
-  sent.membersParts = dependencies;
+  if (sameList(sent.membershipInputs, dependencies)) return null;
+  sent.membershipInputs = dependencies;
   return membershipState(world);
 }
 
 function newLogs(sent: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // An entry can become committed or reach a majority of disks without a change to any in-memory log.
-  const commitmentState = [world.ghost?.ledger.length, world.violations.length > 0];
+  const commitmentState = [world.ghostState?.committedRecords.length, world.violations.length > 0];
   const durableState = [...world.nodes.map(({ durable }) => durable.log), ...commitmentState];
   const dependencies = [...logs, ...durableState, view.logEnd, view.logColumns];
-  if (sameList(sent.logParts, dependencies)) return null;
-  sent.logParts = dependencies;
+  if (sameList(sent.logInputs, dependencies)) return null;
+  sent.logInputs = dependencies;
   return logWindow(logs, world, view, revision);
 }
 
-function newClients(sent: SentState, world: World): Frame['clients'] {
+function newClients(sent: SentState, world: World): Frame['clientOperations'] {
   const operations = newestOperations(world);
   if (sameList(sent.operations, operations)) return null;
   sent.operations = operations;
@@ -228,10 +228,10 @@ function newClients(sent: SentState, world: World): Frame['clients'] {
 }
 
 /** Compares by identity: a world shares the list with its forks and replaces it when a rule is turned on or off. */
-function newUnsafe(sent: SentState, { unsafe }: World): Frame['unsafe'] {
-  if (sent.unsafe === unsafe) return null;
-  sent.unsafe = unsafe;
-  return unsafe;
+function newDisabledRules(sent: SentState, { disabledRules }: World): Frame['disabledRules'] {
+  if (sent.disabledRules === disabledRules) return null;
+  sent.disabledRules = disabledRules;
+  return disabledRules;
 }
 
 function newViolations(sent: SentState, { violations }: World): Frame['violations'] {
@@ -243,5 +243,7 @@ function newViolations(sent: SentState, { violations }: World): Frame['violation
   );
 }
 
-/** A broken rule may fail the same check at every event. Past this many, only each check's first violation is sent. */
+/**
+ * A disabled rule may fail the same check at every event. Past this many, only each check's first violation is sent.
+ */
 const MAX_VIOLATIONS = 8;

@@ -9,7 +9,7 @@ const MAX_SEARCHED_OPERATIONS = 400;
 
 /** Returns each client's last operation, plus the newest other operations up to `MAX_OPERATIONS`, oldest first. */
 export function newestOperations({ clients }: World): readonly SimOperation[] {
-  const { open: openOperations, closed: closedOperations, all: allClients } = clients;
+  const { pendingOperations: openOperations, finishedOperations: closedOperations, all: allClients } = clients;
   const lastByClient = new Map(openOperations.map((operation) => [operation.client, operation]));
   for (
     let i = closedOperations.length - 1;
@@ -36,30 +36,29 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     client,
     id,
     invokedAt,
-    askedAt,
+    lastRequestAt,
     returnedAt,
     outcome,
     result,
     attempts,
-    way: readMode,
+    readMode,
     remark,
-    registers,
+    needsSession,
   } = operation;
   return {
     ...clientStatusOf(operation),
     client,
     request: id,
     invokedAt,
-    // `askedAt` is the time of the latest request.
-    since: outcome === 'pending' ? askedAt : returnedAt,
+    stateChangedAt: outcome === 'pending' ? lastRequestAt : returnedAt,
     returnedAt,
     outcome,
     result,
     attempts,
-    ...(readMode !== null && { way: readMode }),
+    ...(readMode !== null && { readMode }),
     ...(remark !== '' && { remark }),
     // Set while the client is requesting a session for this operation (CL-2).
-    ...(registers && { registers }),
-    ...(isStale(world, operation) && { stale: true }),
+    ...(needsSession && { isOpeningSession: needsSession }),
+    ...(isStale(world, operation) && { isStale: true }),
   };
 }

@@ -6,11 +6,10 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 // Tests what frames report about clients and the servers that serve them. With this seed, S1 is the leader.
 
-const view = { ...TEST_VIEWPORT, inspected: 1 };
+const view = { ...TEST_VIEWPORT, inspectedServer: 1 };
 let client: TestClient;
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceToMs = (ms: number) =>
-  client.frame({ type: 'advance', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
+  client.frame({ type: 'advance', to: Math.round(ms * MS), budgetMs: 1e9, stopOnNonRoutineMessage: false, view });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view });
 const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
 
@@ -25,8 +24,7 @@ afterEach(() => client.close());
 
 test('frames show a read while it is in flight, while it waits for heartbeats, and when it is done', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
-  // `asks` is the kind of client request.
-  expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
+  expect(messages.at(-1)).toMatchObject({ client: 2, requestKind: 'read' });
   expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
     value: [
       ['command', 'get x'],
@@ -34,19 +32,21 @@ test('frames show a read while it is in flight, while it waits for heartbeats, a
     ],
   });
   const waitingFrame = await advanceToMs(506);
-  // The read waits for a round of heartbeats, which are marked `forRead`.
-  expect(leaderIn(waitingFrame).reads).toMatchObject({ count: 1, waitsFor: 'round' });
-  expect(waitingFrame.messages.filter(({ forRead }) => forRead)).toHaveLength(4);
+  // The read waits for a round of heartbeats.
+  expect(leaderIn(waitingFrame).pendingReads).toMatchObject({ count: 1, waitsFor: 'round' });
+  expect(waitingFrame.messages.filter(({ isAwaitedByRead }) => isAwaitedByRead)).toHaveLength(4);
   const answeredFrame = await advanceToMs(530);
-  expect(leaderIn(answeredFrame).reads).toBeUndefined();
-  expect(answeredFrame.clients).toMatchObject([{ client: 2, outcome: 'done', way: 'readIndex', remark: 'noValue' }]);
+  expect(leaderIn(answeredFrame).pendingReads).toBeUndefined();
+  expect(answeredFrame.clientOperations).toMatchObject([
+    { client: 2, outcome: 'done', readMode: 'readIndex', remark: 'noValue' },
+  ]);
 });
 
 test('a busy client’s operations do not displace the last operation of a quiet client', async () => {
   await command('write', { key: 'q', value: '1', target: 1, client: 2 });
   await command('setClientDial', { dial: 'writeRate', value: 50 });
-  const { clients } = await advanceToMs(2000);
-  expect(clients!.map(({ client }) => client)).toEqual([2, 1, 1, 1, 1, 1, 1, 1]);
+  const { clientOperations } = await advanceToMs(2000);
+  expect(clientOperations!.map(({ client }) => client)).toEqual([2, 1, 1, 1, 1, 1, 1, 1]);
 });
 
 test.each([
@@ -59,10 +59,12 @@ test.each([
   const { lease, clockRate } = leaderIn(await command('drift', { server: 1, rate: 25 }));
   expect(clockRate).toBe(25);
   // Subtract the 5 ms that the request takes to reach the leader.
-  const sendTimeMs = lease!.ends / MS + offsetMs - 5;
+  const sendTimeMs = lease!.endsAt / MS + offsetMs - 5;
   await advanceToMs(sendTimeMs);
   const afterRequest = await command('read', { key: 'x', target: 1 });
-  expect((await advanceToMs(sendTimeMs + 11)).clients ?? afterRequest.clients).toMatchObject([{ outcome }]);
+  expect((await advanceToMs(sendTimeMs + 11)).clientOperations ?? afterRequest.clientOperations).toMatchObject([
+    { outcome },
+  ]);
 });
 
 test.each([
@@ -71,7 +73,7 @@ test.each([
 ])('after %s, the lease still has an end time: %s', async (name, hasEndTime) => {
   await command('setReads', { way: 'lease' });
   await advanceToMs(700);
-  expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.ends)).toBe(hasEndTime);
+  expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.endsAt)).toBe(hasEndTime);
 });
 
 test('a duplicate command is marked in the log, and its session has one saved response', async () => {
@@ -80,8 +82,7 @@ test('a duplicate command is marked in the log, and its session has one saved re
   const { messages } = await advanceToMs(521);
   await command('duplicate', { message: messages.find(({ kind }) => kind === 'clientRequest')!.id });
   const frame = await advanceToMs(700);
-  // `repeats` is the index of the entry that this one duplicates.
-  expect(frame.logs!.entries.map(({ command, repeats }) => [command, repeats])).toEqual([
+  expect(frame.logs!.entries.map(({ command, duplicateOfIndex }) => [command, duplicateOfIndex])).toEqual([
     ['', undefined],
     ['register', undefined],
     ['n+1', undefined],

@@ -15,13 +15,15 @@ export function createKeyValueSampler(
   nodes: readonly SimNode[],
   inspectedServer: ServerId,
 ): (node: SimNode) => KeyValues {
-  const otherMachines = new Set(nodes.filter(({ id }) => id !== inspectedServer).map(({ machine }) => machine));
+  const otherMachines = new Set(
+    nodes.filter(({ id }) => id !== inspectedServer).map(({ stateMachine }) => stateMachine),
+  );
   const keysPerStore = Math.floor(MAX_OTHER_KEYS / Math.max(1, otherMachines.size));
   const cache = new Map<StateMachine, KeyValues>();
-  return ({ id, machine }) => {
-    if (id === inspectedServer) return firstKeys(machine, MAX_INSPECTED_KEYS);
-    const keyValues = cache.get(machine) ?? firstKeys(machine, keysPerStore);
-    cache.set(machine, keyValues);
+  return ({ id, stateMachine }) => {
+    if (id === inspectedServer) return firstKeys(stateMachine, MAX_INSPECTED_KEYS);
+    const keyValues = cache.get(stateMachine) ?? firstKeys(stateMachine, keysPerStore);
+    cache.set(stateMachine, keyValues);
     return keyValues;
   };
 }

@@ -10,8 +10,8 @@ test('an entry in several starting logs is a single cell', () => {
   advanceTo(world, 1000);
   const view = pageViewOf(world);
   expect(view.logs.entries).toMatchObject([
-    { index: 1, committed: false, majority: true },
-    { index: 2, committed: false, majority: true },
+    { index: 1, committed: false, isOnMajority: true },
+    { index: 2, committed: false, isOnMajority: true },
   ]);
   expect([0, 1].map((column) => serversStoringEntry(view, column))).toEqual([
     [1, 2, 3],

@@ -39,5 +39,5 @@ export function logWindow(
     }
     return row;
   });
-  return { revision, first: windowStart, last: windowEnd, longest: longestLogLength, entries, rows };
+  return { revision, first: windowStart, last: windowEnd, longestLogLength, entries, rows };
 }

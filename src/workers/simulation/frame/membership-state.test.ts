@@ -12,7 +12,7 @@ function phasesOf(voters: readonly number[]): readonly string[] {
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
     // `now` is the configuration that makes decisions: C_old ('old'), C_old,new ('both') or C_new ('new').
-    const phase = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
+    const phase = step === null ? 'none' : `${step.decidingConfiguration}${step.isJoint ? ', joint' : ''}`;
     if (phase !== phases.at(-1)) phases.push(phase);
     stepEvent(history);
   }
@@ -36,16 +36,16 @@ test('the membership state has the same dependencies as long as the configuratio
   expect(laterDependencies.every((part, i) => part === dependencies[i])).toBe(true);
 });
 
-test('with a rule off, servers in a newer configuration than the leader’s are shown as members (Figure 10)', () => {
+test('with a disabled rule, servers in a newer configuration than the leader’s are shown as members (Figure 10)', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   const firstLeader = newestLeader(history.world)!;
   issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
   issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: firstLeader.id });
-  while (membershipState(history.world).now.voters.length < 5) stepEvent(history);
+  while (membershipState(history.world).current.voters.length < 5) stepEvent(history);
   // The other original servers haven't received the new configuration, so they elect their own leader.
   issueCommand(history, 'partition', { sides: [[firstLeader.id, 4, 5]] });
   while (newestLeader(history.world)!.id === firstLeader.id) stepEvent(history);
-  expect(membershipState(history.world).now.voters).toEqual([1, 2, 3]);
+  expect(membershipState(history.world).current.voters).toEqual([1, 2, 3]);
   expect(displayedConfiguration(history.world).voters).toEqual([1, 2, 3, 4, 5]);
 });

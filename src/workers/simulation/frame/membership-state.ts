@@ -3,7 +3,7 @@
  * progress.
  */
 import {
-  changeIndexOf,
+  latestConfigurationIndex,
   configurationAt,
   configurationOf,
   activeConfigurationIndex,
@@ -13,7 +13,7 @@ import {
 import { sameConfiguration } from '../../../raft/core/log.ts';
 import { catchUpBlockerOf } from '../../../raft/membership/catch-up.ts';
 import { changeBlockerOf } from '../../../raft/membership/changes.ts';
-import { extrasIn } from '../../../raft/core/state.ts';
+import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { Configuration, LeaderExtras, Server } from '../../../raft/core/types.ts';
 import { currentConfiguration, newestLeader, memberStatusIn, type World } from '../../../sim/index.ts';
 import type { KnownConfiguration, MembershipChangeState, MembershipChangeStep, MembershipState } from './types.ts';
@@ -31,9 +31,9 @@ export function membershipState(world: World): MembershipState {
   });
   const activeConfiguration = currentConfiguration(world);
   return {
-    now: activeConfiguration,
+    current: activeConfiguration,
     configurationByServer: [-1, ...positions],
-    known: knownConfigurations,
+    configurationsInUse: knownConfigurations,
     change: changeState(world),
     step: changeStep(world),
   };
@@ -43,7 +43,7 @@ export function membershipState(world: World): MembershipState {
 function currentLeader(world: World): { readonly server: Server; readonly extras: LeaderExtras } | null {
   const server = newestLeader(world)?.server;
   const role = server?.volatile.role;
-  return role?.name === 'leader' ? { server: server!, extras: extrasIn(role) } : null;
+  return role?.name === 'leader' ? { server: server!, extras: leaderExtrasOf(role) } : null;
 }
 
 function changeStep(world: World): MembershipChangeStep | null {
@@ -56,19 +56,21 @@ function changeStep(world: World): MembershipChangeStep | null {
     configurationOf(server, options),
     latestConfiguration(log, options),
   ];
-  // `now` is the configuration that makes decisions: C_old, C_old,new ('both') or C_new.
-  if (isJoint(activeConfiguration)) return { now: 'both', isJoint: true };
+  if (isJoint(activeConfiguration)) return { decidingConfiguration: 'both', isJoint: true };
   const activeIndex = activeConfigurationIndex(server, options);
   if (activeIndex > server.volatile.commitIndex) {
-    return { now: 'new', isJoint: isJoint(configurationAt(log, activeIndex - 1, options)) };
+    return { decidingConfiguration: 'new', isJoint: isJoint(configurationAt(log, activeIndex - 1, options)) };
   }
   // If configurations take effect at apply time, the latest one can be in the log but not yet in effect.
   if (!sameConfiguration(activeConfiguration, lastConfiguration))
-    return { now: 'old', isJoint: isJoint(lastConfiguration) };
+    return { decidingConfiguration: 'old', isJoint: isJoint(lastConfiguration) };
   const [nextConfiguration] = extras.changes;
   return nextConfiguration === undefined
     ? null
-    : { now: 'old', isJoint: options.rules.needsBoth(activeConfiguration.voters, nextConfiguration.voters) };
+    : {
+        decidingConfiguration: 'old',
+        isJoint: options.rules.needsBoth(activeConfiguration.voters, nextConfiguration.voters),
+      };
 }
 
 function changeState(world: World): MembershipChangeState | null {
@@ -82,23 +84,22 @@ function changeState(world: World): MembershipChangeState | null {
   const rule = changeBlockerOf(server, world.options);
   return {
     leader: server.id,
-    wanted: changes,
-    // `upTo` is the index that the new servers must reach in this catch-up round (MC-7).
-    catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, upTo: catchUp.upTo } : null,
+    requestedConfigurations: changes,
+    catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, targetIndex: catchUp.upTo } : null,
     // The rule that blocks the change. A leadership transfer (LT-1) takes precedence.
     waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
   };
 }
 
 /**
- * Returns the configuration that determines which servers are drawn as members. With a rule off, some servers may use a
- * newer configuration than the leader and elect their own leader, so its voters are included too (Figure 10).
+ * Returns the configuration that determines which servers are drawn as members. With a disabled rule, some servers may
+ * use a newer configuration than the leader and elect their own leader, so its voters are included too (Figure 10).
  */
 export function displayedConfiguration(world: World): Configuration {
-  const { nodes, options, unsafe } = world;
+  const { nodes, options, disabledRules } = world;
   const activeConfiguration = currentConfiguration(world);
   const leader = newestLeader(world);
-  if (unsafe.length === 0 || leader === null) return activeConfiguration;
+  if (disabledRules.length === 0 || leader === null) return activeConfiguration;
   const activeIndex = activeConfigurationIndex(leader.server, options);
   const nodesAhead = nodes.filter(({ server }) => activeConfigurationIndex(server, options) > activeIndex);
   const newerVoters = new Set(nodesAhead.flatMap(({ server }) => configurationOf(server, options).voters));
@@ -131,7 +132,7 @@ function changeDependencies(world: World): readonly unknown[] {
   if (leader === null) return [];
   const { server, extras } = leader;
   const { changes, catchUp } = extras;
-  const lastChangeIndex = changeIndexOf(server.persistent.log);
+  const lastChangeIndex = latestConfigurationIndex(server.persistent.log);
   const rule = changes.length > 0 && changeBlockerOf(server, world.options);
   return [server.id, changes, catchUp, rule, lastChangeIndex, lastChangeIndex > server.volatile.commitIndex];
 }

@@ -3,18 +3,18 @@
  * interesting.
  */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../sim/index.ts';
 import type { MessageInFlight, FrameViewport } from './types.ts';
 
 export interface MessagesInFlight {
   readonly messages: readonly MessageInFlight[];
-  readonly leftOut: number;
+  readonly omittedCount: number;
 }
 
 export function selectMessagesInFlight(
   world: World,
-  { selected: selectedServer, maxMessages }: FrameViewport,
+  { messageFilterServer: selectedServer, maxMessages }: FrameViewport,
 ): MessagesInFlight {
   const allMessages = messagesInFlight(world);
   const matchingMessages =
@@ -25,7 +25,7 @@ export function selectMessagesInFlight(
     matchingMessages.length <= maxMessages ? matchingMessages : mostInteresting(matchingMessages, maxMessages);
   return {
     messages: shownMessages.map((envelope) => messageState(world, envelope)),
-    leftOut: allMessages.length - shownMessages.length,
+    omittedCount: allMessages.length - shownMessages.length,
   };
 }
 
@@ -44,21 +44,21 @@ function messageState(world: World, envelope: Envelope): MessageInFlight {
     duplicate: duplicateOf !== 0,
     ...('client' in body && { client: body.client }),
     ...(body.type === 'ClientRequest' && REQUEST_KINDS[String(body.command['op'])]),
-    ...(isForRead(world, envelope) && { forRead: true }),
+    ...(isForRead(world, envelope) && { isAwaitedByRead: true }),
   };
 }
 
-// `asks` is the kind of client request. It is absent for a write.
-const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
-  get: { asks: 'read' },
-  register: { asks: 'session' },
+// A write has no `requestKind`.
+const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'requestKind'>>> = {
+  get: { requestKind: 'read' },
+  register: { requestKind: 'session' },
 };
 
 // Whether the message is a heartbeat whose reply a pending read is waiting for (RI-3).
 function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;
-  const [answeredRound = 0, sentRound] = [roundsOf(server).answered[to], body.round];
+  const [answeredRound = 0, sentRound] = [heartbeatRoundsOf(server).answered[to], body.round];
   return waitingReadsOf(server).some(
     ({ waitsFor, round }) => waitsFor === 'round' && answeredRound < round && round <= sentRound,
   );

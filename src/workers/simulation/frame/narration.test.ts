@@ -85,7 +85,7 @@ describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
       for (const { id, server } of world.nodes)
         if (server.volatile.role.name === 'leader') leaderByTerm.set(server.persistent.currentTerm, id);
 
-      const { text, support: detailText } = headlineOf(pageViewOf(world));
+      const { text, detail: detailText } = headlineOf(pageViewOf(world));
       const ledTerms = termsWithLeader(world);
       const claimedTerm = Number(/term (\d+)/.exec(text)?.[1] ?? -1);
       if (text.startsWith('Split vote')) expect(leaderByTerm.has(claimedTerm), text).toBe(false);

@@ -11,20 +11,19 @@ export function networkState(world: World, revision: number): NetworkState {
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => to !== from && isCut(world, from, to)).map((to) => [from, to] as const),
   );
-  // `cutFrom` lists the servers that a client can't reach, and `dials` has its own settings.
-  const clients = world.clients.all.map(({ cutFrom, dials: settings }) => ({
-    ...(cutFrom.length > 0 && { cutFrom }),
-    ...(Object.keys(settings).length > 0 && { dials: settings }),
+  const clients = world.clients.all.map(({ disconnectedServers, settingOverrides: settings }) => ({
+    ...(disconnectedServers.length > 0 && { cutFrom: disconnectedServers }),
+    ...(Object.keys(settings).length > 0 && { settings }),
   }));
   return {
     revision,
     cuts,
     sides: partitionSides(world),
-    dials: world.dials,
+    settings: world.settings,
     options: optionValuesOf(world),
     degradedLinks: world.degradedLinks,
     // The default read mode.
-    reads: world.clients.reads,
+    defaultReadMode: world.clients.readMode,
     clients,
   };
 }
@@ -33,12 +32,15 @@ export function networkState(world: World, revision: number): NetworkState {
  * Lists the values that the network state is built from. If they are all identical, the state needn't be sent again.
  */
 export function networkDependencies({
-  dials: settings,
+  settings,
   options,
-  cut,
+  cutLinks,
   degradedLinks,
   clients,
 }: World): readonly unknown[] {
-  const sharedDependencies = [settings, options, degradedLinks, clients.reads, ...cut];
-  return [...sharedDependencies, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
+  const sharedDependencies = [settings, options, degradedLinks, clients.readMode, ...cutLinks];
+  return [
+    ...sharedDependencies,
+    ...clients.all.flatMap((client) => [client.disconnectedServers, client.settingOverrides]),
+  ];
 }

@@ -1,6 +1,6 @@
 /** The client-related part of a server's state. Each field is absent if it doesn't apply. */
-import { knowsCommitIndex, waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { roundsOf, usesLeases } from '../../../raft/replication/heartbeat-rounds.ts';
+import { hasCommittedInOwnTerm, waitingReadsOf } from '../../../raft/clients/read-index.ts';
+import { heartbeatRoundsOf, usesLeases } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, WaitingRead } from '../../../raft/core/types.ts';
 import type { Micros, SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
@@ -8,16 +8,16 @@ import { leaseDuration, serverTime, realDuration } from '../../../sim/engine/ser
 
 export interface ReadsAndSessionsState {
   /** The number of pending reads at this server, and what the oldest one is waiting for. */
-  readonly reads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
+  readonly pendingReads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
   /**
    * When the latest lease ends (Infinity while the server's clock is stopped), and how long a full lease lasts. Both
    * are in simulated time, not on the server's own clock (LL-1).
    */
-  readonly lease?: { readonly ends: Micros; readonly lasts: Micros };
+  readonly lease?: { readonly endsAt: Micros; readonly duration: Micros };
   /** The speed of a drifting clock, as a percentage of normal speed. */
   readonly clockRate?: number;
   /** Set if the server is paused but its clock keeps running. */
-  readonly stalled?: true;
+  readonly isPausedWithClockRunning?: true;
   /** The most recently used sessions, newest first, and the total number. Sent only for the inspected server. */
   readonly sessions?: { readonly newest: readonly ClientSessionState[]; readonly count: number };
 }
@@ -32,40 +32,39 @@ interface ClientSessionState {
 }
 
 export function readsAndSessionsState(world: World, node: SimNode): ReadsAndSessionsState {
-  const { server, clock, status, stalled } = node;
-  const driftFields = clock.rate === ACCURATE_CLOCK.rate ? {} : { clockRate: clock.rate };
+  const { server, clock, status, isPausedWithClockRunning } = node;
+  const driftFields = clock.ratePercent === ACCURATE_CLOCK.ratePercent ? {} : { clockRate: clock.ratePercent };
   return status === 'down'
     ? driftFields
     : {
         ...driftFields,
-        ...(stalled && { stalled }),
+        ...(isPausedWithClockRunning && { isPausedWithClockRunning }),
         ...waitingReadsState(waitingReadsOf(server)),
         ...leaseOf(world, node),
       };
 }
 
-function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessionsState, 'reads'> {
+function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessionsState, 'pendingReads'> {
   if (reads[0] === undefined) return {};
   const { waitsFor, readIndex, round } = reads[0];
-  return { reads: { count: reads.length, waitsFor, readIndex, round } };
+  return { pendingReads: { count: reads.length, waitsFor, readIndex, round } };
 }
 
 /** Omits a lease that reads are not allowed to use (LL-2, LL-3). */
 function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'lease'> {
-  const { server, clock, status, stalled } = node;
-  const { leaseUntil } = roundsOf(server);
-  if (leaseUntil === 0 || !usesLeases(world.options) || !knowsCommitIndex(server, world.options)) return {};
-  const isFrozen = status === 'paused' && !stalled && serverTime(world, node) < leaseUntil;
-  // The server's clock showed `reading` at the simulated time `at`.
-  const ends = isFrozen ? Infinity : clock.at + realDuration(node, leaseUntil - clock.reading);
-  return { lease: { ends, lasts: realDuration(node, leaseDuration(world.dials)) } };
+  const { server, clock, status, isPausedWithClockRunning } = node;
+  const { leaseUntil } = heartbeatRoundsOf(server);
+  if (leaseUntil === 0 || !usesLeases(world.options) || !hasCommittedInOwnTerm(server, world.options)) return {};
+  const isFrozen = status === 'paused' && !isPausedWithClockRunning && serverTime(world, node) < leaseUntil;
+  const endsAt = isFrozen ? Infinity : clock.anchorTime + realDuration(node, leaseUntil - clock.readingAtAnchor);
+  return { lease: { endsAt, duration: realDuration(node, leaseDuration(world.settings)) } };
 }
 
 const MAX_SESSIONS = 8;
 
 export function sessionsAt(
   { clients }: World,
-  { machine: { sessions } }: SimNode,
+  { stateMachine: { sessions } }: SimNode,
 ): Pick<ReadsAndSessionsState, 'sessions'> {
   if (sessions.length === 0) return {};
   const newestSessions = sessions.slice(-MAX_SESSIONS).map(({ clientId, responses }) => ({

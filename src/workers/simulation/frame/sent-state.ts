@@ -10,20 +10,20 @@ export interface SentState {
   /** Increases with every frame, so an object stamped with it differs from all earlier versions. */
   revision: number;
   /** Whether the next frame must contain the whole state. */
-  keyframe: boolean;
+  needsFullState: boolean;
   /**
-   * The values that each server's state was last built from, by server id. The `...Parts` fields below work the same
+   * The values that each server's state was last built from, by server id. The `...Inputs` fields below work the same
    * way.
    */
   readonly servers: (readonly unknown[])[];
-  inspected: number;
-  networkParts: readonly unknown[];
-  membersParts: readonly unknown[];
-  logParts: readonly unknown[];
+  inspectedServer: number;
+  networkInputs: readonly unknown[];
+  membershipInputs: readonly unknown[];
+  logInputs: readonly unknown[];
   operations: readonly unknown[];
   commands: readonly RunCommand[];
   branches: readonly BranchInfo[] | null;
-  unsafe: readonly MutantId[] | null;
+  disabledRules: readonly MutantId[] | null;
   verdict: ClientVerdict | null;
   /** The number of violations sent, or -1 if not even an empty list has been sent. */
   violations: number;
@@ -34,17 +34,17 @@ export interface SentState {
 export function createSentState(): SentState {
   return {
     revision: 0,
-    keyframe: true,
+    needsFullState: true,
     servers: [],
-    inspected: 0,
-    networkParts: [],
-    membersParts: [],
-    logParts: [],
+    inspectedServer: 0,
+    networkInputs: [],
+    membershipInputs: [],
+    logInputs: [],
     // A placeholder that differs from every real list, so that even an empty list is sent once.
     operations: [null],
     commands: [],
     branches: null,
-    unsafe: null,
+    disabledRules: null,
     verdict: null,
     violations: -1,
     events: 0,
@@ -52,11 +52,11 @@ export function createSentState(): SentState {
 }
 
 /**
- * Makes the next frame a keyframe. The commands and branches, which can be large, and the rules that are off are still
- * sent only when they change.
+ * Makes the next frame a full-state frame. The commands and branches, which can be large, and the disabled rules are
+ * still sent only when they change.
  */
-export function resetSentState({ revision, commands, branches, unsafe }: SentState): SentState {
-  return { ...createSentState(), revision, commands, branches, unsafe };
+export function resetSentState({ revision, commands, branches, disabledRules }: SentState): SentState {
+  return { ...createSentState(), revision, commands, branches, disabledRules };
 }
 
 /** Returns the nodes that have changed since they were last sent, and records them as sent. */

@@ -29,7 +29,7 @@ export function serverState(
   revision: number,
   store: KeyValues,
 ): ServerState {
-  const { server, durable, machine, status } = node;
+  const { server, durable, stateMachine, status } = node;
   const isDown = status === 'down';
   const { currentTerm, votedFor, log } = persistentStateOf(node);
   const { volatile } = server;
@@ -39,10 +39,9 @@ export function serverState(
     id: node.id,
     revision,
     status,
-    // The time at which `status` last changed.
-    since: node.statusChangedAt,
+    statusChangedAt: node.statusChangedAt,
     role: role.name,
-    ...(memberStatus !== 'voter' && { standing: memberStatus }),
+    ...(memberStatus !== 'voter' && { nonVoterStatus: memberStatus }),
     currentTerm,
     votedFor,
     leaderId: isDown ? 0 : volatile.leaderId,
@@ -62,12 +61,12 @@ export function serverState(
       votedFor: durable.votedFor,
       lastIndex: lastIndex(durable.log),
       // The last index up to which the log on disk matches the log in memory.
-      sameTo: lastMatchingIndex(log, durable.log),
+      lastIndexMatchingMemory: lastMatchingIndex(log, durable.log),
     },
-    writesUnderWay: node.writes.length,
-    inbox: node.inbox.length,
+    pendingWriteCount: node.pendingWrites.length,
+    queuedInputCount: node.inbox.length,
     store,
-    storeSize: machine.keys.length,
+    storeSize: stateMachine.keys.length,
   };
 }
 
@@ -75,17 +74,23 @@ export function serverState(
 function leaderExtras(leader: Leader, id: ServerId, checksQuorum: boolean): Partial<ServerState> {
   const { transferee, sending: snapshotTransfers } = leader.extras;
   return {
-    ...(checksQuorum && { heard: heardBy(leader, id) }),
+    ...(checksQuorum && { respondedServers: heardBy(leader, id) }),
     ...(transferee !== NOBODY && { transferee }),
-    ...(snapshotTransfers.length > 0 && { sending: snapshotTransfers.map(sendingState) }),
+    ...(snapshotTransfers.length > 0 && { outgoingSnapshots: snapshotTransfers.map(sendingState) }),
   };
 }
 
-function followerExtras({ hearsLeader, receiving: incomingSnapshot }: Follower): Partial<ServerState> {
+function followerExtras({
+  hearsLeader: hasRecentLeaderContact,
+  receiving: incomingSnapshot,
+}: Follower): Partial<ServerState> {
   return {
-    ...(hearsLeader === true && { hearsLeader }),
+    ...(hasRecentLeaderContact === true && { hasRecentLeaderContact }),
     ...(incomingSnapshot && {
-      receiving: { last: incomingSnapshot.lastIncludedIndex, size: incomingSnapshot.data.length },
+      incomingSnapshot: {
+        lastIncludedIndex: incomingSnapshot.lastIncludedIndex,
+        receivedLength: incomingSnapshot.data.length,
+      },
     }),
   };
 }
@@ -95,10 +100,9 @@ function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerI
   return matchIndex.flatMap((_, server) => (server === id || extras.heard.includes(server) ? [server] : []));
 }
 
-function sendingState({ to, snapshot, offset, size }: Sending): SnapshotTransferState {
-  const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
-  // `part` is the current chunk's number, out of `of` chunks of `size` characters.
-  return { to, last: snapshot.index, part: offset / size + 1, of: chunkCount, size };
+function sendingState({ to, snapshot, offset, size: chunkSize }: Sending): SnapshotTransferState {
+  const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / chunkSize));
+  return { to, last: snapshot.index, chunkNumber: offset / chunkSize + 1, chunkCount, chunkSize };
 }
 
 /** Returns the details of a server's snapshot. They are too large to send for any but the inspected server. */
@@ -106,7 +110,11 @@ export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> 
   const snapshot = snapshotOf(persistentStateOf(node).log);
   if (snapshot === null) return {};
   return {
-    snapshot: { term: snapshot.term, members: snapshot.lastConfig, keys: restoreStateMachine(snapshot).keys.length },
+    snapshot: {
+      term: snapshot.term,
+      configuration: snapshot.lastConfig,
+      keys: restoreStateMachine(snapshot).keys.length,
+    },
   };
 }
 
@@ -128,17 +136,17 @@ export function persistentStateOf({ status, durable, server }: SimNode) {
  * Lists the values that a server's state is built from. If they are all identical, the state needn't be sent again.
  */
 export function serverDependencies(node: SimNode, options: Options, members: Configuration): readonly unknown[] {
-  const { server, durable, machine, status, statusChangedAt, writes, inbox } = node;
+  const { server, durable, stateMachine, status, statusChangedAt, pendingWrites, inbox } = node;
   return [
     server,
     durable,
-    machine,
+    stateMachine,
     status,
     statusChangedAt,
-    writes.length,
+    pendingWrites.length,
     inbox.length,
     node.clock,
-    node.stalled,
+    node.isPausedWithClockRunning,
     options,
     memberStatusIn(members, node.id),
   ];

@@ -34,9 +34,9 @@ export interface FrameViewport {
   /** The number of log indices to include. */
   readonly logColumns: number;
   /** Only this server's messages are included, which large clusters need. 0 includes all messages. */
-  readonly selected: ServerId;
+  readonly messageFilterServer: ServerId;
   /** The server in the inspector, for which the frame has more detail, or 0 for none. */
-  readonly inspected: ServerId;
+  readonly inspectedServer: ServerId;
   /** The maximum number of messages in flight to include. */
   readonly maxMessages: number;
 }
@@ -49,24 +49,24 @@ export interface Frame {
   /** Whether the clock is manual, so that the user chooses each event. */
   readonly manual: boolean;
   /** When the next event is due. Infinity if nothing is scheduled, or if a hold hides what comes next. */
-  readonly nextAt: Micros;
+  readonly nextEventAt: Micros;
   /** The number of events that have happened at exactly `now`. A command issued now gets this as its `after`. */
   readonly eventsAtNow: number;
   /** The end of the recorded part of this branch. At the end, `end.events` equals `events`. */
   readonly end: Moment;
   /** The moment at which the branch is held (see `setHold`), which then equals `end`. Null if it is not held. */
-  readonly hold: Moment | null;
+  readonly heldAt: Moment | null;
   /** Whether the condition given to `watchCondition` has become true. */
   readonly conditionMet: boolean;
   /**
    * Whether the frame has the whole state, as after opening, seeking, stepping back, undo, redo or switching branches.
    */
-  readonly keyframe: boolean;
+  readonly isFullState: boolean;
   /**
    * Increases when a different sequence of events is shown: after opening, undo, redo, forking or switching branches.
-   * The page drops replies from an older epoch. A seek keeps the epoch, because the events stay the same.
+   * The page drops replies from an older version. A seek keeps the version, because the events stay the same.
    */
-  readonly epoch: number;
+  readonly historyVersion: number;
   /** The branch that is shown. */
   readonly branch: BranchId;
   /**
@@ -74,16 +74,16 @@ export interface Frame {
    */
   readonly branches: readonly BranchInfo[] | null;
   /**
-   * Set after `findEvent` and `runUntil`. `found` says whether the goal was met. Until `over` is true, the page
+   * Set after `findEvent` and `runUntil`. `found` says whether the goal was met. Until `isFinished` is true, the page
    * requests more slices.
    */
-  readonly search: { readonly found: boolean; readonly over: boolean } | null;
+  readonly search: { readonly found: boolean; readonly isFinished: boolean } | null;
   /** The run as the worker parsed it. Set only after `openRun` and `restoreRun`. */
   readonly run: Run | null;
   /** After `restoreRun`, sentences that describe what could not be restored. */
-  readonly lost: readonly string[];
-  /** The change to the run's commands since the last frame: keep the first `keep` commands, and append `added`. */
-  readonly commands: { readonly keep: number; readonly added: readonly RunCommand[] } | null;
+  readonly restoreProblems: readonly string[];
+  /** The change to the run's commands since the last frame: keep the first `keptCount` commands, and append `added`. */
+  readonly commands: { readonly keptCount: number; readonly added: readonly RunCommand[] } | null;
   /** The complete state of each server that has changed. */
   readonly servers: readonly ServerState[];
   /**
@@ -93,24 +93,24 @@ export interface Frame {
   readonly timers: Float64Array;
   /** The messages in flight. */
   readonly messages: readonly MessageInFlight[];
-  readonly messagesLeftOut: number;
+  readonly omittedMessageCount: number;
   readonly network: NetworkState | null;
-  readonly members: MembershipState | null;
+  readonly membership: MembershipState | null;
   readonly logs: LogWindow | null;
-  readonly clients: readonly ClientOperationState[] | null;
+  readonly clientOperations: readonly ClientOperationState[] | null;
   readonly violations: readonly Violation[] | null;
   /** Whether the client history so far is linearizable. Null if unchanged. */
-  readonly verdict: ClientVerdict | null;
-  /** The rules that are turned off. Null if unchanged. */
-  readonly unsafe: readonly MutantId[] | null;
+  readonly clientVerdict: ClientVerdict | null;
+  /** Null if unchanged. */
+  readonly disabledRules: readonly MutantId[] | null;
   /**
    * Whether a safety property or linearizability was violated since the last frame. Playback stops early at a
    * violation.
    */
   readonly hasNewViolation: boolean;
   /**
-   * Up to four events since the last frame, newest first, for the narration. `skippedEventCount` counts the rest.
-   * They are key events only, except after a step or a command. A keyframe has at most the event that led to its
+   * Up to four events since the last frame, newest first, for the narration. `skippedEventCount` counts the rest. They
+   * are key events only, except after a step or a command. A full-state frame has at most the event that led to its
    * state.
    */
   readonly recentEvents: readonly EventRow[];
@@ -128,11 +128,10 @@ export interface ServerState extends ReadsAndSessionsState {
   readonly id: ServerId;
   readonly revision: number;
   readonly status: 'up' | 'down' | 'paused';
-  /** The time at which `status` last changed. */
-  readonly since: Micros;
+  readonly statusChangedAt: Micros;
   readonly role: RoleName;
   /** The server's membership status in the newest leader's configuration. Absent for a voter. */
-  readonly standing?: Exclude<MemberStatus, 'voter'>;
+  readonly nonVoterStatus?: Exclude<MemberStatus, 'voter'>;
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
   readonly leaderId: ServerId;
@@ -156,29 +155,28 @@ export interface ServerState extends ReadsAndSessionsState {
    * The servers that have replied to this leader since its last quorum check, including itself. Absent without
    * CheckQuorum.
    */
-  readonly heard?: readonly ServerId[];
+  readonly respondedServers?: readonly ServerId[];
   /** The target of this leader's leadership transfer, if one is in progress. */
   readonly transferee?: ServerId;
   /** The snapshots that this leader is sending, each with its current chunk. Absent if there are none. */
-  readonly sending?: readonly SnapshotTransferState[];
+  readonly outgoingSnapshots?: readonly SnapshotTransferState[];
   /**
    * The snapshot that this follower is receiving, if any: its last index, and the number of characters received so far.
    */
-  readonly receiving?: { readonly last: Index; readonly size: number };
+  readonly incomingSnapshot?: { readonly lastIncludedIndex: Index; readonly receivedLength: number };
   /**
    * Set if this follower has heard from its leader within the minimum election timeout and an option such as PreVote
    * tracks that.
    */
-  readonly hearsLeader?: boolean;
-  /** The state on disk. `sameTo` is the last index up to which the log on disk matches the log in memory. */
+  readonly hasRecentLeaderContact?: boolean;
   readonly durable: {
     readonly currentTerm: Term;
     readonly votedFor: ServerId;
     readonly lastIndex: Index;
-    readonly sameTo: Index;
+    readonly lastIndexMatchingMemory: Index;
   };
-  readonly writesUnderWay: number;
-  readonly inbox: number;
+  readonly pendingWriteCount: number;
+  readonly queuedInputCount: number;
   /**
    * The first keys of the key-value store, in ascending order. `storeSize` is the total. The inspected server gets more
    * keys.
@@ -189,7 +187,7 @@ export interface ServerState extends ReadsAndSessionsState {
 export interface SnapshotState {
   /** The term of the last entry that the snapshot covers. */
   readonly term: Term;
-  readonly members: Configuration;
+  readonly configuration: Configuration;
   /** The number of keys in the snapshot. */
   readonly keys: number;
 }
@@ -197,11 +195,11 @@ export interface SnapshotTransferState {
   readonly to: ServerId;
   /** The last index that the snapshot covers. */
   readonly last: Index;
-  /** The number of the current chunk, starting at 1. `of` is the total number of chunks. */
-  readonly part: number;
-  readonly of: number;
+  /** The number of the current chunk, starting at 1. */
+  readonly chunkNumber: number;
+  readonly chunkCount: number;
   /** The number of characters in a chunk. The last chunk may have fewer. */
-  readonly size: number;
+  readonly chunkSize: number;
 }
 export type KeyValues = readonly (readonly [string, string])[];
 
@@ -210,7 +208,7 @@ export interface LogWindow {
   readonly revision: number;
   readonly first: Index;
   readonly last: Index;
-  readonly longest: Index;
+  readonly longestLogLength: Index;
   readonly entries: readonly LogCell[];
   /**
    * For each server id (element 0 is unused) and each index in the window, the entry's position in `entries`, or -1 if
@@ -221,10 +219,13 @@ export interface LogWindow {
 
 export interface MembershipState {
   /** The configuration of the leader with the highest term. */
-  readonly now: Configuration;
-  /** For each server id (element 0 is unused), the position in `known` of the configuration that the server uses. */
+  readonly current: Configuration;
+  /**
+   * For each server id (element 0 is unused), the position in `configurationsInUse` of the configuration that the
+   * server uses.
+   */
   readonly configurationByServer: readonly number[];
-  readonly known: readonly KnownConfiguration[];
+  readonly configurationsInUse: readonly KnownConfiguration[];
   /** The change that the leader has been asked to make and has not finished, or null if there is none. */
   readonly change: MembershipChangeState | null;
   /** The phase of the change in progress, or null if there is none. */
@@ -232,7 +233,7 @@ export interface MembershipState {
 }
 export interface MembershipChangeStep {
   /** The configuration that makes decisions: C_old, C_old,new ('both') or C_new. */
-  readonly now: 'old' | 'both' | 'new';
+  readonly decidingConfiguration: 'old' | 'both' | 'new';
   /** Whether the change uses joint consensus (JC-1). */
   readonly isJoint: boolean;
 }
@@ -247,9 +248,13 @@ export interface KnownConfiguration {
 export interface MembershipChangeState {
   readonly leader: ServerId;
   /** The requested configurations, in the order in which they will be applied. */
-  readonly wanted: readonly Configuration[];
+  readonly requestedConfigurations: readonly Configuration[];
   /** The catch-up round in progress (MC-7), or null if no server has to catch up. */
-  readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
+  readonly catchUp: {
+    readonly servers: readonly ServerId[];
+    readonly round: number;
+    readonly targetIndex: Index;
+  } | null;
   /** The rule that the first requested change is waiting for, or null if nothing blocks it. */
   readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
 }
@@ -263,13 +268,13 @@ export interface NetworkState {
    */
   readonly sides: readonly (readonly ServerId[])[];
   /** The settings, such as latency and timeouts. The field has the same name as in a stored run. */
-  readonly dials: Settings;
+  readonly settings: Settings;
   /** The protocol options beyond Figure 2. */
   readonly options: OptionValues;
   /** The one-way links that are lossy or slow. */
   readonly degradedLinks: readonly DegradedLink[];
   /** The default read mode of clients. */
-  readonly reads: ReadModeId;
+  readonly defaultReadMode: ReadModeId;
   /**
    * Every client that has existed so far, starting with C1. The `clients` setting says how many of them are active.
    */
@@ -277,11 +282,11 @@ export interface NetworkState {
 }
 
 /**
- * The ways in which one client differs from the defaults: the servers it can't reach, and its own settings (`dials`).
+ * The ways in which one client differs from the defaults: the servers it can't reach, and its own settings.
  */
 export interface ClientSettings {
   readonly cutFrom?: readonly ServerId[];
-  readonly dials?: Partial<Settings>;
+  readonly settings?: Partial<Settings>;
 }
 
 export interface ClientOperationState extends ClientStatus {
@@ -289,18 +294,18 @@ export interface ClientOperationState extends ClientStatus {
   readonly request: number;
   readonly invokedAt: Micros;
   /** When the client sent its latest request if the operation is pending, and otherwise when the operation ended. */
-  readonly since: Micros;
+  readonly stateChangedAt: Micros;
   readonly returnedAt: Micros;
   readonly outcome: 'pending' | 'done' | 'unknown' | 'gaveUp';
   readonly result: string;
   readonly attempts: number;
   /** The read mode. Absent for a write. */
-  readonly way?: ReadModeId;
+  readonly readMode?: ReadModeId;
   readonly remark?: Exclude<ResultRemark, ''>;
   /** Set while the client is requesting a session for this operation (CL-2). */
-  readonly registers?: true;
+  readonly isOpeningSession?: true;
   /** Set for a read that returned an older value than some client had already seen. The reading client can't tell. */
-  readonly stale?: true;
+  readonly isStale?: true;
 }
 
 /** A message in flight as the page sees it. */
@@ -320,7 +325,7 @@ export interface MessageInFlight {
   /** The client that sends or receives the message, if `from` or `to` is 0. */
   readonly client?: number;
   /** The kind of client request. Absent for a write. */
-  readonly asks?: 'read' | 'session';
+  readonly requestKind?: 'read' | 'session';
   /** Set for a heartbeat whose reply a pending read is waiting for (RI-3). */
-  readonly forRead?: true;
+  readonly isAwaitedByRead?: true;
 }

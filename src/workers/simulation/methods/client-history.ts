@@ -16,13 +16,13 @@ export function createClientHistoryMethods(context: MethodContext): RpcMethods<C
     startLinearizabilityCheck() {
       const session = requireSession(context);
       // From now on, every frame uses this function to compute its verdict.
-      session.check = checkLinearizability;
+      session.checkLinearizability = checkLinearizability;
       return takeChangedVerdict(session);
     },
     getOperationBars: ({ range, clients }) => ({ bars: operationBarsIn(history(), range, clients) }),
     getLinearizationTail: () => linearizationTail(history()),
     getLinearizabilityResult: ({ range }) => checkLinearizabilityIn(history(), range),
-    compareReadModes: () => ({ compared: compareReadModes(history(), context.startDeadline(MAX_REPLAY_MS)) }),
-    exportClientHistory: () => serializeHistory(clientHistory(history().world).recorded),
+    compareReadModes: () => ({ comparison: compareReadModes(history(), context.startDeadline(MAX_REPLAY_MS)) }),
+    exportClientHistory: () => serializeHistory(clientHistory(history().world).checkerOperations),
   };
 }

@@ -30,7 +30,13 @@ import {
 } from './context.ts';
 
 /** The viewport of a run's first frame, before the page has sent its own. */
-const INITIAL_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
+const INITIAL_VIEWPORT: FrameViewport = {
+  logEnd: 0,
+  logColumns: 40,
+  messageFilterServer: 0,
+  inspectedServer: 0,
+  maxMessages: 100,
+};
 const INVALID_TIME =
   'To open a run at a given point, give a time in microseconds and an event count. Both must be whole numbers, 0 or greater.';
 
@@ -41,11 +47,10 @@ export function createCoreMethods(context: MethodContext) {
   function startSession(branches: Branches, run: Run, restoreProblems: readonly string[]): Frame {
     context.session = createSession(branches, context.session);
     return {
-      // The frame reports only key (important) events.
       ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { eventFilter: 'key' }),
       run,
       commands: null,
-      lost: restoreProblems,
+      restoreProblems,
     };
   }
 
@@ -58,7 +63,7 @@ export function createCoreMethods(context: MethodContext) {
     async restoreRun(params) {
       const run = parseRunToOpen(params);
       const { openSavedBranches } = await import('../session/saved-branches.ts');
-      const { branches, lost: restoreProblems } = openSavedBranches(
+      const { branches, restoreProblems } = openSavedBranches(
         run,
         params,
         startDeadline,
@@ -69,13 +74,13 @@ export function createCoreMethods(context: MethodContext) {
     },
 
     advance: moveMethod(context, (session, params) =>
-      advanceSession(session, { ...params, exhausted: startDeadline(params.budgetMs) }),
+      advanceSession(session, { ...params, isOutOfTime: startDeadline(params.budgetMs) }),
     ),
     step: moveMethod(context, stepSession),
     stepBack: moveMethod(context, stepSessionBack),
     seek: moveMethod(context, (session, { to }) => seekSession(session, to)),
-    findEvent: moveMethod(context, (session, { goal, direction, begins: isFirstSlice, until, budgetMs }) => {
-      const limits = { until, exhausted: startDeadline(budgetMs) };
+    findEvent: moveMethod(context, (session, { goal, direction, isFirstSlice, giveUpAt, budgetMs }) => {
+      const limits = { giveUpAt, isOutOfTime: startDeadline(budgetMs) };
       return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, direction === -1, limits));
     }),
     runCommand: moveMethod(context, (session, params) => withoutHold(session, () => runCommand(session, params))),
@@ -97,8 +102,7 @@ export function createCoreMethods(context: MethodContext) {
     },
     exportBranches() {
       const { hold, branches } = requireSession(context);
-      // While a lesson holds the run, `branches` hides later events, and `hold.all` has the complete branches.
-      return serializeBranches(hold?.all ?? branches);
+      return serializeBranches(hold?.completeBranches ?? branches);
     },
   } satisfies Partial<RpcMethods<SimulationApi>>;
 }

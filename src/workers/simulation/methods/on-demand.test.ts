@@ -13,12 +13,10 @@ afterEach(() => client.close());
 
 const openRun = (clock: 'auto' | 'manual' = 'auto') =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), clock }, at: 0 });
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-// A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT });
 const runUntil = (name: string, args = {}, limit = 60 * SECOND, budgetMs = 1e9) =>
-  client.request({ type: 'runUntil', name, args, begins: true, until: limit, budgetMs, view: TEST_VIEWPORT });
+  client.request({ type: 'runUntil', name, args, isFirstSlice: true, giveUpAt: limit, budgetMs, view: TEST_VIEWPORT });
 
 describe('the methods that are loaded on demand', () => {
   test('do not hold up later requests while their chunk loads', async () => {
@@ -49,7 +47,7 @@ describe('the methods that are loaded on demand', () => {
     await openRun();
     const { events } = await advanceTo(SECOND);
     const explanation = await client.value({ type: 'explain', question: { about: 'event', event: events - 1 } });
-    expect(explanation.causes.at(-1)).toMatchObject({ by: 'self', row: { id: events - 1 } });
+    expect(explanation.causes.at(-1)).toMatchObject({ linkKind: 'explainedEvent', row: { id: events - 1 } });
     for (const question of [
       { about: 'leader' },
       { about: 'role', server: 1 },
@@ -90,10 +88,10 @@ describe('the methods that are loaded on demand', () => {
     await advanceTo(2 * SECOND);
     await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 3 }, view: TEST_VIEWPORT });
-    const comparison = await client.value({ type: 'compareBranches', with: 1 });
+    const comparison = await client.value({ type: 'compareBranches', otherBranch: 1 });
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND, divergesAt: SECOND });
     expect(comparison!.differences).toContainEqual({ what: 'status', servers: [3], a: 'down', b: 'up' });
-    expect(await client.value({ type: 'compareBranches', with: 9 })).toBeNull();
+    expect(await client.value({ type: 'compareBranches', otherBranch: 9 })).toBeNull();
   });
 
   test('takeRandomChoice makes the same choice at the same moment', async () => {
@@ -110,9 +108,9 @@ describe('running until a condition holds', () => {
   test('stops right after the matching event, and a second search considers only later events', async () => {
     await openRun();
     const firstResult = await runUntil('leaderElected');
-    expect(firstResult.value!.search).toEqual({ found: true, over: true });
+    expect(firstResult.value!.search).toEqual({ found: true, isFinished: true });
     const secondResult = await runUntil('leaderElected', {}, 5 * SECOND);
-    expect(secondResult).toMatchObject({ value: { search: { found: false, over: true } } });
+    expect(secondResult).toMatchObject({ value: { search: { found: false, isFinished: true } } });
   });
 
   test('searches the recorded part of the run first', async () => {
@@ -132,65 +130,70 @@ describe('running until a condition holds', () => {
     }
   });
 
-  test('finds the violation that a broken rule causes, and its explanation includes the offending vote', async () => {
-    const handle = createSimulationService(() => 0, { unsafe: ['forgetsVote'] });
+  test('finds the violation that a disabled rule causes, and its explanation includes the offending vote', async () => {
+    const handle = createSimulationService(() => 0, { extraDisabledRules: ['forgetsVote'] });
     await handle({ type: 'openRun', run: doubleVoteRun(), at: 0 });
     const search = {
       name: 'violation',
       args: {},
-      until: 20 * SECOND,
-      begins: true,
+      giveUpAt: 20 * SECOND,
+      isFirstSlice: true,
       budgetMs: 1e9,
       view: TEST_VIEWPORT,
     };
     const reply = await handle({ type: 'runUntil', ...search });
-    expect(reply.value!.search).toEqual({ found: true, over: true });
+    expect(reply.value!.search).toEqual({ found: true, isFinished: true });
     expect(reply.value!.violations).toMatchObject([{ check: 'electionSafety', servers: [1, 3], term: 1 }]);
     const question = { about: 'event', event: reply.value!.events - 1 } as const;
     const explanationReply = await handle({ type: 'explain', question });
     const votes = explanationReply.value!.causes.filter(({ row }) =>
-      row.happenings.some((happening) => happening.what === 'votes' && happening.term === 1 && row.server === 2),
+      row.outcomes.some((outcome) => outcome.what === 'votes' && outcome.term === 1 && row.server === 2),
     );
     expect(votes.length).toBeGreaterThan(0);
   });
 });
 
-describe('a rule that is turned off', () => {
-  const unsafeRun = () => {
+describe('a disabled rule', () => {
+  const disabledRuleRun = () => {
     const run = doubleVoteRun();
     return { ...run, options: { ...run.options, unsafe: ['forgetsVote'] } };
   };
 
   test('is reported in the first frame, and again when it is turned on or off', async () => {
-    const firstFrame = await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
-    expect(firstFrame.unsafe).toEqual(['forgetsVote']);
-    expect((await advanceTo(SECOND)).unsafe).toBeNull();
+    const firstFrame = await client.frame({ type: 'openRun', run: disabledRuleRun(), at: 0 });
+    expect(firstFrame.disabledRules).toEqual(['forgetsVote']);
+    expect((await advanceTo(SECOND)).disabledRules).toBeNull();
     const args = { rule: 'forgetsVote', state: 'on' };
-    expect((await client.frame({ type: 'runCommand', name: 'setRule', args, view: TEST_VIEWPORT })).unsafe).toEqual([]);
+    expect(
+      (await client.frame({ type: 'runCommand', name: 'setRule', args, view: TEST_VIEWPORT })).disabledRules,
+    ).toEqual([]);
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     const finalFrame = await client.frame({ type: 'seek', to: { kind: 'end' }, view: TEST_VIEWPORT });
-    expect(finalFrame.unsafe ?? ['forgetsVote']).toEqual(['forgetsVote']);
+    expect(finalFrame.disabledRules ?? ['forgetsVote']).toEqual(['forgetsVote']);
   });
 
   test('can be turned on in a new branch that replays the same commands up to the same time', async () => {
-    await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
+    await client.frame({ type: 'openRun', run: disabledRuleRun(), at: 0 });
     const originalFrame = await advanceTo(SECOND);
-    const replayFrame = await client.frame({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
+    const replayFrame = await client.frame({ type: 'replayWith', switchId: 'forgetsVote', view: TEST_VIEWPORT });
     expect(replayFrame).toMatchObject({
-      keyframe: true,
+      isFullState: true,
       branch: 2,
-      unsafe: [],
+      disabledRules: [],
       violations: [],
       now: originalFrame.now,
     });
-    // The epoch increases whenever a different sequence of events is shown.
-    expect(replayFrame.epoch).toBe(originalFrame.epoch + 1);
+    expect(replayFrame.historyVersion).toBe(originalFrame.historyVersion + 1);
     expect(replayFrame.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
-    const repeatedResult = await client.request({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
+    const repeatedResult = await client.request({ type: 'replayWith', switchId: 'forgetsVote', view: TEST_VIEWPORT });
     expect(repeatedResult).toMatchObject({
       error: { message: 'That rule or option is already on for the whole run, so a replay would change nothing.' },
     });
-    const unknownRuleReply = await client.request({ type: 'replayWith', on: 'gravity' as never, view: TEST_VIEWPORT });
+    const unknownRuleReply = await client.request({
+      type: 'replayWith',
+      switchId: 'gravity' as never,
+      view: TEST_VIEWPORT,
+    });
     expect(unknownRuleReply).toMatchObject({
       error: { message: '“gravity” is not a rule, an option or a read mode.' },
     });

@@ -30,9 +30,9 @@ import { setConditionWatch } from '../session/condition-watch.ts';
 import {
   currentHistory,
   type MoveResult,
-  problem,
+  moveFailure,
   type SimulationSession,
-  startNewEpoch,
+  bumpHistoryVersion,
   withoutHold,
 } from '../session/session.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
@@ -49,9 +49,9 @@ export function createOnDemandMethods(context: MethodContext) {
     ),
     takeRandomChoice: moveMethod(context, (session) => {
       const choice = randomChoice(currentHistory(session).world);
-      return choice === null ? problem('nothingHappensNext') : withoutHold(session, () => runCommand(session, choice));
+      return choice === null ? moveFailure('noNextEvent') : withoutHold(session, () => runCommand(session, choice));
     }),
-    replayWith: moveMethod(context, (session, { on: switchId }) =>
+    replayWith: moveMethod(context, (session, { switchId }) =>
       withoutHold(session, () => addWhatIfBranch(session, switchId, startDeadline(MAX_REPLAY_MS))),
     ),
     addBranch: moveMethod(context, (session, params) => withoutHold(session, () => addBranch(session, params))),
@@ -65,7 +65,7 @@ export function createOnDemandMethods(context: MethodContext) {
       listRuleFirings(history(), { ...query, limit: Math.min(query.limit, MAX_EVENT_ROWS) }),
     getNextEventChoices: () => listChoices(history().world),
     getServerKnowledge: ({ server }) => serverKnowledge(history(), server),
-    compareBranches: (params) => compareBranches(requireSession(context).branches, params.with),
+    compareBranches: (params) => compareBranches(requireSession(context).branches, params.otherBranch),
     getStateHash: () => stateHash(history().world),
     async exportScenario(params) {
       // The user may open another run while the code loads.
@@ -84,37 +84,38 @@ function runUntilCondition(
   isOutOfTime: () => boolean,
 ): MoveResult {
   const parsed = parseCondition({ name: params.name, args: params.args });
-  if (!parsed.ok) return problem('badRequest', parsed.problem);
+  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
   const history = currentHistory(session);
   const isGoal = (event: SimEvent) => holds(history.world, event, args);
-  // `begins` is true for the first slice of a search, and `until` is the simulated time at which it gives up.
-  return runSearchSlice(session, params.begins, () =>
-    runUntilEvent(history, { until: params.until, exhausted: isOutOfTime }, isGoal),
+  return runSearchSlice(session, params.isFirstSlice, () =>
+    runUntilEvent(history, { giveUpAt: params.giveUpAt, isOutOfTime }, isGoal),
   );
 }
 
 function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): MoveResult {
   if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
-    return problem('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
+    return moveFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
   const replayResult = replayWith(session.branches, id, isOutOfTime);
   if (!replayResult.ok) {
-    return replayResult.problem === 'isOn'
-      ? problem('badRequest', 'That rule or option is already on for the whole run, so a replay would change nothing.')
-      : problem('tooManyBranches', TOO_MANY_BRANCHES);
+    return replayResult.problem === 'alreadyEnabled'
+      ? moveFailure(
+          'badRequest',
+          'That rule or option is already on for the whole run, so a replay would change nothing.',
+        )
+      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
   }
-  startNewEpoch(session);
-  // The frame reports only key (important) events.
+  bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 
 function addBranch(session: SimulationSession, { name, commands, end }: SimulationParams<'addBranch'>): MoveResult {
   const { branches } = session;
-  if (!openCounterexample(branches, commands, end)) return problem('tooManyBranches', TOO_MANY_BRANCHES);
-  renameBranch(branches, branches.shown, name);
-  startNewEpoch(session);
+  if (!openCounterexample(branches, commands, end)) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  renameBranch(branches, branches.shownId, name);
+  bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 

@@ -40,7 +40,7 @@ describe('scenarios', () => {
     const reply = await client.value({ type: 'playScenario', text });
     expect(reply).toMatchObject({
       // The failures, with their positions in the text.
-      unmet: [
+      failedExpectations: [
         { line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 can’t take a snapshot/) },
       ],
     });
@@ -73,8 +73,8 @@ describe('scenarios', () => {
     const text = JSON.stringify({ raftarium: 1, title: 'Grows', cluster: { servers: 3 }, steps });
     const reply = await client.value({ type: 'previewScenario', text });
     assert('timeline' in reply);
-    const { size, servers, timeline } = reply;
-    expect([size, servers.length, timeline.tracks.length]).toEqual([4, 4, 4]);
+    const { serverCount, servers, timeline } = reply;
+    expect([serverCount, servers.length, timeline.tracks.length]).toEqual([4, 4, 4]);
     expect(servers[3]!.lastIndex).toBeGreaterThan(0);
   });
 
@@ -114,8 +114,7 @@ describe('advancing by one event', () => {
       type: 'advance',
       to: 1_000_000,
       budgetMs: 1e9,
-      // `stopOnKey` would stop at the first event that sends a message other than a heartbeat or an acknowledgment.
-      stopOnKey: false,
+      stopOnNonRoutineMessage: false,
       singleEvent: true,
       view: TEST_VIEWPORT,
     } as const;

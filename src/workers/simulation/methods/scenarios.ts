@@ -21,8 +21,7 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
       const parsed = readScenario(text);
       if (!parsed.ok) return { problems: parsed.problems };
       const { result } = runScenarioWithHistory(parsed.scenario, runOptions());
-      // `unmet` lists the failed expectations, with their positions in the text.
-      return { ...readMetadata(parsed.scenario), result, unmet: locateFailure(text, result.failures) };
+      return { ...readMetadata(parsed.scenario), result, failedExpectations: locateFailure(text, result.failures) };
     },
     previewScenario({ text }) {
       const parsed = readScenario(text);

@@ -31,7 +31,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   const event = eventById(history, id);
   if (event === undefined) return null;
   const row = describeRecordedEvent(history, event);
-  if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, logFirst: 1, logBefore: [], logAfter: [] };
+  if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, firstLogIndex: 1, logBefore: [], logAfter: [] };
   const worldBefore = worldAt(history, momentBefore(history, id));
   const worldAfter = worldAt(history, momentAfter(history, id));
   const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfter, event.server)];
@@ -43,7 +43,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
     after: stateOf(worldAfter, nodeAfter),
     timerBefore: timerLeft(worldBefore, nodeBefore),
     timerAfter: timerLeft(worldAfter, nodeAfter),
-    logFirst: firstLogIndex,
+    firstLogIndex,
     logBefore: termsFrom(worldBefore, logs[0], firstLogIndex),
     logAfter: termsFrom(worldAfter, logs[1], firstLogIndex),
   };
@@ -53,7 +53,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
 const stateOf = (world: World, node: SimNode) =>
   serverState(node, world.options, displayedConfiguration(world), 0, createKeyValueSampler([node], node.id)(node));
 
-function timerLeft({ now }: World, { status, election: { remaining, deadline } }: SimNode): Micros {
+function timerLeft({ now }: World, { status, electionTimer: { remaining, deadline } }: SimNode): Micros {
   if (status === 'down') return Infinity;
   return Math.max(0, status === 'paused' ? remaining : deadline - now);
 }

@@ -15,7 +15,7 @@ const envelopeFields = {
   to: 2,
   sentAt: 0,
   deliverAt: 9,
-  sentBy: 0,
+  sendEventId: 0,
   fate: 'arrive',
   duplicateOf: 0,
 } as const;

@@ -6,10 +6,10 @@ import type { SimulationParams } from '../protocol.ts';
 
 export function exportScenario(history: History, params: SimulationParams<'exportScenario'>): string {
   const notes = params.notes.map(({ moment, ...text }) => ({ ...positionOf(history, moment), ...text }));
-  // `end` is the world at the end of the branch. A `closed` branch is held: a lesson hides its later events.
-  const { run, nextCommand } = history.end;
+  // `end` is the world at the end of the branch. A frozen branch is held: a lesson hides its later events.
+  const { run, nextCommandIndex } = history.end;
   // If the branch is held, leave out the commands after the hold.
-  const visibleRun = history.closed ? { ...run, commands: run.commands.slice(0, nextCommand) } : run;
+  const visibleRun = history.isFrozen ? { ...run, commands: run.commands.slice(0, nextCommandIndex) } : run;
   return writeScenario(
     recordScenario({ run: visibleRun, end: positionOf(history, endMoment(history)), title: params.title, notes }),
   );

@@ -18,15 +18,15 @@ describe('a crowded timeline', () => {
   };
 
   test('merges segments that are too narrow to see, keeping the last one', () => {
-    const pieces = Array.from({ length: 100_000 }, (_, i) => ({
+    const segments = Array.from({ length: 100_000 }, (_, i) => ({
       at: i / 100,
       role: 'follower' as const,
       term: i,
       status: 'up' as const,
     }));
-    const [track] = thinTimeline({ ...emptyTimeline, tracks: [{ server: 1, pieces }] }).tracks;
-    expect(track!.pieces.length).toBeLessThan(1000);
-    expect(track!.pieces.at(-1)).toEqual(pieces.at(-1));
+    const [track] = thinTimeline({ ...emptyTimeline, tracks: [{ server: 1, segments }] }).tracks;
+    expect(track!.segments.length).toBeLessThan(1000);
+    expect(track!.segments.at(-1)).toEqual(segments.at(-1));
   });
 
   test('keeps the most important marks, in chronological order', () => {

@@ -8,7 +8,7 @@ import {
   type TimelineData,
   type TimelineMark,
   type TimelineQuery,
-  type TrackPiece,
+  type TrackSegment,
 } from '../../../history/index.ts';
 
 /** Limits on the messages and events of the space-time diagram, which is drawn from a single reply. */
@@ -41,7 +41,7 @@ export function thinTimeline(timeline: TimelineData): TimelineData {
   const width = (to - from) / Math.floor(MAX_SEGMENTS / Math.max(1, tracks.length));
   return {
     ...timeline,
-    tracks: tracks.map(({ server, pieces }) => ({ server, pieces: lastSegmentPerInterval(pieces, from, width) })),
+    tracks: tracks.map(({ server, segments }) => ({ server, segments: lastSegmentPerInterval(segments, from, width) })),
     marks: mostImportant(marks),
   };
 }
@@ -50,9 +50,15 @@ export function thinTimeline(timeline: TimelineData): TimelineData {
  * Keeps only the last segment that starts in each interval of `width`, because that segment continues past the
  * interval.
  */
-function lastSegmentPerInterval(pieces: readonly TrackPiece[], from: number, width: number): readonly TrackPiece[] {
-  const intervalOf = ({ at }: TrackPiece) => Math.floor((at - from) / width);
-  return pieces.filter((piece, i) => i + 1 === pieces.length || intervalOf(piece) !== intervalOf(pieces[i + 1]!));
+function lastSegmentPerInterval(
+  segments: readonly TrackSegment[],
+  from: number,
+  width: number,
+): readonly TrackSegment[] {
+  const intervalOf = ({ at }: TrackSegment) => Math.floor((at - from) / width);
+  return segments.filter(
+    (segment, i) => i + 1 === segments.length || intervalOf(segment) !== intervalOf(segments[i + 1]!),
+  );
 }
 
 /** Keeps the most important marks, in chronological order. */

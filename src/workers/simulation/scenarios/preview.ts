@@ -7,13 +7,19 @@ import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { buildSessionFrame, createSession } from '../session/session.ts';
 
 /** A card shows the ends of the logs. */
-const VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 0 };
+const VIEWPORT: FrameViewport = {
+  logEnd: 0,
+  logColumns: 12,
+  messageFilterServer: 0,
+  inspectedServer: 0,
+  maxMessages: 0,
+};
 
 export function buildScenarioPreview(history: History): ScenarioPreview {
-  // A session's first frame is a keyframe, so it has the logs and all servers.
+  // A session's first frame is a full-state frame, so it has the logs and all servers.
   const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { eventFilter: 'key' });
   return {
-    size: history.world.nodes.length,
+    serverCount: history.world.nodes.length,
     end: history.end.now,
     timeline: timelineTail(history),
     logs: logs!,

@@ -13,9 +13,8 @@ afterEach(() => client.close());
 
 const openRun = (changes: Partial<Run> = {}) =>
   client.frame({ type: 'openRun', run: { ...defaultRun(1), ...changes }, at: 0 });
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT });
 const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const change = (branchChange: BranchChange) =>
@@ -34,10 +33,8 @@ async function openForkedRun() {
 describe('branches', () => {
   test('a command in the past starts a new branch and keeps the original one', async () => {
     const { main, fork } = await openForkedRun();
-    // A keyframe has the whole state. The epoch increases whenever a different sequence of events is shown.
-    expect(fork).toMatchObject({ keyframe: true, epoch: main.epoch + 1, branch: 2, now: SECOND });
-    // The page keeps its first `keep` commands and appends `added`.
-    expect(fork.commands).toMatchObject({ keep: 0, added: [{ name: 'crash' }] });
+    expect(fork).toMatchObject({ isFullState: true, historyVersion: main.historyVersion + 1, branch: 2, now: SECOND });
+    expect(fork.commands).toMatchObject({ keptCount: 0, added: [{ name: 'crash' }] });
     expect(fork.recentEvents).toHaveLength(1);
     expect(statusIn(fork, 2)).toBe('down');
     expect(fork.branches).toMatchObject([
@@ -45,7 +42,7 @@ describe('branches', () => {
       { id: 2, parent: 1, fork: { now: SECOND }, firstCommand: { name: 'crash' } },
     ]);
     const afterShow = await change({ op: 'show', branch: 1 });
-    expect(afterShow).toMatchObject({ keyframe: true, branch: 1, now: SECOND, end: main.end });
+    expect(afterShow).toMatchObject({ isFullState: true, branch: 1, now: SECOND, end: main.end });
     expect(statusIn(afterShow, 2)).toBe('up');
     expect(await advanceTo(2 * SECOND)).toMatchObject({ events: main.events });
   });
@@ -54,8 +51,8 @@ describe('branches', () => {
     await openRun();
     const frameBefore = await advanceTo(SECOND);
     expect(await command('crash', { server: 2 })).toMatchObject({
-      keyframe: false,
-      epoch: frameBefore.epoch,
+      isFullState: false,
+      historyVersion: frameBefore.historyVersion,
       branch: 1,
     });
   });
@@ -87,7 +84,7 @@ describe('branches', () => {
       command: { name: 'drop' },
       message: { kind: 'voteRequest', from: 1, to: 3 },
     });
-    expect(afterDrop.recentEvents[0]!.happenings[0]).toMatchObject({
+    expect(afterDrop.recentEvents[0]!.outcomes[0]).toMatchObject({
       message: { kind: 'voteRequest', from: 1, to: 3 },
     });
     expect(afterDrop.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
@@ -129,7 +126,7 @@ describe('branches', () => {
     await client.frame({ type: 'seek', to: { kind: 'time', at: 1000 }, view: TEST_VIEWPORT });
     const forkFrame = await command('timeout', { server: 3 });
     expect(forkFrame).toMatchObject({ now: 2000, branch: 2 });
-    expect(forkFrame.commands).toMatchObject({ keep: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
+    expect(forkFrame.commands).toMatchObject({ keptCount: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
   });
 
   test('rejects an unknown branch, and the removal of the only branch', async () => {

@@ -12,7 +12,7 @@ import {
 } from '../../../history/index.ts';
 import { type CommandArgs, commandRejection, parseCommand } from '../../../sim/index.ts';
 import type { BranchChange } from '../protocol.ts';
-import { type MoveResult, currentHistory, problem, type SimulationSession, startNewEpoch } from './session.ts';
+import { type MoveResult, currentHistory, moveFailure, type SimulationSession, bumpHistoryVersion } from './session.ts';
 
 export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
@@ -22,30 +22,34 @@ export function runCommand(
   raw: { readonly name: string; readonly args: CommandArgs },
 ): MoveResult {
   const parsed = parseCommand(raw);
-  if (!parsed.ok) return problem('badRequest', parsed.problem);
+  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
   if (rejection !== null) return { eventFilter: 'all', rejection };
   const historyBefore = currentHistory(session);
-  if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
-  // If the command started a branch, a new epoch makes the page discard replies about the old one.
-  if (currentHistory(session) !== historyBefore) startNewEpoch(session);
+  if (!issueOnBranch(session.branches, name, args).ok) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  // If the command started a branch, a new history version makes the page discard replies about the old one.
+  if (currentHistory(session) !== historyBefore) bumpHistoryVersion(session);
   return { eventFilter: 'all' };
 }
 
 export function undoCommand(session: SimulationSession): MoveResult {
   const { branches } = session;
   if (!undo(branches))
-    return canUndo(branches) === null ? problem('nothingToUndo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
-  startNewEpoch(session);
+    return canUndo(branches) === null
+      ? moveFailure('nothingToUndo')
+      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 
 export function redoCommand(session: SimulationSession): MoveResult {
   const { branches } = session;
   if (!redo(branches))
-    return canRedo(branches) === null ? problem('nothingToRedo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
-  startNewEpoch(session);
+    return canRedo(branches) === null
+      ? moveFailure('nothingToRedo')
+      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 
@@ -54,7 +58,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
   const infos = branchInfos(branches);
   if (!infos.some(({ id }) => id === change.branch)) {
     const ids = infos.map(({ id }) => id).join(', ');
-    return problem('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
+    return moveFailure('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
   }
   const historyBefore = currentHistory(session);
   switch (change.op) {
@@ -66,9 +70,9 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
       break;
     case 'remove':
       if (!removeBranch(branches, change.branch))
-        return problem('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
+        return moveFailure('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
   }
-  if (currentHistory(session) !== historyBefore) startNewEpoch(session);
+  if (currentHistory(session) !== historyBefore) bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 

@@ -9,21 +9,26 @@ import { firstDivergentEvent } from '../../../history/record/divergence.ts';
 import { worldAt } from '../../../history/record/replay.ts';
 import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { takeEventDueBy } from '../../../sim/event-loop.ts';
-import { type MoveResult, currentHistory, problem, type SimulationSession, type ConditionWatch } from './session.ts';
+import {
+  type MoveResult,
+  currentHistory,
+  moveFailure,
+  type SimulationSession,
+  type ConditionWatch,
+} from './session.ts';
 
 export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
   session.watch = null;
-  // The frame reports only key (important) events.
   if (raw === null) return { eventFilter: 'key' };
   const parsed = parseCondition(raw);
-  if (!parsed.ok) return problem('badRequest', parsed.problem);
+  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
   session.watch = createWatch(currentHistory(session), (world, event) => holds(world, event, args));
   return { eventFilter: 'key' };
 }
 
-type EventPredicate = (world: History['world'], event: History['world']['draft']) => boolean;
+type EventPredicate = (world: History['world'], event: History['world']['currentEvent']) => boolean;
 
 /** Watches from the current moment on. For a branch that forks earlier, it watches from the fork. */
 function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionWatch {
@@ -44,8 +49,7 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
       }
       world.run = history.end.run;
       while (!conditionMet && world.events < history.world.events && takeEventDueBy(world, Infinity))
-        // `draft` is the event that was just taken.
-        conditionMet = isMet(world, world.draft);
+        conditionMet = isMet(world, world.currentEvent);
       return conditionMet;
     },
   };

@@ -17,14 +17,20 @@ import {
 } from '../../../history/index.ts';
 import { endsMessage, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
 import type { EventSearchGoal } from '../protocol.ts';
-import { type MoveResult, currentHistory, type SimulationSession, requestKeyframe, startNewEpoch } from './session.ts';
+import {
+  type MoveResult,
+  currentHistory,
+  type SimulationSession,
+  requestFullState,
+  bumpHistoryVersion,
+} from './session.ts';
 import { currentVerdict } from './linearizability-verdict.ts';
 
 export interface EventSearchLimits {
   /** The simulated time at which a forward search gives up. */
-  readonly until: Micros;
+  readonly giveUpAt: Micros;
   /** Called periodically. Returns true when the slice's wall time is used up. */
-  readonly exhausted: () => boolean;
+  readonly isOutOfTime: () => boolean;
 }
 
 const EVENTS_PER_CLOCK_CHECK = 64;
@@ -39,7 +45,7 @@ export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean
     session.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
   }
   const result = slice();
-  if ('search' in result && result.search.over && !result.search.found) returnToSearchStart(session);
+  if ('search' in result && result.search.isFinished && !result.search.found) returnToSearchStart(session);
   return result;
 }
 
@@ -47,8 +53,8 @@ function returnToSearchStart(session: SimulationSession): void {
   const { search } = session;
   const history = currentHistory(session);
   // If the search has reached a hold, stay there.
-  // A hold is where a lesson hides the rest of the run. A held history is `closed`.
-  if (history.closed && history.world === history.end) return;
+  // A hold is where a lesson hides the rest of the run. A held history is frozen.
+  if (history.isFrozen && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;
   const verdict = currentVerdict(session);
@@ -58,27 +64,28 @@ function returnToSearchStart(session: SimulationSession): void {
   const recordedEnd = endMoment(history);
   const wasTruncated = truncateHistory(history, end);
   seek(history, from);
-  // A new epoch makes the page drop replies about the discarded events. A keyframe resends the whole state.
-  if (wasTruncated && recordedEnd.events > end.events) startNewEpoch(session);
-  else if (from.events !== events || from.now !== now) requestKeyframe(session);
+  // A new history version makes the page drop replies about the discarded events. A full-state frame resends the whole
+  // state.
+  if (wasTruncated && recordedEnd.events > end.events) bumpHistoryVersion(session);
+  else if (from.events !== events || from.now !== now) requestFullState(session);
 }
 
 /** Takes events one at a time until `isGoal` returns true for one of them. */
 export function runUntilEvent(
   history: History,
-  { until, exhausted: isOutOfTime }: EventSearchLimits,
+  { giveUpAt, isOutOfTime }: EventSearchLimits,
   isGoal: (event: SimEvent) => boolean,
 ): MoveResult {
   do {
     for (let eventCount = 0; eventCount < EVENTS_PER_CLOCK_CHECK; eventCount++) {
-      // `over` means that no more slices are needed.
-      if (nextEventTime(history.world) > until) return { eventFilter: 'key', search: { found: false, over: true } };
+      if (nextEventTime(history.world) > giveUpAt)
+        return { eventFilter: 'key', search: { found: false, isFinished: true } };
       const event = stepEvent(history);
-      if (event === null) return { eventFilter: 'key', search: { found: false, over: true } };
-      if (isGoal(event)) return { eventFilter: 'all', search: { found: true, over: true } };
+      if (event === null) return { eventFilter: 'key', search: { found: false, isFinished: true } };
+      if (isGoal(event)) return { eventFilter: 'all', search: { found: true, isFinished: true } };
     }
   } while (!isOutOfTime());
-  return { eventFilter: 'key', search: { found: false, over: false } };
+  return { eventFilter: 'key', search: { found: false, isFinished: false } };
 }
 
 export function findEvent(
@@ -106,40 +113,37 @@ function goToEnd(session: SimulationSession): void {
   const end = endMoment(history);
   if (history.world.events >= end.events) return;
   seek(history, end);
-  requestKeyframe(session);
+  requestFullState(session);
 }
 
-/** Simulates past the end of the recorded run, up to the time `until`. */
-function runToTime(session: SimulationSession, { until, exhausted: isOutOfTime }: EventSearchLimits): MoveResult {
+/** Simulates past the end of the recorded run, up to the time `giveUpAt`. */
+function runToTime(session: SimulationSession, { giveUpAt, isOutOfTime }: EventSearchLimits): MoveResult {
   goToEnd(session);
   const history = currentHistory(session);
   do {
-    const { stopped: stopReason } = advance(history, until, { maxEvents: EVENTS_PER_CLOCK_CHECK });
-    if (stopReason === 'time') return { eventFilter: 'key', search: { found: history.world.now >= until, over: true } };
+    const { stopReason } = advance(history, giveUpAt, { maxEvents: EVENTS_PER_CLOCK_CHECK });
+    if (stopReason === 'time')
+      return { eventFilter: 'key', search: { found: history.world.now >= giveUpAt, isFinished: true } };
   } while (!isOutOfTime());
-  return { eventFilter: 'key', search: { found: false, over: false } };
+  return { eventFilter: 'key', search: { found: false, isFinished: false } };
 }
 
 /** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
-function findBefore(
-  session: SimulationSession,
-  goal: EventSearchGoal,
-  { exhausted: isOutOfTime }: EventSearchLimits,
-): MoveResult {
+function findBefore(session: SimulationSession, goal: EventSearchGoal, { isOutOfTime }: EventSearchLimits): MoveResult {
   const history = currentHistory(session);
   const before = history.world.events - 1;
   if (goal.kind === 'message') return findArrivalBefore(session, before, isOutOfTime);
   const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
   return matchingEvent === null
-    ? { eventFilter: 'key', search: { found: false, over: true } }
+    ? { eventFilter: 'key', search: { found: false, isFinished: true } }
     : stopAt(session, matchingEvent.id);
 }
 
 function stopAt(session: SimulationSession, event: EventId): MoveResult {
   const history = currentHistory(session);
   seek(history, momentAfter(history, event));
-  requestKeyframe(session);
-  return { eventFilter: 'all', search: { found: true, over: true } };
+  requestFullState(session);
+  return { eventFilter: 'all', search: { found: true, isFinished: true } };
 }
 
 /**
@@ -152,9 +156,9 @@ function findArrivalBefore(session: SimulationSession, before: EventId, isOutOfT
     if (endsMessage(event)) return stopAt(session, event.id);
     if (++scannedCount % EVENTS_PER_CLOCK_CHECK === 0 && isOutOfTime()) {
       seek(history, momentAfter(history, event.id));
-      requestKeyframe(session);
-      return { eventFilter: 'key', search: { found: false, over: false } };
+      requestFullState(session);
+      return { eventFilter: 'key', search: { found: false, isFinished: false } };
     }
   }
-  return { eventFilter: 'key', search: { found: false, over: true } };
+  return { eventFilter: 'key', search: { found: false, isFinished: true } };
 }

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { endMoment, type Moment } from '../../../history/index.ts';
 import { defaultRun, EventMark } from '../../../sim/index.ts';
-import { busyHistory } from '../../../history/testing/random-histories.ts';
+import { randomCommandHistory } from '../../../history/testing/random-histories.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SeekTarget, SimulationRequest } from '../protocol.ts';
 import { type TestClient, openTestClient, type FrameRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
-import { cases } from '../../../dev/testing/cases.ts';
+import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 
 // While a lesson question is unanswered, the run is held: no request may reveal what happens after the hold.
 
@@ -15,17 +15,23 @@ let client: TestClient;
 beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
-// `budgetMs` limits the wall time. `stopOnKey` stops at each event that sends a non-routine message.
 const advanceTo = (to: number, changes = {}) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT, ...changes });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const setHold = (at: Moment | null) => client.frame({ type: 'setHold', at, view: TEST_VIEWPORT });
 const step = () => client.request({ type: 'step', view: TEST_VIEWPORT });
 const findRoleChange = (direction: 1 | -1): FrameRequest => {
-  const goal = { kind: 'marks', marks: EventMark.role } as const;
-  // A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
-  return { type: 'findEvent', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
+  const goal = { kind: 'marks', marks: EventMark.roleChange } as const;
+  return {
+    type: 'findEvent',
+    goal,
+    direction,
+    isFirstSlice: true,
+    giveUpAt: 60 * SECOND,
+    budgetMs: 1e9,
+    view: TEST_VIEWPORT,
+  };
 };
 
 /** Records three seconds with a crash at 1.5 s, sets a hold at about 1 s, and seeks to 0.5 s. */
@@ -39,14 +45,14 @@ async function openHeldRun() {
   const at = { events, now: (await seek({ kind: 'after', event: events - 1 })).now };
   expect(now).toBeGreaterThan(at.now);
   await seek({ kind: 'time', at: SECOND / 2 });
-  return { known: recordedFrame, at, frame: await setHold(at) };
+  return { recordedFrame, at, frame: await setHold(at) };
 }
 const momentOf = ({ events, now }: Frame): Moment => ({ events, now });
 
 describe('a held run', () => {
   test('ends at the hold for seeks and queries', async () => {
     const { at, frame } = await openHeldRun();
-    expect(frame).toMatchObject({ hold: at, end: at, now: SECOND / 2, keyframe: true });
+    expect(frame).toMatchObject({ heldAt: at, end: at, now: SECOND / 2, isFullState: true });
     expect(frame.branches).toMatchObject([{ id: 1, end: at }]);
     for (const to of [{ kind: 'end' }, { kind: 'time', at: 2 * SECOND }] as const) {
       await seek({ kind: 'start' });
@@ -56,13 +62,13 @@ describe('a held run', () => {
     expect(await client.request({ type: 'getEventDetail', event: at.events })).toMatchObject({ value: null });
   });
 
-  test.each([{}, { stopOnKey: true }, { singleEvent: true }])(
+  test.each([{}, { stopOnNonRoutineMessage: true }, { singleEvent: true }])(
     'plays up to the hold and no further: %j',
     async (options) => {
       const { at } = await openHeldRun();
       let frame = await advanceTo(20 * SECOND, options);
       for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await advanceTo(20 * SECOND, options);
-      expect(frame).toMatchObject({ ...at, nextAt: Infinity });
+      expect(frame).toMatchObject({ ...at, nextEventAt: Infinity });
       expect(momentOf(await advanceTo(20 * SECOND, options))).toEqual(at);
     },
   );
@@ -70,9 +76,9 @@ describe('a held run', () => {
   test('stops a forward search at the hold, and has no next step there', async () => {
     const { at } = await openHeldRun();
     const searchFrame = await client.frame(findRoleChange(1));
-    expect(searchFrame.search).toEqual({ found: false, over: true });
+    expect(searchFrame.search).toEqual({ found: false, isFinished: true });
     expect(momentOf(searchFrame)).toEqual(at);
-    expect(await step()).toMatchObject({ error: { kind: 'nothingHappensNext' } });
+    expect(await step()).toMatchObject({ error: { kind: 'noNextEvent' } });
     const timeSearchFrame = await client.frame({ ...findRoleChange(1), goal: { kind: 'time' } } as FrameRequest);
     expect(timeSearchFrame.search).toMatchObject({ found: false });
     const backwardSearchFrame = await client.frame(findRoleChange(-1));
@@ -80,15 +86,15 @@ describe('a held run', () => {
   });
 
   test('continues from the current moment when the hold is removed, with its recorded part restored', async () => {
-    const { at, known: recorded } = await openHeldRun();
+    const { at, recordedFrame: recorded } = await openHeldRun();
     await advanceTo(20 * SECOND);
     const releasedFrame = await setHold(null);
-    expect(releasedFrame).toMatchObject({ ...at, hold: null, end: recorded.end });
+    expect(releasedFrame).toMatchObject({ ...at, heldAt: null, end: recorded.end });
     expect((await advanceTo(2 * SECOND)).events).toBeGreaterThan(at.events);
   });
 
   test('seeks back to a hold that is in the past, and lets the hold move later', async () => {
-    const { at, known: recorded } = await openHeldRun();
+    const { at, recordedFrame: recorded } = await openHeldRun();
     await setHold(null);
     await seek({ kind: 'end' });
     expect(momentOf(await setHold(at))).toEqual(at);
@@ -107,7 +113,7 @@ describe('a held run', () => {
 
   test('loses its hold when another run is opened, and rejects an invalid hold position', async () => {
     await openHeldRun();
-    expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ hold: null });
+    expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ heldAt: null });
     for (const at of [
       { events: -1, now: 0 },
       { events: 1.5, now: 0 },
@@ -120,7 +126,7 @@ describe('a held run', () => {
   });
 
   test('is exported in full', async () => {
-    const { known: recorded } = await openHeldRun();
+    const { recordedFrame: recorded } = await openHeldRun();
     expect(await client.request({ type: 'exportBranches' })).toMatchObject({
       value: { list: [{ end: recorded.end }] },
     });
@@ -130,25 +136,25 @@ describe('a held run', () => {
 describe('a command before or at the hold', () => {
   test('starts a branch that is not held, while the original branch stays held', async () => {
     const { at } = await openHeldRun();
-    expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, hold: null });
+    expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, heldAt: null });
     expect((await advanceTo(5 * SECOND)).now).toBe(5 * SECOND);
     const mainBranchFrame = await client.frame({
       type: 'changeBranch',
       change: { op: 'show', branch: 1 },
       view: TEST_VIEWPORT,
     });
-    expect(mainBranchFrame).toMatchObject({ ...at, hold: at });
+    expect(mainBranchFrame).toMatchObject({ ...at, heldAt: at });
     const { branches } = await setHold(null);
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
   });
 
   test('starts a branch exactly at the hold too, and keeps the hidden part of the original', async () => {
-    const { at, known: recorded } = await openHeldRun();
+    const { at, recordedFrame: recorded } = await openHeldRun();
     await advanceTo(20 * SECOND);
     const afterCommand = await command('crash', { server: 3 });
-    expect(afterCommand).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
+    expect(afterCommand).toMatchObject({ branch: 2, heldAt: null, events: at.events + 1 });
     await advanceTo(5 * SECOND);
-    const comparison = await client.request({ type: 'compareBranches', with: 1 });
+    const comparison = await client.request({ type: 'compareBranches', otherBranch: 1 });
     // The other branch (b) appears to end at the hold.
     expect(comparison).toMatchObject({ value: { bEndsAt: at.now } });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
@@ -162,7 +168,7 @@ describe('a command before or at the hold', () => {
     await command('crash', { server: 3 });
     await advanceTo(4 * SECOND);
     const frame = await setHold(at);
-    expect(frame).toMatchObject({ ...at, branch: 1, hold: at });
+    expect(frame).toMatchObject({ ...at, branch: 1, heldAt: at });
     expect(frame.branches).toHaveLength(1);
     const afterShow = await client.frame({
       type: 'changeBranch',
@@ -192,22 +198,23 @@ test('playback in small steps reaches a hold at the time of the next event, with
   const at = { events: 20, now: nextFrame.now };
   await seek({ kind: 'after', event: 10 });
   await setHold(at);
-  for (const stopOnKey of [true, false]) {
+  for (const stopOnNonRoutineMessage of [true, false]) {
     let frame = await seek({ kind: 'after', event: 10 });
     for (let i = 0; i < 100 && frame.now < at.now; i++)
-      frame = await advanceTo(frame.now + 1000, { stop: at, stopOnKey });
-    expect(momentOf(await advanceTo(at.now + 1000, { stop: at, stopOnKey }))).toEqual(at);
+      frame = await advanceTo(frame.now + 1000, { stopAt: at, stopOnNonRoutineMessage });
+    expect(momentOf(await advanceTo(at.now + 1000, { stopAt: at, stopOnNonRoutineMessage }))).toEqual(at);
   }
 });
 
-test('advancing stops at the given `stop` moment without a hold', async () => {
+test('advancing stops at the given `stopAt` moment without a hold', async () => {
   const { at } = await openHeldRun();
   await setHold(null);
-  for (const options of [{}, { stopOnKey: true }, { singleEvent: true }]) {
+  for (const options of [{}, { stopOnNonRoutineMessage: true }, { singleEvent: true }]) {
     let frame = await seek({ kind: 'start' });
-    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await advanceTo(20 * SECOND, { stop: at, ...options });
+    for (let i = 0; i < 400 && frame.now < at.now; i++)
+      frame = await advanceTo(20 * SECOND, { stopAt: at, ...options });
     expect(momentOf(frame)).toEqual(at);
-    expect(momentOf(await advanceTo(20 * SECOND, { stop: at, ...options }))).toEqual(at);
+    expect(momentOf(await advanceTo(20 * SECOND, { stopAt: at, ...options }))).toEqual(at);
   }
 });
 
@@ -252,7 +259,7 @@ function randomMove(random: RandomSource, events: number, now: number): FrameReq
         type: 'advance',
         to: random(2 * now),
         budgetMs,
-        stopOnKey: random(1) === 0,
+        stopOnNonRoutineMessage: random(1) === 0,
         singleEvent: random(1) === 0,
         view: TEST_VIEWPORT,
       };
@@ -272,8 +279,8 @@ function randomMove(random: RandomSource, events: number, now: number): FrameReq
         type: 'findEvent',
         goal: goal[random(2)]!,
         direction,
-        begins: true,
-        until: 2 * now,
+        isFirstSlice: true,
+        giveUpAt: 2 * now,
         budgetMs,
         view: TEST_VIEWPORT,
       };
@@ -283,8 +290,8 @@ function randomMove(random: RandomSource, events: number, now: number): FrameReq
         type: 'runUntil',
         name: 'leaderElected',
         args: { server: 0 },
-        begins: true,
-        until: 2 * now,
+        isFirstSlice: true,
+        giveUpAt: 2 * now,
         budgetMs,
         view: TEST_VIEWPORT,
       };
@@ -294,11 +301,11 @@ function randomMove(random: RandomSource, events: number, now: number): FrameReq
 }
 
 // Every reply must equal that of a second worker that never simulated the events after the hold.
-test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
+test.each(Array.from({ length: scaledCaseCount(6) }, (_, i) => i + 1))(
   'random requests reveal nothing after the hold (seed %i)',
   async (seed) => {
     const random = createRandomSource(seed);
-    const history = busyHistory(seed);
+    const history = randomCommandHistory(seed);
     const { run } = history.end;
     const { end: recorded } = await client.frame({
       type: 'openRun',
@@ -318,7 +325,7 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
         const frame = reply.value;
         expect(frame.events).toBeLessThanOrEqual(at.events);
         expect(frame.now).toBeLessThanOrEqual(at.now);
-        expect([frame.hold, frame.end]).toEqual([at, at]);
+        expect([frame.heldAt, frame.end]).toEqual([at, at]);
         for (const row of frame.recentEvents) expect(row.id).toBeLessThan(at.events);
       } else expect(reply.error.kind).not.toBe('crashed');
       const currentFrame = await advanceTo(0);

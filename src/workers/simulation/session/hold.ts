@@ -14,9 +14,9 @@ import {
   type MoveResult,
   type BranchHold,
   currentHistory,
-  problem,
+  moveFailure,
   type SimulationSession,
-  startNewEpoch,
+  bumpHistoryVersion,
 } from './session.ts';
 import { latestReachableTime } from './stop-conditions.ts';
 
@@ -24,20 +24,18 @@ import { latestReachableTime } from './stop-conditions.ts';
  * Sets or removes the hold. If the hold is beyond the recorded part of the branch, the branch is simulated up to it.
  */
 export function setHold(session: SimulationSession, at: Moment | null, isOutOfTime: () => boolean): MoveResult {
-  if (at !== null && !isMoment(at)) return problem('badRequest', INVALID_MOMENT);
+  if (at !== null && !isMoment(at)) return moveFailure('badRequest', INVALID_MOMENT);
   const endBefore = endMoment(currentHistory(session));
-  // `lift` makes the complete branches visible again, and `apply` hides everything after the hold.
-  session.hold?.lift();
+  session.hold?.revealAll();
   session.hold = null;
   if (at !== null) {
     simulateTo(currentHistory(session), at, isOutOfTime);
     session.hold = createHold(session, at);
-    session.hold.apply();
+    session.hold.hideLaterEvents();
   }
   const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
-  if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) startNewEpoch(session);
-  // The frame reports only key (important) events.
+  if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
 
@@ -62,8 +60,8 @@ function simulateTo(history: History, { events, now }: Moment, isOutOfTime: () =
 function truncatedCopy(history: History, at: Moment): History {
   const visibleHistory = forkHistory(history, at);
   visibleHistory.end.run = history.end.run;
-  // A closed history is never simulated beyond its end.
-  visibleHistory.closed = true;
+  // A frozen history is never simulated beyond its end.
+  visibleHistory.isFrozen = true;
   return visibleHistory;
 }
 
@@ -75,21 +73,21 @@ function createHold(session: SimulationSession, at: Moment): BranchHold {
   const isHeld = (history: History) => firstDivergentEvent(history, visibleHistory) > holdMoment.events;
 
   return {
-    all: allBranches,
-    lift() {
+    completeBranches: allBranches,
+    revealAll() {
       if (currentHistory(session) === visibleHistory)
         seek(shownBranch(allBranches).history, currentMoment(visibleHistory));
       session.branches = allBranches;
     },
-    apply() {
+    hideLaterEvents() {
       const currentBranch = shownBranch(allBranches);
       const { history } = currentBranch;
       if (isHeld(history)) {
         const currentPosition = currentMoment(history);
         if (isBefore(holdMoment, currentBranch.fork))
-          allBranches.shown = owningBranch(allBranches, currentBranch, holdMoment).id;
+          allBranches.shownId = owningBranch(allBranches, currentBranch, holdMoment).id;
         seek(visibleHistory, currentPosition);
-        if (isBefore(holdMoment, currentPosition)) startNewEpoch(session);
+        if (isBefore(holdMoment, currentPosition)) bumpHistoryVersion(session);
       }
       // Hide the branches that fork from a held branch after the hold.
       const list = allBranches.list.flatMap((branch) => {

@@ -2,29 +2,28 @@ import { expect, onTestFinished, test } from 'vitest';
 import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
 import { momentAfter } from '../../../history/index.ts';
 import { EventMark } from '../../../sim/index.ts';
-import { scriptedHistory, readAtOldLeader, set } from '../../../history/testing/scripted-runs.ts';
+import { scriptedHistory, readAtOldLeaderScript, writeX } from '../../../history/testing/scripted-runs.ts';
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT as view } from '../testing/test-client.ts';
 
-const staleReadHistory = scriptedHistory(readAtOldLeader('leader'));
+const staleReadHistory = scriptedHistory(readAtOldLeaderScript('leader'));
 checkLinearizability(staleReadHistory);
-const violationMoment = momentAfter(staleReadHistory, staleReadHistory.conflict!.event);
+const violationMoment = momentAfter(staleReadHistory, staleReadHistory.linearizabilityConflict!.event);
 const momentBeforeViolation = momentAfter(staleReadHistory, violationMoment.events - 2);
 const END_TIME = 2_000_000;
 
 async function openClientAt(at: number): Promise<TestClient> {
   const client = openTestClient();
   onTestFinished(client.close);
-  expect((await client.frame({ type: 'openRun', run: staleReadHistory.end.run, at })).verdict).toEqual({
+  expect((await client.frame({ type: 'openRun', run: staleReadHistory.end.run, at })).clientVerdict).toEqual({
     kind: 'checking',
-    clients: 2,
+    clientCount: 2,
   });
   await client.value({ type: 'startLinearizabilityCheck' });
   return client;
 }
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const play = (client: TestClient): Promise<Frame> =>
-  client.frame({ type: 'advance', to: END_TIME, budgetMs: 1000, stopOnKey: false, view });
+  client.frame({ type: 'advance', to: END_TIME, budgetMs: 1000, stopOnNonRoutineMessage: false, view });
 
 test('playback stops at the first non-linearizable response each time it passes that response', async () => {
   const client = await openClientAt(0);
@@ -32,25 +31,27 @@ test('playback stops at the first non-linearizable response each time it passes 
     ...violationMoment,
     end: violationMoment,
     hasNewViolation: true,
-    verdict: { kind: 'notLinearizable' },
+    clientVerdict: { kind: 'notLinearizable' },
   });
-  expect(await play(client)).toMatchObject({ now: END_TIME, hasNewViolation: false, verdict: null });
+  expect(await play(client)).toMatchObject({ now: END_TIME, hasNewViolation: false, clientVerdict: null });
   const earlierFrame = await client.frame({
     type: 'seek',
     to: { kind: 'moment', moment: momentBeforeViolation },
     view,
   });
-  expect(earlierFrame.verdict?.kind).toBe('linearizable');
+  expect(earlierFrame.clientVerdict?.kind).toBe('linearizable');
   expect(await play(client)).toMatchObject({ ...violationMoment, end: { now: END_TIME }, hasNewViolation: true });
 });
 
 test('a held branch does not reveal a violation after the hold', async () => {
   const client = await openClientAt(END_TIME);
-  expect((await client.frame({ type: 'setHold', at: momentBeforeViolation, view })).verdict?.kind).toBe('linearizable');
+  expect((await client.frame({ type: 'setHold', at: momentBeforeViolation, view })).clientVerdict?.kind).toBe(
+    'linearizable',
+  );
   const pendingOperations = [{ op: 'get', outcome: 'pending', value: null }];
   expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
     length: 2,
-    waiting: pendingOperations,
+    pendingOperations,
     nextViolation: null,
   });
   const range = { from: momentBeforeViolation.now, to: END_TIME };
@@ -65,13 +66,15 @@ test('a held branch does not reveal a violation after the hold', async () => {
 
 test('a replay with ReadIndex has its own verdict and a different client result', async () => {
   const client = await openClientAt(violationMoment.now);
-  expect((await client.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
-  const comparison = await client.value({ type: 'compareBranches', with: 1 });
-  expect(comparison?.differences.find(({ what }) => what === 'answers')).toMatchObject({
+  expect((await client.frame({ type: 'replayWith', switchId: 'readIndex', view })).clientVerdict?.kind).toBe(
+    'linearizable',
+  );
+  const comparison = await client.value({ type: 'compareBranches', otherBranch: 1 });
+  expect(comparison?.differences.find(({ what }) => what === 'clientResponses')).toMatchObject({
     a: 'C1 get x: pending',
     b: 'C1 get x: 1',
   });
-  expect((await client.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
+  expect((await client.frame({ type: 'undo', view })).clientVerdict?.kind).toBe('notLinearizable');
 });
 
 test('a failed search keeps a violation that it has passed', async () => {
@@ -82,16 +85,19 @@ test('a failed search keeps a violation that it has passed', async () => {
     goal,
     direction: 1,
     // This is the first slice of the search.
-    begins: true,
-    until: END_TIME,
+    isFirstSlice: true,
+    giveUpAt: END_TIME,
     budgetMs: 1000,
     view,
   });
-  expect(frame).toMatchObject({ search: { found: false, over: true }, verdict: { kind: 'notLinearizable' } });
+  expect(frame).toMatchObject({
+    search: { found: false, isFinished: true },
+    clientVerdict: { kind: 'notLinearizable' },
+  });
 });
 
 test('a run with a single writing client stays unchecked even after the checker has loaded', async () => {
   const client = await openClientAt(0);
-  const frame = await client.frame({ type: 'openRun', run: scriptedHistory([set('1', 1)]).end.run, at: END_TIME });
-  expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });
+  const frame = await client.frame({ type: 'openRun', run: scriptedHistory([writeX('1', 1)]).end.run, at: END_TIME });
+  expect(frame.clientVerdict).toEqual({ kind: 'unchecked', clientCount: 0 });
 });

@@ -9,16 +9,16 @@ import { shownHistory } from '../../../history/index.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SimulationSession } from './session.ts';
 
-export function currentVerdict({ branches, check: checkLinearizability }: SimulationSession): ClientVerdict {
+export function currentVerdict({ branches, checkLinearizability }: SimulationSession): ClientVerdict {
   const history = shownHistory(branches);
   const clientCount = countClientsToCheck(history);
   return clientCount === 0
-    ? { kind: 'unchecked', clients: clientCount }
-    : { ...(checkLinearizability?.(history) ?? { kind: 'checking' }), clients: clientCount };
+    ? { kind: 'unchecked', clientCount }
+    : { ...(checkLinearizability?.(history) ?? { kind: 'checking' }), clientCount };
 }
 
 /** Returns the verdict and records it as sent, or returns null if the page already has it. */
-export function takeChangedVerdict(session: SimulationSession): Frame['verdict'] {
+export function takeChangedVerdict(session: SimulationSession): Frame['clientVerdict'] {
   const verdict = currentVerdict(session);
   if (deepEqual(session.sent.verdict, verdict)) return null;
   session.sent.verdict = verdict;

@@ -12,37 +12,50 @@ beforeEach(() => (client = openTestClient()));
 afterEach(() => client.close());
 
 const openRun = (servers = 5) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at: 0 });
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const step = () => client.frame({ type: 'step', view: TEST_VIEWPORT });
 const stepBack = () => client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
-// A search runs in slices. `begins` marks the first one, and the reply's `over` says that no more are needed.
-const find = (goal: EventSearchGoal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
-  client.frame({ type: 'findEvent', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
+const find = (
+  goal: EventSearchGoal,
+  direction: 1 | -1 = 1,
+  giveUpAt = 60 * SECOND,
+  budgetMs = 1e9,
+  isFirstSlice = true,
+) => client.frame({ type: 'findEvent', goal, direction, isFirstSlice, giveUpAt, budgetMs, view: TEST_VIEWPORT });
 const getEventRow = async (event: number) => {
   const found = await client.value({ type: 'getEventRow', event });
   if (found === null) throw new Error(`There is no event ${event}.`);
   return found;
 };
 
-/** Returns the state in a keyframe, without the revision numbers. */
+/** Returns the state in a full-state frame, without the revision numbers. */
 function stateIn(frame: Frame) {
-  const { now, events, eventsAtNow, nextAt, messages, timers, clients, violations, canUndo } = frame;
+  const { now, events, eventsAtNow, nextEventAt, messages, timers, clientOperations, violations, canUndo } = frame;
   const servers = frame.servers.map((server) => ({ ...server, revision: 0 }));
-  return { now, events, eventsAtNow, nextAt, messages, timers, clients, violations, canUndo, servers };
+  return {
+    now,
+    events,
+    eventsAtNow,
+    nextEventAt,
+    messages,
+    timers,
+    clients: clientOperations,
+    violations,
+    canUndo,
+    servers,
+  };
 }
 
 describe('seeking', () => {
-  test('sends a keyframe in the same epoch, and keeps the recorded future', async () => {
+  test('sends a full-state frame in the same history version, and keeps the recorded future', async () => {
     const firstFrame = await openRun();
     const endFrame = await advanceTo(3 * SECOND);
     const backFrame = await seek({ kind: 'time', at: SECOND });
-    // A keyframe has the whole state. The epoch changes only when a different sequence of events is shown.
     expect(backFrame).toMatchObject({
-      keyframe: true,
-      epoch: firstFrame.epoch,
+      isFullState: true,
+      historyVersion: firstFrame.historyVersion,
       now: SECOND,
       commands: null,
       branches: null,
@@ -114,7 +127,7 @@ describe('stepping', () => {
     for (;;) {
       const reply = await client.request({ type: 'stepBack', view: TEST_VIEWPORT });
       if (!reply.ok) {
-        expect(reply.error.kind).toBe('nothingBefore');
+        expect(reply.error.kind).toBe('noEarlierEvent');
         break;
       }
       backwardFrames.push(reply.value);
@@ -144,9 +157,9 @@ describe('searching', () => {
   test('for a time proceeds in slices, and gives the same result as playing to that time', async () => {
     await openRun();
     let frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0);
-    expect(frame.search).toEqual({ found: false, over: false });
-    while (!frame.search!.over) frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0, false);
-    expect(frame).toMatchObject({ now: 2 * SECOND, search: { found: true, over: true } });
+    expect(frame.search).toEqual({ found: false, isFinished: false });
+    while (!frame.search!.isFinished) frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0, false);
+    expect(frame).toMatchObject({ now: 2 * SECOND, search: { found: true, isFinished: true } });
     await seek({ kind: 'start' });
     frame = await find({ kind: 'time' }, 1, 3 * SECOND);
     await openRun();
@@ -159,13 +172,13 @@ describe('searching', () => {
     const forwardStops: number[] = [];
     for (let i = 0; i < 3; i++) {
       const found = await find(goal);
-      expect(found.search).toEqual({ found: true, over: true });
+      expect(found.search).toEqual({ found: true, isFinished: true });
       expect((await getEventRow(found.events - 1)).marks & EventMark.vote).not.toBe(0);
       forwardStops.push(found.events);
     }
     const backwardStops = [await find(goal, -1), await find(goal, -1)].map(({ events }) => events);
     expect(backwardStops).toEqual([forwardStops[1], forwardStops[0]]);
-    expect((await find(goal, -1)).search).toEqual({ found: false, over: true });
+    expect((await find(goal, -1)).search).toEqual({ found: false, isFinished: true });
     expect((await find(goal)).events).toBe(forwardStops[1]);
   });
 
@@ -195,21 +208,24 @@ describe('searching', () => {
     expect((await find({ kind: 'message' }, -1)).events).toBe(afterDrop.events);
     expect((await find({ kind: 'message' }, -1)).events).toBe(afterDelivery.events);
     expect((await find({ kind: 'message' })).events).toBe(afterDrop.events);
-    expect(await find({ kind: 'message' })).toMatchObject({ search: { found: false, over: true }, end: lastFrame.end });
+    expect(await find({ kind: 'message' })).toMatchObject({
+      search: { found: false, isFinished: true },
+      end: lastFrame.end,
+    });
   });
 
   test('proceeds in slices, and gives up at the time limit', async () => {
     await openRun();
     const unreachableGoal: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
     const slice = await find(unreachableGoal, 1, 5 * SECOND, 2);
-    expect(slice.search).toEqual({ found: false, over: false });
+    expect(slice.search).toEqual({ found: false, isFinished: false });
     expect(slice.now).toBeGreaterThan(0);
     let lastFrame = slice;
-    while (!lastFrame.search!.over) {
+    while (!lastFrame.search!.isFinished) {
       lastFrame = await find(unreachableGoal, 1, 5 * SECOND, 2, false);
       expect(lastFrame.now).toBeLessThanOrEqual(5 * SECOND);
     }
-    expect(lastFrame.search).toEqual({ found: false, over: true });
+    expect(lastFrame.search).toEqual({ found: false, isFinished: true });
     expect(slice.now).toBeLessThanOrEqual(5 * SECOND);
   });
 
@@ -221,10 +237,14 @@ describe('searching', () => {
     const slice = await find(unreachableGoal, 1, 5 * SECOND, 2);
     expect(slice.end.events).toBeGreaterThan(recordedFrame.events);
     const backFrame = await find(unreachableGoal, 1, 5 * SECOND, 1e9, false);
-    expect(backFrame).toMatchObject({ search: { found: false, over: true }, keyframe: true, end: recordedFrame.end });
+    expect(backFrame).toMatchObject({
+      search: { found: false, isFinished: true },
+      isFullState: true,
+      end: recordedFrame.end,
+    });
     expect(stateIn(backFrame)).toEqual(stateIn(start));
-    // The new epoch invalidates replies about the discarded events.
-    expect(backFrame.epoch).toBe(recordedFrame.epoch + 1);
+    // The new history version invalidates replies about the discarded events.
+    expect(backFrame.historyVersion).toBe(recordedFrame.historyVersion + 1);
     // A command at the old end therefore doesn't start a branch.
     await seek({ kind: 'end' });
     const afterCommand = await client.frame({
@@ -241,13 +261,13 @@ describe('searching', () => {
     const startFrame = await advanceTo(SECOND / 100);
     const backFrame = await find({ kind: 'marks', marks: EventMark.violation }, -1);
     expect(backFrame).toMatchObject({
-      search: { found: false, over: true },
-      epoch: startFrame.epoch,
+      search: { found: false, isFinished: true },
+      historyVersion: startFrame.historyVersion,
       events: startFrame.events,
     });
     const arrival = await find({ kind: 'message' }, -1);
     expect(arrival).toMatchObject({
-      search: { found: false, over: true },
+      search: { found: false, isFinished: true },
       events: startFrame.events,
       now: startFrame.now,
     });
@@ -268,7 +288,7 @@ describe('searching', () => {
       });
     }
     const slices = [await find({ kind: 'message' }, -1, 0, 0)];
-    while (!slices.at(-1)!.search!.over) slices.push(await find({ kind: 'message' }, -1, 0, 0, false));
+    while (!slices.at(-1)!.search!.isFinished) slices.push(await find({ kind: 'message' }, -1, 0, 0, false));
     expect(slices.length).toBeGreaterThan(2);
     const { events, search } = slices.at(-1)!;
     expect(search!.found).toBe(true);
@@ -281,7 +301,7 @@ describe('searching', () => {
     await openRun(1);
     await advanceTo(SECOND);
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });
-    const finalFrame = await find({ kind: 'marks', marks: EventMark.role });
-    expect(finalFrame.search).toEqual({ found: false, over: true });
+    const finalFrame = await find({ kind: 'marks', marks: EventMark.roleChange });
+    expect(finalFrame.search).toEqual({ found: false, isFinished: true });
   });
 });

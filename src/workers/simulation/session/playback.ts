@@ -17,7 +17,7 @@ import {
 } from '../../../history/index.ts';
 import type { EventId } from '../../../sim/index.ts';
 import type { SeekTarget } from '../protocol.ts';
-import { type MoveResult, currentHistory, problem, type SimulationSession, requestKeyframe } from './session.ts';
+import { type MoveResult, currentHistory, moveFailure, type SimulationSession, requestFullState } from './session.ts';
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
 import { currentVerdict } from './linearizability-verdict.ts';
 
@@ -44,24 +44,24 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
 }
 
 export function stepSession(session: SimulationSession): MoveResult {
-  return stepEvent(currentHistory(session)) === null ? problem('nothingHappensNext') : { eventFilter: 'all' };
+  return stepEvent(currentHistory(session)) === null ? moveFailure('noNextEvent') : { eventFilter: 'all' };
 }
 
 export function stepSessionBack(session: SimulationSession): MoveResult {
-  if (!stepBack(currentHistory(session))) return problem('nothingBefore');
-  requestKeyframe(session);
+  if (!stepBack(currentHistory(session))) return moveFailure('noEarlierEvent');
+  requestFullState(session);
   return { eventFilter: 'all' };
 }
 
 export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
   const history = currentHistory(session);
   const message = problemOf(history, to);
-  if (message !== '') return problem('badRequest', message);
+  if (message !== '') return moveFailure('badRequest', message);
   const previousMoment = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));
   const newMoment = currentMoment(history);
-  if (newMoment.events !== previousMoment.events || newMoment.now < previousMoment.now) requestKeyframe(session);
+  if (newMoment.events !== previousMoment.events || newMoment.now < previousMoment.now) requestFullState(session);
   // While the user drags the timeline, announce only key events.
   return { eventFilter: to.kind === 'time' ? 'key' : 'all' };
 }

@@ -19,9 +19,8 @@ afterEach(() => {
   restoringClient.close();
 });
 
-// `budgetMs` limits the wall time. `stopOnKey` would stop at each event that sends a non-routine message.
 const advanceTo = (to: number) =>
-  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 
 /**
@@ -44,9 +43,18 @@ describe('a worker that restores exported branches', () => {
   test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
     const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
-    const { now, events, eventsAtNow, nextAt, end, branch, canUndo } = shown;
-    // `lost` lists what could not be restored.
-    expect(frame).toMatchObject({ now, events, eventsAtNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
+    const { now, events, eventsAtNow, nextEventAt, end, branch, canUndo } = shown;
+    expect(frame).toMatchObject({
+      now,
+      events,
+      eventsAtNow,
+      nextEventAt,
+      end,
+      branch,
+      canUndo,
+      restoreProblems: [],
+      isFullState: true,
+    });
     expect(frame.branches).toMatchObject([
       { id: 1, end: { now: 2 * SECOND } },
       { id: 2, firstCommand: { name: 'crash' } },
@@ -70,7 +78,7 @@ describe('a worker that restores exported branches', () => {
     expect(await restore(shown, { ...branches, list: [firstBranch, secondBranch, orphanBranch] })).toMatchObject({
       branch: 2,
       branches: [{ id: 1 }, { id: 2 }],
-      lost: ['Branch 3 descends from a branch that is missing.'],
+      restoreProblems: ['Branch 3 descends from a branch that is missing.'],
     });
   });
 
@@ -82,9 +90,9 @@ describe('a worker that restores exported branches', () => {
       const frame = await restoringClient.frame({ type: 'restoreRun', run: runWithCrash, branches, at: shown.now });
       expect(frame).toMatchObject({ branch: 1, now: shown.now, branches: [{ id: 1 }] });
       expect(frame.servers[1]!.status).toBe('down');
-      expect(frame.lost.length).toBeGreaterThan(0);
-      expect(frame.lost.length).toBeLessThan(5);
-      for (const sentence of frame.lost) expect(sentence).toMatch(/\.$/);
+      expect(frame.restoreProblems.length).toBeGreaterThan(0);
+      expect(frame.restoreProblems.length).toBeLessThan(5);
+      for (const sentence of frame.restoreProblems) expect(sentence).toMatch(/\.$/);
     },
   );
 

@@ -6,10 +6,9 @@ import type { Run } from '../../../sim/index.ts';
 import type { StartDeadline } from './session.ts';
 import { openHistoryAt, seekToOpenPosition, type OpenPosition } from './stop-conditions.ts';
 
-/** `lost` has sentences that describe what could not be restored. */
 interface OpenedBranches {
   readonly branches: Branches;
-  readonly lost: readonly string[];
+  readonly restoreProblems: readonly string[];
 }
 
 /** The number of problems to list. The rest are only counted. */
@@ -23,29 +22,32 @@ export function openSavedBranches(
   budget: number,
   options: HistoryOptions,
 ): OpenedBranches {
-  const { kept: storedBranches, problems } = parseBranches(request.branches, run);
+  const { validBranches: storedBranches, problems } = parseBranches(request.branches, run);
   const restoreResult =
     storedBranches === null ? null : restoreBranches(run, storedBranches, startDeadline(budget), options);
   if (restoreResult === null) {
     const singleBranch = createBranches(openHistoryAt(run, request, startDeadline(budget), options));
     return {
       branches: singleBranch,
-      lost: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
+      restoreProblems: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
     };
   }
   seekToOpenPosition(shownHistory(restoreResult.branches), request, startDeadline(budget));
-  return { branches: restoreResult.branches, lost: limitMessages([...problems, ...describeLosses(restoreResult)]) };
+  return {
+    branches: restoreResult.branches,
+    restoreProblems: limitMessages([...problems, ...describeLosses(restoreResult)]),
+  };
 }
 
 /**
  * Describes the branches that were not fully restored. The shown branch is left out, because the timeline shows where
  * it ends.
  */
-function describeLosses({ branches, lost: lostIds, shortened: shortenedIds }: RestoredBranches): string[] {
+function describeLosses({ branches, lostIds, shortenedIds }: RestoredBranches): string[] {
   return [
     ...lostIds.map((id) => `Branch ${id} could not be restored, because the replay did not reach its fork point.`),
     ...shortenedIds
-      .filter((id) => id !== branches.shown)
+      .filter((id) => id !== branches.shownId)
       .map(
         (id) => `Branch ${id} took too long to replay and was only partly restored. Play the branch to continue it.`,
       ),

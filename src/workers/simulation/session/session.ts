@@ -23,10 +23,10 @@ export interface SimulationSession {
   hold: BranchHold | null;
   watch: ConditionWatch | null;
   /** The linearizability checker. It is null until a run has a client history to check. */
-  check: ((history: History) => LinearizabilityResult) | null;
+  checkLinearizability: ((history: History) => LinearizabilityResult) | null;
   sent: SentState;
-  // Increases whenever a different sequence of events is shown; see `startNewEpoch`.
-  epoch: number;
+  // Increases whenever a different sequence of events is shown; see `bumpHistoryVersion`.
+  historyVersion: number;
   /** The search in progress, or the most recent one. */
   search: EventSearchStart | null;
 }
@@ -34,10 +34,10 @@ export interface SimulationSession {
 /** Hides the events after a moment. It is implemented in `hold.ts`, which is loaded on demand. */
 export interface BranchHold {
   /** The complete branches, including their hidden parts. */
-  readonly all: Branches;
-  /** Makes the complete branches visible so that they can be changed. `apply` hides the held parts again. */
-  lift(): void;
-  apply(): void;
+  readonly completeBranches: Branches;
+  /** Makes the complete branches visible so that they can be changed. `hideLaterEvents` hides the held parts again. */
+  revealAll(): void;
+  hideLaterEvents(): void;
 }
 
 /** A condition that the page is waiting for. It is implemented in `condition-watch.ts`, which is loaded on demand. */
@@ -55,11 +55,11 @@ interface EventSearchStart {
 }
 
 /** The result of a request that moves through the run or changes it: either data for the next frame, or a failure. */
-export type MoveResult = FrameCause | MoveProblem;
+export type MoveResult = FrameRequestResult | MoveProblem;
 interface MoveProblem {
   readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
 }
-export interface FrameCause {
+export interface FrameRequestResult {
   /** Selects the events that the frame reports in `recentEvents`. */
   readonly eventFilter: EventFilter;
   // The marks of the event at which playback stopped.
@@ -71,15 +71,18 @@ export interface FrameCause {
 /** Starts a deadline. The returned function says whether `budget` milliseconds of wall time have passed since. */
 export type StartDeadline = (budget: number) => () => boolean;
 
-/** A session for a newly opened run. It continues the epochs and revisions of the `previous` one, and keeps its checker. */
+/**
+ * A session for a newly opened run. It continues the history versions and revisions of the `previous` one, and keeps
+ * its checker.
+ */
 export function createSession(branches: Branches, previous: SimulationSession | null = null): SimulationSession {
   return {
     branches,
     hold: null,
     watch: null,
-    check: previous?.check ?? null,
+    checkLinearizability: previous?.checkLinearizability ?? null,
     sent: previous === null ? createSentState() : { ...resetSentState(previous.sent), branches: null },
-    epoch: (previous?.epoch ?? 0) + 1,
+    historyVersion: (previous?.historyVersion ?? 0) + 1,
     search: null,
   };
 }
@@ -88,14 +91,14 @@ export const currentHistory = ({ branches }: SimulationSession): History => show
 
 /** Runs `action` on the complete branches, and then applies the hold again. */
 export function withoutHold<T>({ hold }: SimulationSession, action: () => T): T {
-  hold?.lift();
+  hold?.revealAll();
   const result = action();
-  hold?.apply();
+  hold?.hideLaterEvents();
   return result;
 }
 
 /** Makes the next frame contain the whole state. Call this after jumping to another moment. */
-export function requestKeyframe(session: SimulationSession): void {
+export function requestFullState(session: SimulationSession): void {
   session.sent = resetSentState(session.sent);
 }
 
@@ -103,31 +106,31 @@ export function requestKeyframe(session: SimulationSession): void {
  * Call this when a different sequence of events is shown, so that the page discards its cached events and pending
  * replies.
  */
-export function startNewEpoch(session: SimulationSession): void {
-  session.epoch++;
-  requestKeyframe(session);
+export function bumpHistoryVersion(session: SimulationSession): void {
+  session.historyVersion++;
+  requestFullState(session);
 }
 
 export function buildSessionFrame(
   session: SimulationSession,
   view: FrameViewport,
-  { eventFilter, stoppedOnMarks, rejection, search }: FrameCause,
+  { eventFilter, stoppedOnMarks, rejection, search }: FrameRequestResult,
 ): Frame {
-  const { branches, sent, epoch, watch } = session;
+  const { branches, sent, historyVersion, watch } = session;
   const history = shownHistory(branches);
   return buildFrame(history, branchInfos(branches), sent, {
-    epoch,
-    branch: branches.shown,
+    historyVersion,
+    branch: branches.shownId,
     view,
     eventFilter,
     stoppedOnMarks: stoppedOnMarks ?? 0,
     rejection: rejection ?? null,
     search: search ?? null,
     conditionMet: watch?.conditionMet(history) ?? false,
-    verdict: takeChangedVerdict(session),
+    clientVerdict: takeChangedVerdict(session),
     canUndo: canUndo(branches),
     canRedo: canRedo(branches),
   });
 }
 
-export const problem = (kind: SimulationErrorKind, message = ''): MoveProblem => ({ problem: { kind, message } });
+export const moveFailure = (kind: SimulationErrorKind, message = ''): MoveProblem => ({ problem: { kind, message } });

@@ -18,15 +18,15 @@ import type { OpenRunOptions } from '../protocol.ts';
 export interface StopConditions {
   readonly to: Micros;
   /** Stop after the first event that sends a message other than a heartbeat or a successful AppendEntries reply. */
-  readonly stopOnKey: boolean;
+  readonly stopOnNonRoutineMessage: boolean;
   /** Stop after the first event. */
   readonly singleEvent?: boolean;
   /** Stop after the first event with one of these marks. */
   readonly stopOnMarks?: number;
   /** Stop at this moment at the latest. */
-  readonly stop?: Moment | undefined;
+  readonly stopAt?: Moment | undefined;
   /** Called periodically. Returns true when the request's wall time is used up. */
-  readonly exhausted: () => boolean;
+  readonly isOutOfTime: () => boolean;
 }
 
 /** Where to open a run, and how far to replay it. See `OpenRunOptions`. */
@@ -36,22 +36,22 @@ const EVENTS_PER_CLOCK_CHECK = 64;
 
 /** Always stops at a safety violation, in addition to the given conditions. */
 export function advanceUntilStop(history: History, conditions: StopConditions): void {
-  const { to, singleEvent = false, stop = NO_STOP } = conditions;
-  const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
+  const { to, singleEvent = false, stopAt = NO_STOP } = conditions;
+  const until = { now: Math.min(to, latestReachableTime(history), stopAt.now), events: stopAt.events };
   if (singleEvent) advance(history, until.now, { maxEvents: eventCountUntil(history, until, 1) });
   else advanceInBatches(history, until, conditions);
   // The next event may be due exactly at the stop's time. Advance the clock to that time without taking the event.
-  if (history.world.events === stop.events && history.world.now < until.now) seek(history, until);
+  if (history.world.events === stopAt.events && history.world.now < until.now) seek(history, until);
 }
 
 function advanceInBatches(
   history: History,
   until: Moment,
-  { stopOnKey, stopOnMarks = 0, exhausted: isOutOfTime }: StopConditions,
+  { stopOnNonRoutineMessage, stopOnMarks = 0, isOutOfTime }: StopConditions,
 ): void {
   const shouldStop = (event: SimEvent) =>
-    (event.marks & stopOnMarks) !== 0 || (stopOnKey && sendsKeyMessage(history, event));
-  const checksEachEvent = stopOnKey || stopOnMarks !== 0;
+    (event.marks & stopOnMarks) !== 0 || (stopOnNonRoutineMessage && sendsNonRoutineMessage(history, event));
+  const checksEachEvent = stopOnNonRoutineMessage || stopOnMarks !== 0;
   do {
     if (checksEachEvent ? !advanceBatchUntil(history, until, shouldStop) : !advanceBatch(history, until)) return;
   } while (!isOutOfTime());
@@ -63,14 +63,14 @@ const eventCountUntil = ({ world }: History, { events }: Moment, limit: number):
 
 /** Under the manual clock, time can't pass beyond the last recorded event or command. */
 export function latestReachableTime({ end }: History): Micros {
-  return end.manual ? Math.max(end.now, end.run.commands.at(-1)?.at ?? 0) : Infinity;
+  return end.isClockManual ? Math.max(end.now, end.run.commands.at(-1)?.at ?? 0) : Infinity;
 }
 
 /** Takes one batch of events. Like `advanceBatchUntil`, it returns false if advancing should stop. */
 function advanceBatch(history: History, until: Moment): boolean {
   const maxEvents = eventCountUntil(history, until, EVENTS_PER_CLOCK_CHECK);
-  const { stopped: stopReason } = advance(history, until.now, { maxEvents, stopOnViolation: true });
-  return stopReason === 'events' && history.world.events < until.events;
+  const { stopReason } = advance(history, until.now, { maxEvents, stopOnViolation: true });
+  return stopReason === 'eventLimit' && history.world.events < until.events;
 }
 
 function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: SimEvent) => boolean): boolean {
@@ -85,9 +85,10 @@ function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: 
   return true;
 }
 
-function sendsKeyMessage({ world }: History, { sent, firstSent }: SimEvent): boolean {
+function sendsNonRoutineMessage({ world }: History, { sentMessageCount, firstSentMessageId }: SimEvent): boolean {
   return (
-    sent > 0 && messagesInFlight(world).some((envelope) => envelope.id >= firstSent && !isRoutineMessage(envelope))
+    sentMessageCount > 0 &&
+    messagesInFlight(world).some((envelope) => envelope.id >= firstSentMessageId && !isRoutineMessage(envelope))
   );
 }
 
@@ -98,7 +99,7 @@ function sendsKeyMessage({ world }: History, { sent, firstSent }: SimEvent): boo
 export function openHistoryAt(
   run: Run,
   position: OpenPosition,
-  isOutOfTime: StopConditions['exhausted'],
+  isOutOfTime: StopConditions['isOutOfTime'],
   options: HistoryOptions,
 ): History {
   const history = createHistory(run, options);
@@ -111,7 +112,7 @@ export function openHistoryAt(
 export function seekToOpenPosition(
   history: History,
   position: OpenPosition,
-  isOutOfTime: StopConditions['exhausted'],
+  isOutOfTime: StopConditions['isOutOfTime'],
 ): void {
   // `events` counts all events before the position. Its alternative, `taken`, counts those at exactly `at`.
   const { known: replayEnd, events, taken } = position;

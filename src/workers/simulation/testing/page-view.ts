@@ -8,14 +8,14 @@ import { networkState } from '../frame/network-state.ts';
 import type { MembershipState, LogWindow, NetworkState, ServerState } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
 
-const VIEWPORT = { logEnd: 0, logColumns: 500, selected: 0, inspected: 0, maxMessages: 500 };
+const VIEWPORT = { logEnd: 0, logColumns: 500, messageFilterServer: 0, inspectedServer: 0, maxMessages: 500 };
 
 export interface PageView extends ClusterView {
   readonly servers: readonly ServerState[];
   readonly network: NetworkState;
-  readonly members: MembershipState;
+  readonly membership: MembershipState;
   readonly logs: LogWindow;
-  readonly unsafe: World['unsafe'];
+  readonly disabledRules: World['disabledRules'];
 }
 
 /** `logColumns` is the number of log indices to include, counted from the end. */
@@ -23,19 +23,19 @@ export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): Page
   // All revisions are 0, and the key-value stores are left out.
   const serverStates = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  const { messages, leftOut: omittedCount } = selectMessagesInFlight(world, VIEWPORT);
+  const { messages: messagesInFlight, omittedCount } = selectMessagesInFlight(world, VIEWPORT);
   return {
-    size: serverStates.length,
+    serverCount: serverStates.length,
     // The list is indexed by server id, so element 0 is only a placeholder.
     servers: [serverStates[0]!, ...serverStates],
-    messages,
-    messagesLeftOut: omittedCount,
+    messagesInFlight,
+    omittedMessageCount: omittedCount,
     network: networkState(world, 0),
-    members: membershipState(world),
+    membership: membershipState(world),
     logs: logWindow(logs, world, { ...VIEWPORT, logColumns }, 0),
     violations: [],
-    unsafe: world.unsafe,
-    manual: world.manual,
+    disabledRules: world.disabledRules,
+    isManualClock: world.isClockManual,
     clock: world.now,
     playing: false,
   };

@@ -14,7 +14,13 @@ import type {
 import { createSimulationService } from '../service.ts';
 
 // The zeros follow the end of the logs, include all servers' messages, and inspect no server.
-export const TEST_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
+export const TEST_VIEWPORT: FrameViewport = {
+  logEnd: 0,
+  logColumns: 40,
+  messageFilterServer: 0,
+  inspectedServer: 0,
+  maxMessages: 100,
+};
 
 export type FrameRequest = SimulationRequest<keyof OpenRunApi | keyof MoveApi>;
 

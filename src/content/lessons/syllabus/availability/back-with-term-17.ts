@@ -1,43 +1,43 @@
 import type { Lesson } from '../../types.ts';
 
-export const backWithTerm17: Lesson = {
+export const preVoteRejoin: Lesson = {
   id: 'back-with-term-17',
-  part: 'availability',
+  topic: 'availability',
   title: 'PreVote: rejoining after a partition',
   goal: 'Explain what happens when a partitioned server rejoins the cluster with a high term, and how PreVote changes the outcome.',
   misconception: 'a server that has fallen behind during a partition is harmless when it rejoins.',
   minutes: 7,
   sections: ['§5.1', 'diss. §9.6'],
-  teacher:
+  instructorNotes:
     'Before the partition heals, ask two separate questions: can S5 win an election, and can S5 disrupt the cluster? ' +
     'Most students give the same answer to both questions. Then have everyone predict S5’s term with PreVote turned on. The answer is 1 rather than 17. Allow 7 minutes. ' +
     'Next: CheckQuorum: an isolated leader.',
-  runs: { off: { scenario: 'back-with-term-17' }, on: { scenario: 'back-with-prevote' } },
+  runs: { withoutPreVote: { scenario: 'back-with-term-17' }, withPreVote: { scenario: 'back-with-prevote' } },
   steps: [
     {
       id: 'cut-off',
-      run: 'off',
-      at: 's5-misses',
-      jump: true,
+      run: 'withoutPreVote',
+      startMarker: 's5-misses',
+      jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'first-try',
-      at: 'first-try',
+      startMarker: 'first-try',
       text: 'S5 receives no heartbeats, so its election timer expires. S5 increments currentTerm to 2, becomes a candidate and sends RequestVote, but the partition drops every request.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'term-17',
-      at: 'term-17',
-      jump: true,
+      startMarker: 'term-17',
+      jumpsToMarker: true,
       text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'comes-back',
-      at: 'healed',
+      startMarker: 'healed',
       text: 'The partition has healed, so S1’s next heartbeat will reach S5.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -73,8 +73,8 @@ export const backWithTerm17: Lesson = {
           ],
         },
         hint: 'What does a server do with a request from a lower term? What does a leader do with a reply from a higher term?',
-        until: 's1-steps-down',
-        observation: {
+        decidingMarker: 's1-steps-down',
+        observationQuestion: {
           text: 'How did S5 reply to the heartbeat?',
           answers: [
             { text: 'S5 accepted the heartbeat.' },
@@ -95,8 +95,8 @@ export const backWithTerm17: Lesson = {
         text: 'Click every server that could win the next election.',
         prompt: {
           kind: 'server',
-          right: [1, 2, 3, 4],
-          wrong: [
+          correctAnswer: [1, 2, 3, 4],
+          wrongAnswerFeedback: [
             {
               answer: 5,
               misconception: 'The server with the highest term wins the election.',
@@ -115,14 +115,14 @@ export const backWithTerm17: Lesson = {
                 'S5 did time out first, but the other four servers denied their votes, because S5’s log is less up-to-date than theirs (§5.4.1, RV-3).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Only some of the servers that have x=1 can win the election.',
             because: 'S1, S2, S3 and S4 have identical logs, so any of them could have received votes from a majority.',
           },
         },
         hint: 'A server denies its vote to a candidate whose log is less up-to-date than its own.',
-        until: 'next-leader',
-        observation: {
+        decidingMarker: 'next-leader',
+        observationQuestion: {
           text: 'How many of the other servers voted for S5?',
           answers: [{ text: 'None of them.', right: true }, { text: 'Two of them.' }, { text: 'All four of them.' }],
         },
@@ -135,18 +135,18 @@ export const backWithTerm17: Lesson = {
     },
     {
       id: 'prevote',
-      run: 'on',
-      at: 's5-misses',
-      jump: true,
+      run: 'withPreVote',
+      startMarker: 's5-misses',
+      jumpsToMarker: true,
       text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own. In this run, PreVote is turned on, and S5 is isolated again.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
         text: 'What will S5’s term be after its third election timeout?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 4,
               misconception: 'A server increments its term after every election timeout, even with PreVote.',
@@ -160,15 +160,15 @@ export const backWithTerm17: Lesson = {
                 'S5 requests pre-votes for term 2, but S5 does not enter term 2 until a majority grants a pre-vote (dissertation §9.6, PV-1).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'An isolated server still collects enough pre-votes to start some elections.',
             because:
               'No other server receives S5’s PreVote requests, so S5 cannot get a majority and does not increment its term.',
           },
         },
         hint: 'How many pre-votes can S5 collect if no other server receives its requests?',
-        until: 'third-try',
-        observation: {
+        decidingMarker: 'third-try',
+        observationQuestion: {
           text: 'What did S5 do while it was isolated?',
           answers: [
             { text: 'S5 waited without sending anything.' },
@@ -183,10 +183,10 @@ export const backWithTerm17: Lesson = {
     },
     {
       id: 'side-by-side',
-      run: 'off',
-      at: 'next-leader',
-      jump: true,
-      compare: 'preVote',
+      run: 'withoutPreVote',
+      startMarker: 'next-leader',
+      jumpsToMarker: true,
+      compareWithEnabled: 'preVote',
       text: 'Compare the two runs just after S5 rejoins, with the same partition and the same timing. Without PreVote, the cluster lost its leader, and the new leader is in term 19. With PreVote, every server is still in term 1, and S1 is still the leader.',
     },
     {
@@ -194,5 +194,5 @@ export const backWithTerm17: Lesson = {
       text: 'In basic Raft, a higher term forces a leader to step down, even if that term comes from a server with an out-of-date log. With PreVote, a partitioned server does not get a majority of pre-votes, so its term does not grow. PreVote does not prevent every unnecessary election: a delayed pre-vote can still let a server start an election that it then loses.',
     },
   ],
-  quiz: ['q17'],
+  quizItemIds: ['q17'],
 };

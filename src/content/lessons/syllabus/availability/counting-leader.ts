@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const countingLeader: Lesson = {
+export const checkQuorumLesson: Lesson = {
   id: 'counting-leader',
-  part: 'availability',
+  topic: 'availability',
   title: 'CheckQuorum: an isolated leader',
   goal: 'Explain how CheckQuorum lets a leader detect that it is isolated, and how that helps clients.',
   misconception: 'an isolated leader has no choice but to keep accepting writes until the partition heals.',
   minutes: 5,
   sections: ['diss. §6.2'],
-  teacher:
+  instructorNotes:
     'Remind the class of the scenario “An isolated leader rejoins”, in which S1 accepted three writes that it could not commit. ' +
     'Ask what harm an isolated leader does: it keeps clients waiting, but it does not endanger committed data. Allow 5 minutes. Next: One-way partitions.',
   runs: { isolated: { scenario: 'isolated-leader-steps-down' } },
@@ -16,14 +16,14 @@ export const countingLeader: Lesson = {
     {
       id: 'cut-off',
       run: 'isolated',
-      at: 'taken',
-      jump: true,
+      startMarker: 'taken',
+      jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended one client’s write, x=1, to its log.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'two-leaders',
-      at: 's4-leads',
+      startMarker: 's4-leads',
       text: 'The other servers stop receiving heartbeats, and S4 wins term 2 without S1’s knowledge. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -58,8 +58,8 @@ export const countingLeader: Lesson = {
           ],
         },
         hint: 'Counting itself, how many of the five servers has S1 heard from since the partition began?',
-        until: 'steps-down',
-        observation: {
+        decidingMarker: 'steps-down',
+        observationQuestion: {
           text: 'Which term was S1 in when it stepped down?',
           answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
         },
@@ -76,22 +76,22 @@ export const countingLeader: Lesson = {
         text: 'Which server will accept the write y=2? Click that server.',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'Any server that receives a client’s write accepts it.',
               because: 'S1 is now a follower, so it rejects the request (§8, LR-1).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower can accept a client’s write.',
             because: 'Followers reject client writes. S4 is the leader, so the client ends up sending y=2 to S4.',
           },
         },
         hint: 'Which server is the leader of the majority side of the partition?',
-        until: 'done',
-        observation: {
+        decidingMarker: 'done',
+        observationQuestion: {
           text: 'What did S1 do with the write y=2?',
           answers: [
             { text: 'S1 appended the write to its log.' },
@@ -105,10 +105,10 @@ export const countingLeader: Lesson = {
     },
     {
       id: 'summary',
-      at: 'follows',
-      jump: true,
+      startMarker: 'follows',
+      jumpsToMarker: true,
       text: 'When a leader is completely isolated, the other servers replace it just as quickly without CheckQuorum. The benefit of CheckQuorum is that it makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
     },
   ],
-  quiz: ['q18'],
+  quizItemIds: ['q18'],
 };

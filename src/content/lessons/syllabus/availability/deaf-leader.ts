@@ -1,38 +1,38 @@
 import type { Lesson } from '../../types.ts';
 
-export const deafLeader: Lesson = {
+export const oneWayPartitions: Lesson = {
   id: 'deaf-leader',
-  part: 'availability',
+  topic: 'availability',
   title: 'One-way partitions',
   goal: 'Explain what happens when a leader can send messages but not receive them, and which protocol options restore availability.',
   misconception: 'followers replace any leader that stops making progress.',
   minutes: 8,
   sections: ['§6', 'diss. §6.2', 'diss. §9.6'],
-  teacher:
+  instructorNotes:
     'Build a table on the board with four rows: no options, CheckQuorum by itself, CheckQuorum with leader stickiness, and CheckQuorum with PreVote. ' +
     'For each row, have the class fill in which server is the leader after two seconds and what happens when the partition heals. Allow 8 minutes. ' +
     'Next: PreVote under partial connectivity.',
   runs: {
-    plain: { scenario: 'deaf-leader' },
-    alone: { scenario: 'deaf-leader-check-quorum' },
-    loyal: { scenario: 'deaf-leader-loyal-voters' },
-    both: { scenario: 'deaf-leader-prevote' },
+    basicRaft: { scenario: 'deaf-leader' },
+    checkQuorumOnly: { scenario: 'deaf-leader-check-quorum' },
+    withStickiness: { scenario: 'deaf-leader-loyal-voters' },
+    withPreVote: { scenario: 'deaf-leader-prevote' },
   },
   steps: [
     {
       id: 'deaf',
-      run: 'plain',
-      at: 'stored',
-      jump: true,
+      run: 'basicRaft',
+      startMarker: 'stored',
+      jumpsToMarker: true,
       text: 'In a one-way partition, messages get through in one direction but not in the other. S1 is the leader of term 1, and its messages still reach the followers, but no message from a follower reaches S1. A client has sent the write x=1 to S1, and all four followers have stored it.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
         text: 'What value will S1’s commitIndex reach during the one-way partition?',
         prompt: {
           kind: 'number',
-          right: 0,
+          correctAnswer: 0,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A leader knows which entries its followers have stored.',
@@ -40,14 +40,14 @@ export const deafLeader: Lesson = {
                 'A leader learns what its followers have stored from their AppendEntries replies. No reply reaches S1, so S1 counts just its own replica.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server’s commitIndex can be higher than its last log index.',
             because: 'S1’s log has just one entry, and S1 does not know that any follower has stored it.',
           },
         },
         hint: 'How does S1 find out that a follower has stored an entry?',
-        until: 'no-election',
-        observation: {
+        decidingMarker: 'no-election',
+        observationQuestion: {
           text: 'Which servers have started an election?',
           answers: [{ text: 'Just S2.' }, { text: 'No server.', right: true }, { text: 'Every server except S1.' }],
         },
@@ -57,15 +57,15 @@ export const deafLeader: Lesson = {
     },
     {
       id: 'no-way-out',
-      at: 'still-deaf',
-      jump: true,
+      startMarker: 'still-deaf',
+      jumpsToMarker: true,
       text: 'Three seconds into the partition, the cluster is still unavailable. The followers do not time out, because they keep receiving heartbeats, and S1 does not step down, because it has not seen a higher term.',
     },
     {
       id: 'check-quorum',
-      run: 'alone',
-      at: 's3-leads',
-      jump: true,
+      run: 'checkQuorumOnly',
+      startMarker: 's3-leads',
+      jumpsToMarker: true,
       text: 'This run has CheckQuorum turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S1 has stepped down, and S3 has won term 2. S1 is now a follower, but it still receives no messages from the other servers.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -75,8 +75,8 @@ export const deafLeader: Lesson = {
         text: 'Which server will cause S3 to step down? Click that server.',
         prompt: {
           kind: 'server',
-          right: [1],
-          wrong: [
+          correctAnswer: [1],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'S3 will also stop receiving replies and step down by itself.',
@@ -84,15 +84,15 @@ export const deafLeader: Lesson = {
                 'S2, S4 and S5 reply to S3’s heartbeats, so S3 is in contact with four of the five servers, counting itself.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Any follower might time out and start an election.',
             because:
               'S2, S4 and S5 receive S3’s heartbeats, which reset their election timers. S1 is the one server that receives no heartbeats.',
           },
         },
         hint: 'Which server’s election timer can expire?',
-        until: 's3-deposed',
-        observation: {
+        decidingMarker: 's3-deposed',
+        observationQuestion: {
           text: 'Did S1 win the election?',
           answers: [
             { text: 'Yes, a majority voted for S1.' },
@@ -105,15 +105,15 @@ export const deafLeader: Lesson = {
     },
     {
       id: 'restless',
-      at: 'more-leaders',
-      jump: true,
+      startMarker: 'more-leaders',
+      jumpsToMarker: true,
       text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
     },
     {
       id: 'loyal-voters',
-      run: 'loyal',
-      at: 'ignored',
-      jump: true,
+      run: 'withStickiness',
+      startMarker: 'ignored',
+      jumpsToMarker: true,
       text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -142,8 +142,8 @@ export const deafLeader: Lesson = {
           ],
         },
         hint: 'How does S1 reply to a heartbeat from term 2?',
-        until: 'next-leader',
-        observation: {
+        decidingMarker: 'next-leader',
+        observationQuestion: {
           text: 'Why did S3 step down?',
           answers: [
             { text: 'S1 sent RequestVote to S3 with a higher term.' },
@@ -157,16 +157,16 @@ export const deafLeader: Lesson = {
     },
     {
       id: 'prevote',
-      run: 'both',
-      at: 'quiet',
-      jump: true,
+      run: 'withPreVote',
+      startMarker: 'quiet',
+      jumpsToMarker: true,
       text: 'A second fix is to combine CheckQuorum with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S1 keeps sending PreVote requests but receives no pre-votes, so it is still in term 1.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'peace',
-      at: 'peace',
-      jump: true,
+      startMarker: 'peace',
+      jumpsToMarker: true,
       text: 'When the partition heals, S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
     },
     {
@@ -174,5 +174,5 @@ export const deafLeader: Lesson = {
       text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. With leader stickiness added, there is just one extra election, when the partition heals. PreVote avoids even that election.',
     },
   ],
-  quiz: ['q18', 'q26'],
+  quizItemIds: ['q18', 'q26'],
 };

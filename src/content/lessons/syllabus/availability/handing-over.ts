@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const handingOver: Lesson = {
+export const leadershipTransfer: Lesson = {
   id: 'handing-over',
-  part: 'availability',
+  topic: 'availability',
   title: 'Leadership transfer',
   goal: 'Explain how a leader transfers leadership with TimeoutNow, and what happens if the target server fails.',
   misconception: 'every change of leader leaves the cluster without a leader for an election timeout.',
   minutes: 7,
   sections: ['diss. §3.10', 'diss. §4.2.3'],
-  teacher:
+  instructorNotes:
     'Operators often use leadership transfer when the leader has to be restarted for an upgrade. ' +
     'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping the leader. ' +
     'Use the timeline to measure how long the cluster has no leader after the transfer and after the crash. Allow 7 minutes. ' +
@@ -22,9 +22,9 @@ export const handingOver: Lesson = {
     {
       id: 'maintenance',
       run: 'main',
-      at: 'asked',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'asked',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
       highlight: [
         { kind: 'log', server: 1 },
@@ -35,8 +35,8 @@ export const handingOver: Lesson = {
         prompt: {
           kind: 'log',
           server: 2,
-          right: '1 1',
-          wrong: [
+          correctAnswer: '1 1',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1',
               misconception: 'A leader keeps accepting writes during a leadership transfer.',
@@ -49,15 +49,15 @@ export const handingOver: Lesson = {
               because: 'A log has no gaps, so S1 sent S2 both of the missing entries.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The target starts its election immediately, with whatever log it has.',
             because:
               'With an out-of-date log, S2 would be denied every vote. The leader therefore brings the target’s log up to date first (dissertation §3.10, LT-2).',
           },
         },
         hint: 'Which entries does S2 need in order to win an election? Does S1 still accept writes?',
-        until: 'told',
-        observation: {
+        decidingMarker: 'told',
+        observationQuestion: {
           text: 'What did S1 do with the write z=3?',
           answers: [{ text: 'S1 appended the write to its log.' }, { text: 'S1 rejected the write.', right: true }],
         },
@@ -68,15 +68,15 @@ export const handingOver: Lesson = {
     },
     {
       id: 'short-gap',
-      at: 's2-leads',
-      shows: 'timeline',
+      startMarker: 's2-leads',
+      view: 'timeline',
       text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2. The cluster had no leader for about 10 ms, the time that it took for the votes to reach S2.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'long-gap',
-      at: 's2-crashes',
-      jump: true,
+      startMarker: 's2-crashes',
+      jumpsToMarker: true,
       text: 'For comparison, the new leader, S2, now crashes. This time, no server receives TimeoutNow.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
@@ -101,8 +101,8 @@ export const handingOver: Lesson = {
           ],
         },
         hint: 'What has to happen before any follower starts an election?',
-        until: 'next-leader',
-        observation: {
+        decidingMarker: 'next-leader',
+        observationQuestion: {
           text: 'What took most of the time?',
           answers: [
             { text: 'Collecting votes with RequestVote.' },
@@ -117,29 +117,29 @@ export const handingOver: Lesson = {
     {
       id: 'no-successor',
       run: 'crashed',
-      at: 's2-crashes',
-      jump: true,
+      startMarker: 's2-crashes',
+      jumpsToMarker: true,
       text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes. This time, S2 crashes before TimeoutNow arrives.',
       question: {
         text: 'Which server will be the leader half a second from now? Click that server.',
         prompt: {
           kind: 'server',
-          right: [1],
-          wrong: [
+          correctAnswer: [1],
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'The target becomes the leader as soon as it is chosen.',
               because: 'The target has to win an election first, and S2 is down.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A leader steps down as soon as it starts a leadership transfer.',
             because: 'S1 keeps sending heartbeats during the transfer, so no other server starts an election.',
           },
         },
         hint: 'At what point in a leadership transfer does the old leader step down?',
-        until: 'leads-on',
-        observation: {
+        decidingMarker: 'leads-on',
+        observationQuestion: {
           text: 'Which term is S1 in now?',
           answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
         },
@@ -150,26 +150,26 @@ export const handingOver: Lesson = {
     {
       id: 'ignored',
       run: 'ignored',
-      at: 'ignored',
-      jump: true,
+      startMarker: 'ignored',
+      jumpsToMarker: true,
       text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, there is no such exemption. The other servers ignore S2’s RequestVote, even though S1 chose S2 as the next leader.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'cost',
-      at: 'next-leader',
+      startMarker: 'next-leader',
       text: 'S2 received no votes, but it rejected S1’s next heartbeat, and the higher term forced S1 to step down. The cluster then had to wait for an election timeout, just as it would after a crash. The transfer failed: S1 won the next election, not S2.',
     },
     {
       id: 'your-turn',
       run: 'main',
-      at: 'end',
-      jump: true,
+      startMarker: 'end',
+      jumpsToMarker: true,
       text: 'Now try it yourself, with all rules turned on. S1 is the leader of term 3, and S2 is down.',
       highlight: [{ kind: 'server', server: 1 }],
       task: {
         instruction: 'Right-click or long-press S1. Choose “Transfer leadership”, and then choose the target server.',
-        until: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'You can also select S1 and press Shift+T. If the simulation is paused, press Play.',
         because: 'S1 sent TimeoutNow to the target, which started an election immediately and won it.',
       },
@@ -179,5 +179,5 @@ export const handingOver: Lesson = {
       text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3). A transfer therefore takes a few messages instead of an election timeout.',
     },
   ],
-  quiz: ['q27'],
+  quizItemIds: ['q27'],
 };

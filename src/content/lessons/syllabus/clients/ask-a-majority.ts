@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const askAMajority: Lesson = {
+export const readIndexLesson: Lesson = {
   id: 'ask-a-majority',
-  part: 'clients',
+  topic: 'clients',
   title: 'ReadIndex and reads through the log',
   goal: 'Explain how reading through the log and ReadIndex each prevent stale reads, and compare their costs.',
   misconception: 'a linearizable read has to go through the log.',
   minutes: 7,
   sections: ['§8', 'diss. §6.4'],
-  teacher:
+  instructorNotes:
     'Start a table on the board with four columns: read mode, messages, disk writes and assumptions. The ' +
     'lessons on follower reads and leases add more rows. Ask whether C1 would rather get a stale value or no ' +
     'response at all. Allow 7 minutes. Next: ReadIndex on a new leader.',
@@ -21,8 +21,8 @@ export const askAMajority: Lesson = {
     {
       id: 'log',
       run: 'log',
-      at: 'x-is-2',
-      jump: true,
+      startMarker: 'x-is-2',
+      jumpsToMarker: true,
       text:
         'S1 and S2 are again partitioned from the other servers, and the write x=2 has completed on the new ' +
         'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
@@ -35,8 +35,8 @@ export const askAMajority: Lesson = {
         text: 'C1 will read x from S1, and C2 will read x from S3. Click each leader that responds while the network is partitioned.',
         prompt: {
           kind: 'server',
-          right: [3],
-          wrong: [
+          correctAnswer: [3],
+          wrongAnswerFeedback: [
             {
               answer: [1, 3],
               misconception: 'A read changes nothing, so it does not need a majority.',
@@ -45,7 +45,7 @@ export const askAMajority: Lesson = {
                 'just two of the five servers, counting itself.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Any server that has the value can respond.',
             because:
               'A leader responds to a read after the log entry for that read is committed. S3 can reach the majority that this requires, ' +
@@ -53,8 +53,8 @@ export const askAMajority: Lesson = {
           },
         },
         hint: 'Which leader can replicate an entry to a majority?',
-        until: 'served',
-        observation: {
+        decidingMarker: 'served',
+        observationQuestion: {
           text: 'What happened to C1’s read?',
           answers: [
             { text: 'It returned 1.' },
@@ -70,8 +70,8 @@ export const askAMajority: Lesson = {
     {
       id: 'read-index',
       run: 'readIndex',
-      at: 'noted',
-      jump: true,
+      startMarker: 'noted',
+      jumpsToMarker: true,
       text:
         'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). C1’s read has just reached ' +
         'S1, which records its current commitIndex as the readIndex (RI-2) and sends a round of heartbeats. If a ' +
@@ -98,8 +98,8 @@ export const askAMajority: Lesson = {
           ],
         },
         hint: 'Which servers can S1 reach?',
-        until: 'waits',
-        observation: {
+        decidingMarker: 'waits',
+        observationQuestion: {
           text: 'Which followers replied to S1’s heartbeats?',
           answers: [{ text: 'None of them.' }, { text: 'Just S2.', right: true }, { text: 'All four.' }],
         },
@@ -110,7 +110,7 @@ export const askAMajority: Lesson = {
     },
     {
       id: 'cost',
-      shows: 'logs',
+      view: 'logs',
       text: 'C2 now reads x from S3, whose log has four entries.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
@@ -118,8 +118,8 @@ export const askAMajority: Lesson = {
         prompt: {
           kind: 'log',
           server: 3,
-          right: '1 1 2 2',
-          wrong: [
+          correctAnswer: '1 1 2 2',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 2 2 2',
               misconception: 'A linearizable read needs a log entry.',
@@ -128,14 +128,14 @@ export const askAMajority: Lesson = {
                 'heartbeats proves the same thing.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A read changes the log.',
             because: 'ReadIndex does not add or remove any log entries.',
           },
         },
         hint: 'Does a heartbeat carry any entries?',
-        until: 'served',
-        observation: {
+        decidingMarker: 'served',
+        observationQuestion: {
           text: 'What did S3 wait for before it responded?',
           answers: [
             { text: 'Replies from S4 and S5.', right: true },
@@ -150,8 +150,8 @@ export const askAMajority: Lesson = {
     },
     {
       id: 'healed',
-      at: 'fresh',
-      shows: 'timeline',
+      startMarker: 'fresh',
+      view: 'timeline',
       text:
         'The partition heals. S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, ' +
         'but the history is linearizable.',
@@ -159,8 +159,8 @@ export const askAMajority: Lesson = {
     {
       id: 'without',
       run: 'unconfirmed',
-      at: 'stale',
-      jump: true,
+      startMarker: 'stale',
+      jumpsToMarker: true,
       text:
         'This run turns off the heartbeat round in ReadIndex (RI-3), and S1 returns a stale value again. Nothing ' +
         'in S1’s own state shows that S1 has been replaced as leader.',
@@ -174,5 +174,5 @@ export const askAMajority: Lesson = {
         'depends on clocks.',
     },
   ],
-  quiz: ['q36'],
+  quizItemIds: ['q36'],
 };

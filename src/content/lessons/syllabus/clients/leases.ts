@@ -2,32 +2,32 @@ import type { Lesson } from '../../types.ts';
 
 export const leases: Lesson = {
   id: 'leases',
-  part: 'clients',
+  topic: 'clients',
   title: 'Leader leases and clock drift',
   goal: 'List the assumptions behind lease reads, and explain what happens when each assumption fails.',
   misconception: 'even with lease reads, an inaccurate clock can affect performance but not correctness.',
   minutes: 8,
   sections: ['§8', 'diss. §6.4.1'],
-  teacher:
+  instructorNotes:
     'Draw one heartbeat with two intervals: the lease, which starts when the leader sends the heartbeat, and ' +
     'the follower’s stickiness period, which starts when the heartbeat arrives. Each failure in this lesson ' +
     'either lengthens the lease or shortens the stickiness period. Leader stickiness is introduced in the ' +
     'lesson “One-way partitions”. Allow 8 minutes. This is the last lesson on client interaction.',
   runs: {
-    good: { scenario: 'lease-read' },
-    slow: { scenario: 'lease-slow-clock' },
-    fast: { scenario: 'lease-fast-voters' },
+    accurateClocks: { scenario: 'lease-read' },
+    slowLeaderClock: { scenario: 'lease-slow-clock' },
+    fastFollowerClocks: { scenario: 'lease-fast-voters' },
     paused: { scenario: 'lease-paused' },
     stalled: { scenario: 'lease-stalled' },
-    disloyal: { scenario: 'lease-without-loyalty' },
+    withoutStickiness: { scenario: 'lease-without-loyalty' },
     restarted: { scenario: 'lease-restarted-voter' },
   },
   steps: [
     {
       id: 'lease',
-      run: 'good',
-      at: 'parted',
-      jump: true,
+      run: 'accurateClocks',
+      startMarker: 'parted',
+      jumpsToMarker: true,
       text:
         'With leader stickiness, a follower ignores RequestVote for the minimum election timeout (150 ms here) ' +
         'after each heartbeat. Once a majority ' +
@@ -56,8 +56,8 @@ export const leases: Lesson = {
           ],
         },
         hint: 'How soon can the other servers elect a new leader?',
-        until: 'leased',
-        observation: {
+        decidingMarker: 'leased',
+        observationQuestion: {
           text: 'Which server was the leader on the majority side when S1 responded?',
           answers: [{ text: 'S3.' }, { text: 'No server.', right: true }],
         },
@@ -69,16 +69,16 @@ export const leases: Lesson = {
     },
     {
       id: 'over',
-      at: 'expired',
+      startMarker: 'expired',
       text:
         'Later, S3 becomes the leader, the write x=2 completes, and C1 reads from S1 again. S1’s lease has ' +
         'expired, so S1 falls back to ReadIndex and does not return a stale value.',
     },
     {
       id: 'slow',
-      run: 'slow',
-      at: 'x-is-2',
-      jump: true,
+      run: 'slowLeaderClock',
+      startMarker: 'x-is-2',
+      jumpsToMarker: true,
       text:
         'This run has the same partition, but S1’s clock has been running at a quarter of normal speed since the ' +
         'partition began. About 240 ms have passed, and the write x=2 has completed on S3.',
@@ -86,8 +86,8 @@ export const leases: Lesson = {
         text: 'Click every server that now believes that it holds a lease.',
         prompt: {
           kind: 'server',
-          right: [1, 3],
-          wrong: [
+          correctAnswer: [1, 3],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'A lease expires at the same instant from every server’s point of view.',
@@ -100,15 +100,15 @@ export const leases: Lesson = {
                 'S3 knows nothing about S1’s clock. A majority has acknowledged S3’s AppendEntries RPCs, so S3 holds a lease too.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Followers also hold leases.',
             because:
               'Leases are held by leaders. S1 and S3 both consider themselves the leader, and each measures its lease with its own clock.',
           },
         },
         hint: 'How much time has passed according to S1’s clock?',
-        until: 'stale',
-        observation: {
+        decidingMarker: 'stale',
+        observationQuestion: {
           text: 'C1 read x from S1. What did the read return?',
           answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
         },
@@ -119,9 +119,9 @@ export const leases: Lesson = {
     },
     {
       id: 'fast',
-      run: 'fast',
-      at: 'stale',
-      jump: true,
+      run: 'fastFollowerClocks',
+      startMarker: 'stale',
+      jumpsToMarker: true,
       text:
         'In this run, S1’s clock is accurate, but the followers’ clocks run at four times normal speed. Leader ' +
         'stickiness ends too early, so the followers elect a new leader during S1’s lease, and C1 again reads ' +
@@ -130,8 +130,8 @@ export const leases: Lesson = {
     {
       id: 'paused',
       run: 'paused',
-      at: 'stale',
-      jump: true,
+      startMarker: 'stale',
+      jumpsToMarker: true,
       text:
         'A clock that stops causes the same problem. In this run, S1 was paused together with its clock, like a ' +
         'suspended virtual machine. When S1 resumed, its lease still appeared valid, so it returned the stale ' +
@@ -140,17 +140,17 @@ export const leases: Lesson = {
     {
       id: 'stalled',
       run: 'stalled',
-      at: 'expired',
-      jump: true,
+      startMarker: 'expired',
+      jumpsToMarker: true,
       text:
         'In this run, S1 stalled for the same length of time, but its clock kept running, as it would during a ' +
         'garbage collection pause. S1 sees that its lease has expired, so it makes C1 wait.',
     },
     {
       id: 'disloyal',
-      run: 'disloyal',
-      at: 'campaigns',
-      jump: true,
+      run: 'withoutStickiness',
+      startMarker: 'campaigns',
+      jumpsToMarker: true,
       text:
         'In this run, every clock is accurate, but S1 uses a lease even though leader stickiness is turned off. ' +
         'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
@@ -159,8 +159,8 @@ export const leases: Lesson = {
         text: 'Click every server that will be a leader after S3 receives S2’s reply.',
         prompt: {
           kind: 'server',
-          right: [1, 3],
-          wrong: [
+          correctAnswer: [1, 3],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A follower that has just heard from the leader does not vote for another server.',
@@ -175,14 +175,14 @@ export const leases: Lesson = {
               because: 'No message from term 2 has reached S1 yet, so S1 still considers itself the leader.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server can become leader without requesting votes.',
             because: 'S2 is not a candidate. It votes for S3, and S1 has not learned about the election yet.',
           },
         },
         hint: 'Do the rules in Figure 2 of the paper give S2 any reason to deny its vote?',
-        until: 's3-leads',
-        observation: {
+        decidingMarker: 's3-leads',
+        observationQuestion: {
           text: 'What did S2 do?',
           answers: [{ text: 'It voted for S3.', right: true }, { text: 'It ignored S3.' }],
         },
@@ -193,14 +193,14 @@ export const leases: Lesson = {
     },
     {
       id: 'no-drift',
-      at: 'stale',
+      startMarker: 'stale',
       text: 'C2 writes x=2 through S3, and C1 then reads the value 1 from S1. This stale read occurred without any clock drift.',
     },
     {
       id: 'restarted',
       run: 'restarted',
-      at: 'stale',
-      jump: true,
+      startMarker: 'stale',
+      jumpsToMarker: true,
       text:
         'A follower that restarts forgets when it last heard from the leader. In this run, S2 restarted and ' +
         'immediately voted for S3, which caused another stale read. To keep leases safe, a restarted server must ' +
@@ -215,5 +215,5 @@ export const leases: Lesson = {
         'its lease before it sends TimeoutNow (LT-5). ReadIndex depends on none of these assumptions.',
     },
   ],
-  quiz: ['q16', 'q40'],
+  quizItemIds: ['q16', 'q40'],
 };

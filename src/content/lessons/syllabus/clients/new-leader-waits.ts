@@ -1,25 +1,25 @@
 import type { Lesson } from '../../types.ts';
 
-export const newLeaderWaits: Lesson = {
+export const readIndexOnNewLeader: Lesson = {
   id: 'new-leader-waits',
-  part: 'clients',
+  topic: 'clients',
   title: 'ReadIndex on a new leader',
   goal: 'Explain why having every committed entry is not enough for a new leader to serve reads.',
   misconception: 'a new leader can serve reads immediately, because it has every committed entry.',
   minutes: 5,
   sections: ['§8', 'diss. §6.4'],
-  teacher:
+  instructorNotes:
     'Help the class distinguish between storing a committed entry and knowing that the entry is committed. ' +
     'Refer back to Figure 8 to explain why S2 must not count the replicas of x=2. Allow 5 minutes. Next: ' +
     'Follower reads and monotonic reads.',
-  runs: { early: { scenario: 'new-leader-reads-early' }, waits: { scenario: 'new-leader-waits' } },
+  runs: { ruleDisabled: { scenario: 'new-leader-reads-early' }, ruleEnabled: { scenario: 'new-leader-waits' } },
   steps: [
     {
       id: 'crash',
-      run: 'early',
-      at: 'x-is-2',
-      jump: true,
-      shows: 'logs',
+      run: 'ruleDisabled',
+      startMarker: 'x-is-2',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'The link between S1 and S3 is down. S1 and S2 store the write x=2, so it is committed. S1 has reported ' +
         'success to client C2. S1 then crashed before it could send its next heartbeat.',
@@ -27,7 +27,7 @@ export const newLeaderWaits: Lesson = {
     },
     {
       id: 'elected',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text:
         'S2 is the leader of term 2 and has every committed entry, including x=2 in entry 3. With ReadIndex, a ' +
         'new leader normally delays reads until an entry from its own term is committed (§8, RI-1). That rule is ' +
@@ -38,8 +38,8 @@ export const newLeaderWaits: Lesson = {
         text: 'C1 now reads x from S2. Click the entry in S2’s log whose index becomes the readIndex.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 2, index: 2 }],
-          otherwise: {
+          correctAnswer: [{ server: 2, index: 2 }],
+          defaultFeedback: {
             misconception: 'A new leader knows how much of its log is committed.',
             because:
               'A new leader starts with the commitIndex that it learned as a follower. S1 crashed before it could tell ' +
@@ -47,8 +47,8 @@ export const newLeaderWaits: Lesson = {
           },
         },
         hint: 'The readIndex is S2’s current commitIndex.',
-        until: 'stale',
-        observation: {
+        decidingMarker: 'stale',
+        observationQuestion: {
           text: 'What did C1’s read return?',
           answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
         },
@@ -59,9 +59,9 @@ export const newLeaderWaits: Lesson = {
     },
     {
       id: 'rule',
-      run: 'waits',
-      at: 'held',
-      jump: true,
+      run: 'ruleEnabled',
+      startMarker: 'held',
+      jumpsToMarker: true,
       text: 'This is the same run, but now a new leader delays reads until an entry from its own term is committed (RI-1). C1’s read has reached S2, and S2 is delaying it.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['earlier-entries-commit-indirectly'],
@@ -69,8 +69,8 @@ export const newLeaderWaits: Lesson = {
         text: 'Click the last entry in S2’s log that a majority must store before the read can proceed.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 2, index: 4 }],
-          otherwise: {
+          correctAnswer: [{ server: 2, index: 4 }],
+          defaultFeedback: {
             misconception:
               'A new leader can tell that an entry from an earlier term is committed by counting its replicas.',
             because:
@@ -79,8 +79,8 @@ export const newLeaderWaits: Lesson = {
           },
         },
         hint: 'For which entries does the commit rule let a leader count replicas?',
-        until: 'commits',
-        observation: {
+        decidingMarker: 'commits',
+        observationQuestion: {
           text: 'How did S2’s commitIndex change?',
           answers: [
             { text: 'It went from 2 to 3.' },
@@ -95,8 +95,8 @@ export const newLeaderWaits: Lesson = {
     },
     {
       id: 'summary',
-      at: 'fresh',
-      shows: 'timeline',
+      startMarker: 'fresh',
+      view: 'timeline',
       text:
         'C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
         'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and ' +
@@ -104,5 +104,5 @@ export const newLeaderWaits: Lesson = {
         'client writes anything.',
     },
   ],
-  quiz: ['q15'],
+  quizItemIds: ['q15'],
 };

@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const readingAtFollowers: Lesson = {
+export const followerReads: Lesson = {
   id: 'reading-at-followers',
-  part: 'clients',
+  topic: 'clients',
   title: 'Follower reads and monotonic reads',
   goal: 'Distinguish monotonic reads from linearizable reads, and explain what a follower needs in order to serve each kind.',
   misconception: 'all servers store the same data, so a local read on any server returns the latest value.',
   minutes: 7,
   sections: ['§8', 'diss. §6.4', 'diss. §6.4.1'],
-  teacher:
+  instructorNotes:
     'Ask for examples in which a stale value is acceptable, such as a count of likes, and examples in which ' +
     'it is not, such as a lock. Allow 7 minutes. Next: Retries and client sessions.',
   runs: {
@@ -20,9 +20,9 @@ export const readingAtFollowers: Lesson = {
     {
       id: 'any',
       run: 'any',
-      at: 'reads-2',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'reads-2',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
         'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
@@ -33,8 +33,8 @@ export const readingAtFollowers: Lesson = {
         text: 'Click every server that would return 1 for a read of x right now.',
         prompt: {
           kind: 'server',
-          right: [2, 3],
-          wrong: [
+          correctAnswer: [2, 3],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'A follower applies an entry as soon as it stores the entry.',
@@ -42,7 +42,7 @@ export const readingAtFollowers: Lesson = {
               proof: 'reads-2',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'When a write completes, every server has already applied it.',
             because:
               'S1 had applied x=2, but the followers had not. A follower learns that an entry is committed from ' +
@@ -50,8 +50,8 @@ export const readingAtFollowers: Lesson = {
           },
         },
         hint: 'Which servers know that x=2 is committed?',
-        until: 'stale',
-        observation: {
+        decidingMarker: 'stale',
+        observationQuestion: {
           text: 'C1 sent its next read to S3. Which values did its two reads return?',
           answers: [{ text: 'First 1, then 2.' }, { text: 'First 2, then 1.', right: true }, { text: '2 both times.' }],
         },
@@ -63,9 +63,9 @@ export const readingAtFollowers: Lesson = {
     {
       id: 'monotonic',
       run: 'monotonic',
-      at: 'reads-2',
-      jump: true,
-      shows: 'timeline',
+      startMarker: 'reads-2',
+      jumpsToMarker: true,
+      view: 'timeline',
       text:
         'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
         '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
@@ -92,8 +92,8 @@ export const readingAtFollowers: Lesson = {
           ],
         },
         hint: 'Which index does C3 include in its request?',
-        until: 'fresh',
-        observation: {
+        decidingMarker: 'fresh',
+        observationQuestion: {
           text: 'Which client had to wait for S3 to catch up?',
           answers: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both clients.' }],
         },
@@ -105,8 +105,8 @@ export const readingAtFollowers: Lesson = {
     {
       id: 'follower',
       run: 'follower',
-      at: 'asked',
-      jump: true,
+      startMarker: 'asked',
+      jumpsToMarker: true,
       text:
         'A follower can also serve linearizable reads (dissertation §6.4). In a follower read, the follower ' +
         'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
@@ -120,8 +120,8 @@ export const readingAtFollowers: Lesson = {
         text: 'Click every server that returns a value to a client while the network is partitioned.',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: [2, 4],
               misconception: 'A follower can serve a read as long as it can reach its leader.',
@@ -135,15 +135,15 @@ export const readingAtFollowers: Lesson = {
               because: 'S3 sends S4 a readIndex, not a value. S4 reads the value from its own state machine.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Follower reads work on both sides of a partition.',
             because:
               'A follower read needs a leader that can reach a majority. S3 can reach a majority, so its follower S4 can respond.',
           },
         },
         hint: 'What must a leader do before it provides a readIndex?',
-        until: 'waits',
-        observation: {
+        decidingMarker: 'waits',
+        observationQuestion: {
           text: 'What did C2’s read return?',
           answers: [{ text: '1.' }, { text: '2.', right: true }, { text: 'Nothing yet.' }],
         },
@@ -160,5 +160,5 @@ export const readingAtFollowers: Lesson = {
         'makes reads linearizable.',
     },
   ],
-  quiz: ['q37'],
+  quizItemIds: ['q37'],
 };

@@ -1,30 +1,30 @@
 import type { Lesson } from '../../types.ts';
 
-export const sendItAgain: Lesson = {
+export const retriesAndSessions: Lesson = {
   id: 'send-it-again',
-  part: 'clients',
+  topic: 'clients',
   title: 'Retries and client sessions',
   goal: 'Explain when a client can safely retry a request, and what exactly-once semantics do and do not guarantee.',
   misconception: 'a request that times out has failed, so it is safe to retry.',
   minutes: 8,
   sections: ['§8', 'diss. §6.3'],
-  teacher:
+  instructorNotes:
     'Have students think of x as a bank balance. If a student says that a write such as x=1 is safe to repeat, ask what ' +
     'happens when another client writes x=2 between the original request and the retry. Allow 8 minutes. ' +
     'Next: Leader leases and clock drift.',
   runs: {
-    plain: { scenario: 'retry-twice' },
+    withoutSessions: { scenario: 'retry-twice' },
     session: { scenario: 'retry-with-session' },
-    copies: { scenario: 'two-copies' },
+    duplicateEntries: { scenario: 'two-copies' },
     snapshot: { scenario: 'retry-after-snapshot' },
     expired: { scenario: 'session-expired' },
   },
   steps: [
     {
       id: 'lost',
-      run: 'plain',
-      at: 'lost',
-      jump: true,
+      run: 'withoutSessions',
+      startMarker: 'lost',
+      jumpsToMarker: true,
       text:
         'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
         'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
@@ -32,16 +32,16 @@ export const sendItAgain: Lesson = {
     },
     {
       id: 'retry',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text: 'S1 has crashed, and S2 is the new leader. C1 is about to time out and retry the command x+1.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
         text: 'Which value of x will C1 receive in the response?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'Raft automatically detects duplicate commands.',
@@ -49,14 +49,14 @@ export const sendItAgain: Lesson = {
                 'Raft applies each log entry once, but the retry becomes a second entry, and nothing links it to the first.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader’s crash caused the first request to be lost or to be applied more than once.',
             because: 'The log contains two x+1 entries, and each entry adds 1 to x.',
           },
         },
         hint: 'Does S2 have any way to distinguish a retry from a new command?',
-        until: 'twice',
-        observation: {
+        decidingMarker: 'twice',
+        observationQuestion: {
           text: 'How many times does x+1 appear in S2’s log?',
           answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }],
         },
@@ -68,9 +68,9 @@ export const sendItAgain: Lesson = {
     {
       id: 'session',
       run: 'session',
-      at: 'again',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'again',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'Client sessions prevent duplicate execution (§8, dissertation §6.3). In this run, C1 registered a ' +
         'session in entry 2 (CL-2), and it gives each command a sequence number. When a server applies a ' +
@@ -84,15 +84,15 @@ export const sendItAgain: Lesson = {
         text: 'S2 is about to respond to C1. Click the entry in S2’s log whose execution produced that response.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 2, index: 4 }],
-          otherwise: {
+          correctAnswer: [{ server: 2, index: 4 }],
+          defaultFeedback: {
             misconception: 'The original response was lost for good when S1 crashed.',
             because: 'S2 also applied entry 4, and it saved the response in C1’s session.',
           },
         },
         hint: 'Which entry changed x to 1?',
-        until: 'once',
-        observation: {
+        decidingMarker: 'once',
+        observationQuestion: {
           text: 'The command x+1 appears twice in S2’s log. Which value did C1 receive?',
           answers: [{ text: '1.', right: true }, { text: '2.' }],
         },
@@ -103,9 +103,9 @@ export const sendItAgain: Lesson = {
     },
     {
       id: 'two-copies',
-      run: 'copies',
-      at: 'again',
-      jump: true,
+      run: 'duplicateEntries',
+      startMarker: 'again',
+      jumpsToMarker: true,
       text:
         'Why doesn’t the leader simply check for duplicates when a request arrives? In this run, the retry ' +
         'arrives before S1 has applied the original request, so the session has no record of that sequence ' +
@@ -117,8 +117,8 @@ export const sendItAgain: Lesson = {
     },
     {
       id: 'at-applying',
-      at: 'end',
-      jump: true,
+      startMarker: 'end',
+      jumpsToMarker: true,
       text:
         'Servers therefore check for duplicates when they apply an entry. Every server executes the command in ' +
         'entry 4 and skips the duplicate in entry 5.',
@@ -127,8 +127,8 @@ export const sendItAgain: Lesson = {
     {
       id: 'snapshot',
       run: 'snapshot',
-      at: 'once',
-      jump: true,
+      startMarker: 'once',
+      jumpsToMarker: true,
       text:
         'Sessions are part of the state machine, so a snapshot includes them (CL-6). In this run, S3 received a ' +
         'snapshot instead of the original x+1 entry, and it still recognized the retry as a duplicate.',
@@ -137,9 +137,9 @@ export const sendItAgain: Lesson = {
     {
       id: 'expired',
       run: 'expired',
-      at: 'expired',
-      jump: true,
-      shows: 'timeline',
+      startMarker: 'expired',
+      jumpsToMarker: true,
+      view: 'timeline',
       text:
         'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
         'single session. The response to C1 has been lost again, and C2’s new session has since evicted C1’s ' +
@@ -163,8 +163,8 @@ export const sendItAgain: Lesson = {
           ],
         },
         hint: 'What information do the servers still have about C1?',
-        until: 'refused',
-        observation: {
+        decidingMarker: 'refused',
+        observationQuestion: {
           text: 'What response did C1 receive?',
           answers: [
             { text: 'The value of x is 1.' },
@@ -185,5 +185,5 @@ export const sendItAgain: Lesson = {
         'been executed already or may be executed later, but it will not be executed twice.',
     },
   ],
-  quiz: ['q38', 'q39'],
+  quizItemIds: ['q38', 'q39'],
 };

@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const staleRead: Lesson = {
   id: 'stale-read',
-  part: 'clients',
+  topic: 'clients',
   title: 'Linearizability and reads from the leader',
   goal: 'Decide whether a history is linearizable by looking at the clients’ requests and responses.',
   misconception: 'a read from the leader is guaranteed to return the latest value.',
   minutes: 8,
   sections: ['§8', 'diss. §6.4'],
-  teacher:
+  instructorNotes:
     'Two reads in this lesson do not reflect the latest write, but one of them is correct anyway. Draw each operation as a ' +
     'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +
     'preventing stale reads before you continue. Allow 8 minutes. Next: ReadIndex and reads through the log.',
@@ -17,8 +17,8 @@ export const staleRead: Lesson = {
     {
       id: 'bars',
       run: 'main',
-      at: 'overlap',
-      jump: true,
+      startMarker: 'overlap',
+      jumpsToMarker: true,
       text:
         'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
         'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
@@ -47,8 +47,8 @@ export const staleRead: Lesson = {
           ],
         },
         hint: 'Can the two clients tell which request was processed first?',
-        until: 'x-is-1',
-        observation: {
+        decidingMarker: 'x-is-1',
+        observationQuestion: {
           text: 'Which client received its response first?',
           answers: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
         },
@@ -59,7 +59,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'linearizable',
-      at: 'reads-1',
+      startMarker: 'reads-1',
       text:
         'C2 reads x again after the write has completed, so this read must return 1. The record of all requests ' +
         'and responses is called a history. A history is linearizable if each operation appears to take effect ' +
@@ -71,7 +71,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'cut',
-      at: 'writes-5',
+      startMarker: 'writes-5',
       text:
         'A network partition now separates S1 and S2 from the other three servers. The clients can still reach ' +
         'every server, and C1 sends the write x=5 to S1.',
@@ -79,15 +79,15 @@ export const staleRead: Lesson = {
     },
     {
       id: 'unknown',
-      at: 'unknown',
+      startMarker: 'unknown',
       text:
         'S3 is now the leader of term 2, and C1 has received no response from S1. C1’s bar stays open because ' +
         'the outcome is unknown: the write x=5 may take effect later, or not at all.',
     },
     {
       id: 'two-leaders',
-      at: 'x-is-2',
-      shows: 'logs',
+      startMarker: 'x-is-2',
+      view: 'logs',
       text:
         'C2 has written x=2 through the new leader, S3, and the write has completed. S1 still considers itself ' +
         'the leader. In this run, a leader serves reads directly from its own state machine.',
@@ -100,9 +100,9 @@ export const staleRead: Lesson = {
         text: 'C1 now reads x from S1. Which value will the read return?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'A read from a leader is guaranteed to return the latest value.',
@@ -114,14 +114,14 @@ export const staleRead: Lesson = {
               because: 'The entry x=5 is not committed, so S1 has not applied it.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A read can return a value that no client has written.',
             because: 'S1’s state machine contains the last value that S1 applied, which is x=1.',
           },
         },
         hint: 'Which entries has S1 applied?',
-        until: 'stale',
-        observation: {
+        decidingMarker: 'stale',
+        observationQuestion: {
           text: 'Which server did S1 contact before it responded?',
           answers: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'No server.', right: true }],
         },
@@ -132,7 +132,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'no-order',
-      shows: 'timeline',
+      view: 'timeline',
       text:
         'The bar for the write x=2 ends before the bar for C1’s read begins. Wherever you place the two ' +
         'linearization points, the read comes after the write, so it must not return 1. This history is not ' +
@@ -163,8 +163,8 @@ export const staleRead: Lesson = {
           ],
         },
         hint: 'Did the read change any log?',
-        until: 'repaired',
-        observation: {
+        decidingMarker: 'repaired',
+        observationQuestion: {
           text: 'Which entry did S1 delete from its log?',
           answers: [
             { text: 'x=1, which was committed.' },
@@ -179,8 +179,8 @@ export const staleRead: Lesson = {
     },
     {
       id: 'your-turn',
-      at: 'x-is-2',
-      jump: true,
+      startMarker: 'x-is-2',
+      jumpsToMarker: true,
       text:
         'The run is now back at the point where the write x=2 has just completed. Even on the majority side of ' +
         'the partition, some servers have not applied x=2 yet. Try to get a stale read from one of those servers.',
@@ -189,7 +189,7 @@ export const staleRead: Lesson = {
         instruction:
           'Right-click or long-press S4 and choose “Read here”. Select the read mode “Local read (any server)”, ' +
           'send the read, and let the run play.',
-        until: { condition: 'notLinearizable', args: {} },
+        completedWhen: { condition: 'notLinearizable', args: {} },
         hint: 'Send the read before S3’s next heartbeat tells S4 that x=2 is committed. If you are too late, go back one step.',
         because: 'The server had not applied x=2 yet, and it served the read without contacting any other server.',
       },
@@ -202,5 +202,5 @@ export const staleRead: Lesson = {
         'machine without further checks (§8).',
     },
   ],
-  quiz: ['q34', 'q35'],
+  quizItemIds: ['q34', 'q35'],
 };

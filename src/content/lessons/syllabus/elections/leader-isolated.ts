@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const leaderIsolated: Lesson = {
   id: 'leader-isolated',
-  part: 'elections',
+  topic: 'elections',
   title: 'An isolated leader rejoins',
   goal: 'Explain which entries an isolated leader keeps and which it deletes when it rejoins the cluster.',
   misconception: 'when a partition heals, the writes from both sides are merged.',
   minutes: 6,
   sections: ['§5.3', '§5.4.1'],
-  teacher:
+  instructorNotes:
     'Before the partition heals, have every student write down a prediction of S1’s log as a list of terms. Watch ' +
     'for predictions that include the writes from both sides, which show that the student expects the logs to be ' +
     'merged. Allow six minutes. Next: Replicating and committing an entry.',
@@ -17,23 +17,23 @@ export const leaderIsolated: Lesson = {
     {
       id: 'two-committed',
       run: 'isolated',
-      at: 'two-committed',
-      jump: true,
+      startMarker: 'two-committed',
+      jumpsToMarker: true,
       text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
-      shows: 'logs',
+      view: 'logs',
     },
     {
       id: 'cut-off',
-      at: 'cut-off',
+      startMarker: 'cut-off',
       text: 'A network partition isolates S1, which means that S1 cannot exchange messages with any other server. A client can still reach S1 and sends it three writes.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
         text: 'What will S1’s commitIndex be after S1 receives the three writes?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 5,
               misconception: 'An entry is committed as soon as the leader has stored it.',
@@ -47,15 +47,15 @@ export const leaderIsolated: Lesson = {
                 'Entries 1 and 2 stay committed, and S1’s commitIndex never decreases while S1 is running (Figure 2, rule CM-3).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Some of the new writes can be committed without the followers.',
             because:
               'The three new entries are stored only on S1, and an entry must be on three of the five servers to be committed.',
           },
         },
         hint: 'How many servers can store the three new entries?',
-        until: 'three-more',
-        observation: {
+        decidingMarker: 'three-more',
+        observationQuestion: {
           text: 'What did S1 do with the three writes?',
           answers: [
             { text: 'S1 rejected them.' },
@@ -70,7 +70,7 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 's2-leads',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text: 'S2 stops receiving heartbeats, times out and wins the election for term 2 with votes from S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
       speakerNotes:
@@ -79,8 +79,8 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 'both-sides',
-      at: 'both-sides',
-      jump: true,
+      startMarker: 'both-sides',
+      jumpsToMarker: true,
       text: 'S2 accepts two new writes as entries 3 and 4. Four servers store these entries, so both entries are committed.',
       highlight: [
         { kind: 'entry', server: 2, index: 3 },
@@ -89,7 +89,7 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 's1-log',
-      at: 'healed',
+      startMarker: 'healed',
       text: 'The partition heals. Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
       highlight: [
         { kind: 'log', server: 1 },
@@ -100,8 +100,8 @@ export const leaderIsolated: Lesson = {
         prompt: {
           kind: 'log',
           server: 1,
-          right: '1 1 2 2',
-          wrong: [
+          correctAnswer: '1 1 2 2',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1 1 1',
               misconception: 'A server never deletes entries from its log.',
@@ -126,15 +126,15 @@ export const leaderIsolated: Lesson = {
                 'Entries 1 and 2 match in both logs, so S1 keeps them. S1 deletes entries only from the first conflict onward.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'S1 and S2 negotiate which entries to keep.',
             because:
               'S1 keeps the entries that match S2’s log, and replaces everything from the first conflict onward with S2’s entries.',
           },
         },
         hint: 'Find the first index at which the two logs differ.',
-        until: 's1-follows',
-        observation: {
+        decidingMarker: 's1-follows',
+        observationQuestion: {
           text: 'Which entries did S1 delete?',
           answers: [{ text: 'Entries 1 to 5.' }, { text: 'Entries 3 to 5.', right: true }, { text: 'None.' }],
         },
@@ -146,7 +146,7 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 'clients',
-      at: 'clients-told',
+      startMarker: 'clients-told',
       text: 'S1 tells the client that the outcome of its three writes is unknown. In general, a leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
       claims: [],
     },
@@ -156,5 +156,5 @@ export const leaderIsolated: Lesson = {
       claims: ['committed-entries-never-conflict'],
     },
   ],
-  quiz: ['q13'],
+  quizItemIds: ['q13'],
 };

@@ -3,13 +3,13 @@ import fourVotes from './four-votes.json?raw';
 
 export const normalElection: Lesson = {
   id: 'normal-election',
-  part: 'elections',
+  topic: 'elections',
   title: 'A normal election',
   goal: 'Explain which server starts an election, how many votes it needs, and what prevents further elections.',
   misconception: 'the servers compare the candidates and choose the best one.',
   minutes: 5,
   sections: ['§5.1', '§5.2'],
-  teacher:
+  instructorNotes:
     'Have the class pick a server before the first election timer expires. Count the votes aloud, starting with ' +
     'the candidate’s own vote. Watch for students who expect the candidate to wait for all five votes. Allow five ' +
     'minutes. Next: Split votes.',
@@ -18,21 +18,21 @@ export const normalElection: Lesson = {
     {
       id: 'followers',
       run: 'election',
-      at: 'followers',
+      startMarker: 'followers',
       text: 'Five servers start as followers in term 0, with no leader. Each server picks a random election timeout, which is how long it will wait to hear from a leader before it starts an election (§5.2).',
       speakerNotes:
         'Point to the rings, which show the election timers. Each server picks its timeout at random and does not know the other servers’ timeouts.',
     },
     {
       id: 'who-campaigns',
-      at: 'nearly',
+      startMarker: 'nearly',
       text: 'The servers have now been waiting for 180 ms. When a follower’s election timer expires, the follower becomes a candidate.',
       question: {
         text: 'Which server will become a candidate first?',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The server with the lowest number goes first.',
@@ -40,15 +40,15 @@ export const normalElection: Lesson = {
                 'A server’s number is only an identifier. S1’s election timer has not expired yet when S4 starts its election.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The servers take turns, or they nominate a candidate.',
             because:
               'Raft servers do not take turns or nominate each other. S4 picked the shortest election timeout, so its timer expires first.',
           },
         },
         hint: 'The ring around each server shows how much time is left on its election timer.',
-        until: 'candidate',
-        observation: {
+        decidingMarker: 'candidate',
+        observationQuestion: {
           text: 'What caused S4 to become a candidate?',
           answers: [
             { text: 'Its own election timer expired.', right: true },
@@ -71,7 +71,7 @@ export const normalElection: Lesson = {
     },
     {
       id: 'first-voter',
-      at: 'first-voter',
+      startMarker: 'first-voter',
       text: 'The first RequestVote reaches S5, which updates its currentTerm to 1 and votes for S4. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
       highlight: [{ kind: 'server', server: 5 }],
       speakerNotes:
@@ -80,14 +80,14 @@ export const normalElection: Lesson = {
     },
     {
       id: 'which-vote',
-      at: 'all-voted',
+      startMarker: 'all-voted',
       text: 'All four followers have voted for S4. Their RequestVote replies will arrive in this order: S5, S2, S1, S3.',
       question: {
         text: 'Select the reply that will make S4 the leader.',
         prompt: {
           kind: 'message',
-          right: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
-          otherwise: {
+          correctAnswer: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
+          defaultFeedback: {
             misconception:
               'A candidate does not win at the moment when it has three of the five votes, including its own.',
             because:
@@ -96,8 +96,8 @@ export const normalElection: Lesson = {
           },
         },
         hint: 'A majority of five is three, and S4 has already voted for itself.',
-        until: 'third-vote',
-        observation: {
+        decidingMarker: 'third-vote',
+        observationQuestion: {
           text: 'How many votes did S4 have when it became leader?',
           answers: [
             { text: 'Two: S5’s and S2’s.' },
@@ -113,7 +113,7 @@ export const normalElection: Lesson = {
     },
     {
       id: 'late-votes',
-      at: 'late-votes',
+      startMarker: 'late-votes',
       text: 'The votes from S1 and S3 arrive after S4 has already won, so they have no effect.',
     },
     {
@@ -145,8 +145,8 @@ export const normalElection: Lesson = {
           ],
         },
         hint: 'Watch what happens to a follower’s election timer ring when a heartbeat arrives.',
-        until: 'quiet',
-        observation: {
+        decidingMarker: 'quiet',
+        observationQuestion: {
           text: 'Which term are the servers in now?',
           answers: [
             { text: 'They are all still in term 1.', right: true },
@@ -164,5 +164,5 @@ export const normalElection: Lesson = {
       text: 'Election timeouts determine which server becomes a candidate first, and a majority vote determines which candidate becomes leader. The next lesson shows what happens when two servers become candidates at the same time.',
     },
   ],
-  quiz: ['q01'],
+  quizItemIds: ['q01'],
 };

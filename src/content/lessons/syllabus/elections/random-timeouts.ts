@@ -3,13 +3,13 @@ import equalTimeouts from './equal-timeouts.json?raw';
 
 export const randomTimeouts: Lesson = {
   id: 'random-timeouts',
-  part: 'elections',
+  topic: 'elections',
   title: 'Randomized election timeouts',
   goal: 'Explain what happens when all election timeouts are equal, and how a little randomness breaks the tie.',
   misconception: 'randomized timeouts only make elections a little faster.',
   minutes: 6,
   sections: ['§5.2', '§9.3', 'diss. §9.2', 'diss. §9.4'],
-  teacher:
+  instructorNotes:
     'Before you continue the run, ask how long the tie will last. Message delays do not vary in this run, so the ' +
     'tie repeats exactly. In the paper’s experiment, elections with a fixed 150 ms timeout took more than 10 ' +
     'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
@@ -20,13 +20,13 @@ export const randomTimeouts: Lesson = {
     {
       id: 'leader',
       run: 'equal',
-      at: 's3-leads',
+      startMarker: 's3-leads',
       text: 'S3 is the leader. So far, each server has picked its election timeouts at random between 150 and 300 ms.',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
       id: 'equal',
-      at: 'together',
+      startMarker: 'together',
       text: 'Now we remove the randomness, so that every election timeout is exactly 150 ms. A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -37,21 +37,21 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'who-asks',
-      at: 'crashed',
+      startMarker: 'crashed',
       text: 'S3 crashes, so the four followers stop receiving heartbeats.',
       question: {
         text: 'Which servers will become candidates next? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [1, 2, 4, 5],
-          wrong: [
+          correctAnswer: [1, 2, 4, 5],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'A crashed leader runs for election again.',
               because: 'S3 is down, so it sends no messages. The election timers of the other four servers expire.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception:
               'One server always times out before the others, or a crashed server can still become a candidate.',
             because:
@@ -59,8 +59,8 @@ export const randomTimeouts: Lesson = {
           },
         },
         hint: 'Compare the election timer rings of the four followers.',
-        until: 'all-ask',
-        observation: {
+        decidingMarker: 'all-ask',
+        observationQuestion: {
           text: 'Which server did S2 vote for?',
           answers: [
             { text: 'S2 voted for S1.' },
@@ -112,8 +112,8 @@ export const randomTimeouts: Lesson = {
           ],
         },
         hint: 'Will anything be different when term 3 starts?',
-        until: 'term-3',
-        observation: {
+        decidingMarker: 'term-3',
+        observationQuestion: {
           text: 'How did term 2 end?',
           answers: [
             { text: 'One candidate won the election.' },
@@ -129,12 +129,12 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'try',
-      at: 'term-4',
-      jump: true,
+      startMarker: 'term-4',
+      jumpsToMarker: true,
       text: 'Term 3 has also ended in a split vote. Try to break the tie yourself by making the election timeouts random again.',
       task: {
         instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
-        until: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'Try 300 ms, and then press Play. Each server uses the new range the next time it picks a timeout.',
         settings: ['electionTimeoutMax'],
       },
@@ -146,10 +146,10 @@ export const randomTimeouts: Lesson = {
     {
       id: 'how-much',
       text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
-      page: 'experiment',
+      relatedPage: 'experiment',
       speakerNotes:
         'Before you run the experiment, ask the class which range will have the lowest median election time.',
     },
   ],
-  quiz: ['q03', 'q25'],
+  quizItemIds: ['q03', 'q25'],
 };

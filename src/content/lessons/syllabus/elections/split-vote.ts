@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const splitVote: Lesson = {
   id: 'split-vote',
-  part: 'elections',
+  topic: 'elections',
   title: 'Split votes',
   goal: 'Explain why a term can end without a leader, and why a later term soon has one.',
   misconception: 'a tied election breaks Raft, or the servers have to vote again in the same term.',
   minutes: 4,
   sections: ['§5.2'],
-  teacher:
+  instructorNotes:
     'Ask which server will be the leader of term 1, let the tie happen, and ask again at the end: term 1 never has ' +
     'a leader. If students suggest voting again, remind them that a vote is final for its term. Allow four ' +
     'minutes. Next: Randomized election timeouts.',
@@ -17,7 +17,7 @@ export const splitVote: Lesson = {
     {
       id: 'two-candidates',
       run: 'tie',
-      at: 'second-candidate',
+      startMarker: 'second-candidate',
       text: 'This cluster has four servers, so a majority is three. S1 and S3 time out at almost the same time. Both become candidates in term 1, vote for themselves and send RequestVote RPCs.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -26,7 +26,7 @@ export const splitVote: Lesson = {
     },
     {
       id: 'first-come',
-      at: 'two-and-two',
+      startMarker: 'two-and-two',
       text: 'S2 receives S1’s RequestVote first and votes for S1, while S4 receives S3’s RequestVote first and votes for S3. Each server has one vote per term and grants it on a first-come, first-served basis (§5.2, rule RV-2).',
       highlight: [
         { kind: 'server', server: 2 },
@@ -71,8 +71,8 @@ export const splitVote: Lesson = {
           ],
         },
         hint: 'Count the servers that have not voted in term 1 yet.',
-        until: 'nobody-wins',
-        observation: {
+        decidingMarker: 'nobody-wins',
+        observationQuestion: {
           text: 'How did S4 respond to S1’s RequestVote?',
           answers: [
             { text: 'S4 voted for S1 as well as S3.' },
@@ -89,7 +89,7 @@ export const splitVote: Lesson = {
     },
     {
       id: 'still-candidates',
-      at: 'clock-runs',
+      startMarker: 'clock-runs',
       text: 'S1 and S3 remain candidates. Each of them picked a new election timeout when it started its election, and those timers are now running.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -98,14 +98,14 @@ export const splitVote: Lesson = {
     },
     {
       id: 'who-leads-next',
-      at: 'nearly',
+      startMarker: 'nearly',
       text: 'A server picks a new random timeout every time it resets its election timer (§5.2, rule EL-2). In this run, no two timers expire at the same time.',
       question: {
         text: 'Select the server that will become the next leader.',
         prompt: {
           kind: 'server',
-          right: [1],
-          wrong: [
+          correctAnswer: [1],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'After a split vote, it is the other candidate’s turn.',
@@ -117,14 +117,14 @@ export const splitVote: Lesson = {
               because: 'Each candidate picked its own random timeout, and S1’s timer expired before S3’s.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'After a split vote, the candidates wait for another server to start the next election.',
             because: 'S1’s election timer expired first, so S1 was the only candidate in term 2.',
           },
         },
         hint: 'Which server’s election timer ring is almost empty?',
-        until: 'term-2-led',
-        observation: {
+        decidingMarker: 'term-2-led',
+        observationQuestion: {
           text: 'In which term did S1 become leader?',
           answers: [
             { text: 'Term 1, after the votes were recounted.' },
@@ -139,10 +139,10 @@ export const splitVote: Lesson = {
     },
     {
       id: 'summary',
-      at: 'end',
+      startMarker: 'end',
       text: 'Term 1 will never have a leader. The split vote delayed the election of a leader, but no log entries were lost.',
       claims: ['a-tie-has-no-leader'],
     },
   ],
-  quiz: ['q02'],
+  quizItemIds: ['q02'],
 };

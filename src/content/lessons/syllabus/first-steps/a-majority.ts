@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import majority from './majority.json?raw';
 
-export const aMajority: Lesson = {
+export const majorities: Lesson = {
   id: 'a-majority',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'Majorities and quorums',
   goal: 'Explain how many servers in a five-server cluster can fail, and what the remaining servers can still do.',
   misconception: 'every write needs all of the servers, or just a majority of the servers that are up.',
   minutes: 5,
   sections: ['§2', '§5.1', '§5.3'],
-  teacher:
+  instructorNotes:
     'Write three numbers on the board: 5 servers, a majority of 3, and 2 crashes tolerated. Watch for students who ' +
     'compute the majority from the servers that are up instead of from the whole cluster. Allow five minutes. ' +
     'Next: The replicated log.',
@@ -18,21 +18,21 @@ export const aMajority: Lesson = {
     {
       id: 'all-five',
       text: 'S1 is the leader of this five-server cluster. Each write becomes one entry in the log, and all five servers have stored entry 1, x=1. Once enough servers have stored an entry, the entry is committed, which makes the write permanent.',
-      at: 'all-five',
-      shows: 'logs',
+      startMarker: 'all-five',
+      view: 'logs',
       speakerNotes: 'Point out that each of the five logs has one entry.',
     },
     {
       id: 'two-down',
       text: 'S4 and S5 have crashed, and S1 appends a new write, x=2, to its log as entry 2. S1’s commitIndex, the number of the last entry that S1 knows to be committed, is still 1.',
-      at: 'taken-2',
+      startMarker: 'taken-2',
       question: {
         text: 'S4 and S5 stay down. Which servers must store x=2 for it to be committed? Select all that apply.',
         hint: 'A leader’s new entry is committed once a majority of the whole cluster has stored it.',
         prompt: {
           kind: 'server',
-          right: [1, 2, 3],
-          wrong: [
+          correctAnswer: [1, 2, 3],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
@@ -65,13 +65,13 @@ export const aMajority: Lesson = {
               because: 'x=2 was committed while S4 and S5 were down.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'One copy is enough, or a crashed server can store a new entry.',
             because: 'Three of the five servers must store x=2, and only S1, S2 and S3 are up.',
           },
         },
-        until: 'committed-2',
-        observation: {
+        decidingMarker: 'committed-2',
+        observationQuestion: {
           text: 'When did S1 advance commitIndex to 2?',
           answers: [
             { text: 'When the first follower replied.' },
@@ -87,13 +87,13 @@ export const aMajority: Lesson = {
     {
       id: 'two-survived',
       text: 'S1 tells the client that the write succeeded. A five-server cluster keeps working with two servers down (§5.1).',
-      at: 'done-2',
+      startMarker: 'done-2',
       claims: ['majority-stays-available'],
     },
     {
       id: 'three-down',
       text: 'Now S3 has crashed too, leaving only S1 and S2. S1 receives another write, x=3.',
-      at: 'taken-3',
+      startMarker: 'taken-3',
       question: {
         text: 'What happens to x=3 while only S1 and S2 are up?',
         hint: 'Count the servers that can store x=3.',
@@ -125,8 +125,8 @@ export const aMajority: Lesson = {
             },
           ],
         },
-        until: 'waiting',
-        observation: {
+        decidingMarker: 'waiting',
+        observationQuestion: {
           text: 'What happened to x=3?',
           answers: [
             { text: 'S1 and S2 stored it, and it is committed.' },
@@ -145,7 +145,7 @@ export const aMajority: Lesson = {
     {
       id: 'third-copy',
       text: 'S3 restarts and stores x=3. Three of the five servers now have x=3, so the entry is committed.',
-      at: 'committed-3',
+      startMarker: 'committed-3',
       highlight: [{ kind: 'entry', server: 3, index: 3 }],
     },
     {
@@ -153,5 +153,5 @@ export const aMajority: Lesson = {
       text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry.',
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

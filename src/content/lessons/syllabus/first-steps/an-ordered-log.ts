@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import orderedLog from './ordered-log.json?raw';
 
-export const anOrderedLog: Lesson = {
+export const replicatedLog: Lesson = {
   id: 'an-ordered-log',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'The replicated log',
   goal: 'Explain what determines the order of two writes, and why every server ends up with the same value.',
   misconception: 'writes are ordered by the time they were sent.',
   minutes: 6,
   sections: ['§2', '§5.3'],
-  teacher:
+  instructorNotes:
     'Have two students each call out a value, and write the values down in the order you hear them, just as a ' +
     'leader does. Watch for students who want to order writes by timestamp: Raft messages do not carry the time of ' +
     'day. Allow six minutes. Next: Terms and votes.',
@@ -18,14 +18,14 @@ export const anOrderedLog: Lesson = {
     {
       id: 'logs',
       text: 'S1 is the leader of this three-server cluster. Each server keeps a log, a numbered list of entries with one write in each entry. An entry’s position in the log is called its index. All three logs are still empty.',
-      at: 'ready',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'ready',
+      jumpsToMarker: true,
+      view: 'logs',
     },
     {
       id: 'two-writes',
       text: 'A client has sent the write x=1 and then the write x=2, but the network will deliver x=2 to S1 first.',
-      at: 'both-sent',
+      startMarker: 'both-sent',
       question: {
         text: 'In what order will the two writes appear in the logs?',
         hint: 'S1 appends each write to the end of its log when the write arrives.',
@@ -49,8 +49,8 @@ export const anOrderedLog: Lesson = {
             },
           ],
         },
-        until: 'same-order',
-        observation: {
+        decidingMarker: 'same-order',
+        observationQuestion: {
           text: 'Which write is at index 1 in S1’s log?',
           answers: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both writes' }],
         },
@@ -64,24 +64,24 @@ export const anOrderedLog: Lesson = {
     {
       id: 'one-value',
       text: 'Each server also has a state machine, which here is a key-value store that holds the value of x. A server applies committed entries to its state machine in log order, starting at index 1.',
-      at: 'same-order',
+      startMarker: 'same-order',
       question: {
         text: 'Which entry determines the final value of x? Select that entry in any server’s log.',
         hint: 'A later write to x overwrites an earlier one.',
         prompt: {
           kind: 'entry',
-          right: [
+          correctAnswer: [
             { server: 1, index: 2 },
             { server: 2, index: 2 },
             { server: 3, index: 2 },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The first entry, which has the larger value, determines the final value of x.',
             because: 'On every server, entry 1 sets x to 2, and then entry 2 sets x to 1.',
           },
         },
-        until: 'applied',
-        observation: {
+        decidingMarker: 'applied',
+        observationQuestion: {
           text: 'What is the value of x on the three servers now?',
           answers: [
             { text: '1 on all three servers.', right: true },
@@ -95,7 +95,7 @@ export const anOrderedLog: Lesson = {
     {
       id: 'old-message',
       text: 'The network has duplicated an old AppendEntries message from S1 to S3. The message carries only entry 1, x=2. Every entry is labeled with a number called its term, which the next lesson explains. Both entries in S3’s log have term 1, so we write that log as 1 1.',
-      at: 'quiet',
+      startMarker: 'quiet',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
       question: {
         text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
@@ -103,8 +103,8 @@ export const anOrderedLog: Lesson = {
         prompt: {
           kind: 'log',
           server: 3,
-          right: '1 1',
-          wrong: [
+          correctAnswer: '1 1',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1',
               misconception: 'An entry that arrives twice is stored twice.',
@@ -118,13 +118,13 @@ export const anOrderedLog: Lesson = {
                 'S3 deletes entries only if they conflict with an entry in the message. Entry 1 in the message matches entry 1 in S3’s log, so entry 2 stays.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A duplicate message changes the follower’s log.',
             because: 'S3 already has entry 1, and it keeps entry 2.',
           },
         },
-        until: 'old-message',
-        observation: {
+        decidingMarker: 'old-message',
+        observationQuestion: {
           text: 'How did the duplicate message affect S3’s log?',
           answers: [
             { text: 'It changed nothing.', right: true },
@@ -145,5 +145,5 @@ export const anOrderedLog: Lesson = {
       claims: ['committed-entries-never-conflict'],
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

@@ -3,13 +3,13 @@ import catchingUp from './catching-up.json?raw';
 
 export const catchingUpLesson: Lesson = {
   id: 'catching-up',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'How a follower catches up',
   goal: 'Explain how a restarted server gets the entries that it missed, and why its log never has a gap.',
   misconception: 'an operator has to copy the missing data, or clients have to resend their writes.',
   minutes: 6,
   sections: ['§5.3'],
-  teacher:
+  instructorNotes:
     'Keep the logs in view. At the second question, read the AppendEntries message aloud: “Entry 5 comes after ' +
     'entry 4.” Watch for students who predict a log with a gap in it. Allow six minutes. Next: Replacing an ' +
     'unreachable leader.',
@@ -18,27 +18,27 @@ export const catchingUpLesson: Lesson = {
     {
       id: 'level',
       text: 'S1 is the leader. All five servers have stored entry 1, which is committed.',
-      at: 'all-have-x',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'all-have-x',
+      jumpsToMarker: true,
+      view: 'logs',
     },
     {
       id: 'missed',
       text: 'S5 crashes, and two more writes are committed while it is down.',
-      at: 'three-written',
+      startMarker: 'three-written',
       highlight: [{ kind: 'log', server: 5 }],
     },
     {
       id: 'who-sends',
       text: 'S5 restarts. The log on its disk has entry 1 but is missing entries 2 and 3.',
-      at: 's5-restarts',
+      startMarker: 's5-restarts',
       question: {
         text: 'Which servers will send S5 the missing entries? Select all that apply.',
         hint: 'In Raft, log entries flow in only one direction.',
         prompt: {
           kind: 'server',
-          right: [1],
-          wrong: [
+          correctAnswer: [1],
+          wrongAnswerFeedback: [
             {
               answer: [1, 2, 3, 4],
               misconception: 'Every server that has an entry sends it to the servers that are missing it.',
@@ -61,13 +61,13 @@ export const catchingUpLesson: Lesson = {
                 'Raft has no message for requesting entries. The leader sends the missing entries to S5 without being asked.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Any server can send entries.',
             because: 'Entries flow only from the leader to the followers, and the leader is S1.',
           },
         },
-        until: 'entries-arrive',
-        observation: {
+        decidingMarker: 'entries-arrive',
+        observationQuestion: {
           text: 'How did entries 2 and 3 reach S5?',
           answers: [
             { text: 'They arrived together in one message.', right: true },
@@ -84,13 +84,13 @@ export const catchingUpLesson: Lesson = {
     {
       id: 'new-leader',
       text: 'S5 crashes again and misses entry 4. Then S1 crashes, and S2 becomes the leader of term 2.',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'a-gap',
       text: 'S5 restarts with three entries, and S2 sends it a new entry: entry 5, from term 2. Every AppendEntries message also identifies the entry just before the new ones, using the fields prevLogIndex and prevLogTerm. In this message, the previous entry is entry 4, from term 1.',
-      at: 's2-sends',
+      startMarker: 's2-sends',
       highlight: [
         { kind: 'message', message: { type: 'AppendEntries', from: 2, to: 5 } },
         { kind: 'log', server: 5 },
@@ -101,8 +101,8 @@ export const catchingUpLesson: Lesson = {
         prompt: {
           kind: 'log',
           server: 5,
-          right: '1 1 1',
-          wrong: [
+          correctAnswer: '1 1 1',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1 2',
               misconception: 'A follower appends every entry it receives to the end of its log.',
@@ -115,13 +115,13 @@ export const catchingUpLesson: Lesson = {
               proof: 'level-again',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower changes its log even when it is missing the previous entry.',
             because: 'S5 does not have entry 4, so it rejects the message and keeps its three entries.',
           },
         },
-        until: 'refused',
-        observation: {
+        decidingMarker: 'refused',
+        observationQuestion: {
           text: 'What did S5 do with entry 5?',
           answers: [
             { text: 'S5 stored the entry at index 4.' },
@@ -138,7 +138,7 @@ export const catchingUpLesson: Lesson = {
     {
       id: 'one-step-back',
       text: 'When S5 rejects the message, S2 lowers its nextIndex for S5 to 4 and tries again. The new AppendEntries message carries entries 4 and 5, so S5’s log now matches the leader’s.',
-      at: 'level-again',
+      startMarker: 'level-again',
       highlight: [{ kind: 'log', server: 5 }],
     },
     {
@@ -146,5 +146,5 @@ export const catchingUpLesson: Lesson = {
       text: 'S5 caught up without help from an operator, and no client had to resend a write. A leader keeps retrying AppendEntries until every follower has all of the leader’s entries (§5.3).',
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import healsItself from './heals-itself.json?raw';
 
-export const healsItselfLesson: Lesson = {
+export const failureRecovery: Lesson = {
   id: 'heals-itself',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'Recovering from failures',
   goal: 'Explain how a cluster recovers from a crash, a restart and lost messages.',
   misconception: 'an operator has to choose a new leader, restore missing data or resend lost messages.',
   minutes: 8,
   sections: ['§5.2', '§5.3', '§5.5'],
-  teacher:
+  instructorNotes:
     'After each failure, ask whether an operator had to do anything. At the end, have a student crash the leader. ' +
     'Allow eight minutes. Next: the topic “Leader election”.',
   runs: { main: { text: healsItself } },
@@ -17,13 +17,13 @@ export const healsItselfLesson: Lesson = {
     {
       id: 'all-well',
       text: 'S1 is the leader, and all five servers have stored x=1. In this lesson, the cluster has to recover from several failures in a row.',
-      at: 'all-well',
-      jump: true,
+      startMarker: 'all-well',
+      jumpsToMarker: true,
     },
     {
       id: 'the-leader-crashes',
       text: 'S1, the leader, has crashed.',
-      at: 'leader-crashes',
+      startMarker: 'leader-crashes',
       question: {
         text: 'What has to happen before another server can become leader?',
         hint: 'Which messages do the followers stop receiving when the leader crashes?',
@@ -57,8 +57,8 @@ export const healsItselfLesson: Lesson = {
             },
           ],
         },
-        until: 'next-leader',
-        observation: {
+        decidingMarker: 'next-leader',
+        observationQuestion: {
           text: 'What happened first after the crash?',
           answers: [
             { text: 'A client sent a request to S1.' },
@@ -76,20 +76,20 @@ export const healsItselfLesson: Lesson = {
     {
       id: 'writes-again',
       text: 'A client sends x=2 to S1 and gets no response. The client then retries with S4, the new leader, and the write succeeds.',
-      at: 'writes-again',
+      startMarker: 'writes-again',
     },
     {
       id: 'the-old-leader',
       text: 'S1, which was the leader before it crashed, has restarted.',
-      at: 'back',
+      startMarker: 'back',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
         text: 'Which server will be the leader from now on?',
         hint: 'In which term was S1 the leader?',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A leader that restarts becomes the leader again.',
@@ -103,13 +103,13 @@ export const healsItselfLesson: Lesson = {
               proof: 'back',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Every restart triggers a new election.',
             because: 'S4’s next AppendEntries reaches S1 before S1’s election timer expires, so no election starts.',
           },
         },
-        until: 'old-leader-follows',
-        observation: {
+        decidingMarker: 'old-leader-follows',
+        observationQuestion: {
           text: 'What did S1 receive from S4?',
           answers: [
             { text: 'The entry that S1 had missed.', right: true },
@@ -124,15 +124,15 @@ export const healsItselfLesson: Lesson = {
     {
       id: 'lost-messages',
       text: 'From now on, the network drops each message with a probability of 25%. S4 has appended x=3 to its log and is sending the entry to the followers.',
-      at: 'lossy',
-      shows: 'logs',
+      startMarker: 'lossy',
+      view: 'logs',
       question: {
         text: 'Which servers will eventually store x=3? Select all that apply.',
         hint: 'What does a leader do when a follower does not reply?',
         prompt: {
           kind: 'server',
-          right: [1, 2, 3, 4, 5],
-          wrong: [
+          correctAnswer: [1, 2, 3, 4, 5],
+          wrongAnswerFeedback: [
             {
               answer: [3, 4, 5],
               misconception: 'The leader stops sending an entry once a majority has stored it.',
@@ -144,14 +144,14 @@ export const healsItselfLesson: Lesson = {
               because: 'The leader resends an entry until the follower acknowledges it.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower never gets an entry if the message that carries it is lost.',
             because:
               'Three of the first four AppendEntries messages were lost, but S4 sent x=3 again, and now all five servers have it.',
           },
         },
-        until: 'committed-3',
-        observation: {
+        decidingMarker: 'committed-3',
+        observationQuestion: {
           text: 'How many followers received x=3 on S4’s first attempt?',
           answers: [{ text: 'One.', right: true }, { text: 'Three.' }, { text: 'All four.' }],
         },
@@ -164,17 +164,17 @@ export const healsItselfLesson: Lesson = {
     {
       id: 'all-agree',
       text: 'All five logs are identical again, even though the network kept dropping messages.',
-      at: 'all-agree',
+      startMarker: 'all-agree',
     },
     {
       id: 'your-turn',
       text: 'Now cause a failure yourself: crash the leader, and see which server takes over.',
-      at: 'end',
-      shows: 'timeline',
+      startMarker: 'end',
+      view: 'timeline',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
         instruction: 'Double-click or double-tap S4, the leader, to crash it.',
-        until: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'Double-click S4 to crash it. If the simulation is paused, press Play.',
       },
     },
@@ -183,5 +183,5 @@ export const healsItselfLesson: Lesson = {
       text: 'Election timeouts, votes and retries let the cluster recover from all of these failures automatically. An operator has to step in when a majority of the servers stays down or a server loses its disk.',
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import losingALeader from './losing-a-leader.json?raw';
 
-export const losingALeaderLesson: Lesson = {
+export const unreachableLeader: Lesson = {
   id: 'losing-a-leader',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'Replacing an unreachable leader',
   goal: 'Explain what an old leader can still do after the other servers have elected a new leader.',
   misconception: 'a leader knows immediately when it has been replaced.',
   minutes: 8,
   sections: ['§5.1', '§5.2', '§5.3'],
-  teacher:
+  instructorNotes:
     'Ask for a show of hands at the fifth step. If students call the two leaders “split brain”, ask which leader ' +
     'can get a new write committed. Allow eight minutes. Next: The election restriction.',
   runs: { main: { text: losingALeader } },
@@ -17,20 +17,20 @@ export const losingALeaderLesson: Lesson = {
     {
       id: 'heartbeats',
       text: 'S1 is the leader of term 3, and all five servers have stored x=7. Each follower runs an election timer and starts an election if the timer expires. S1 prevents elections by sending regular heartbeats, which reset the followers’ timers (§5.2).',
-      at: 'committed-7',
-      jump: true,
+      startMarker: 'committed-7',
+      jumpsToMarker: true,
     },
     {
       id: 'the-cut',
       text: 'A network failure splits the cluster into two groups that cannot reach each other. This kind of failure is called a network partition. S1 and S2 are on one side, and S3, S4 and S5 are on the other.',
-      at: 'cut',
+      startMarker: 'cut',
       question: {
         text: 'Which followers no longer receive the heartbeats that reset their election timers? Select all that apply.',
         hint: 'A follower resets its election timer whenever a heartbeat from S1 reaches it.',
         prompt: {
           kind: 'server',
-          right: [3, 4, 5],
-          wrong: [
+          correctAnswer: [3, 4, 5],
+          wrongAnswerFeedback: [
             {
               answer: [2, 3, 4, 5],
               misconception: 'Every follower is affected by a partition.',
@@ -52,14 +52,14 @@ export const losingALeaderLesson: Lesson = {
               because: 'S1 is the server that sends the heartbeats. A leader does not expect to receive any.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A partition does not determine which followers receive heartbeats.',
             because:
               'No heartbeat crosses the partition to S3, S4 or S5. S2 is on the same side as S1, so S2 receives every heartbeat.',
           },
         },
-        until: 'one-round',
-        observation: {
+        decidingMarker: 'one-round',
+        observationQuestion: {
           text: 'Which followers received S1’s heartbeats?',
           answers: [{ text: 'None of them.' }, { text: 'Only S2.', right: true }, { text: 'All four.' }],
         },
@@ -70,7 +70,7 @@ export const losingALeaderLesson: Lesson = {
     {
       id: 'first-timeout',
       text: 'S4’s election timer expires first. S4 becomes a candidate in term 4, votes for itself and sends RequestVote to the other servers.',
-      at: 's4-starts',
+      startMarker: 's4-starts',
       highlight: [{ kind: 'server', server: 4 }],
       speakerNotes:
         'Two of S4’s four RequestVote messages are lost because of the partition. Ask the class whether S4 can still win.',
@@ -78,13 +78,13 @@ export const losingALeaderLesson: Lesson = {
     {
       id: 'first-vote',
       text: 'S3 votes for S4, and S4’s RequestVote is about to reach S5. S1 knows nothing about this election.',
-      at: 'one-vote',
+      startMarker: 'one-vote',
       highlight: [{ kind: 'message', message: { type: 'RequestVoteResponse', from: 3, to: 4 } }],
     },
     {
       id: 'a-write-to-s1',
       text: 'S4 is about to win the election for term 4, while S1 is still the leader of term 3.',
-      at: 'one-vote',
+      startMarker: 'one-vote',
       question: {
         text: 'After S4 wins, a client sends the write x=8 to S1. What happens to x=8?',
         hint: 'Count the servers that S1 can reach, including S1 itself.',
@@ -119,8 +119,8 @@ export const losingALeaderLesson: Lesson = {
             },
           ],
         },
-        until: 'not-committed',
-        observation: {
+        decidingMarker: 'not-committed',
+        observationQuestion: {
           text: 'Which servers have x=8 in their logs now?',
           answers: [{ text: 'Only S1.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
         },
@@ -139,22 +139,22 @@ export const losingALeaderLesson: Lesson = {
     {
       id: 'the-other-side',
       text: 'A client sends x=9 to S4, which replicates the entry to S3 and S5. Three of the five servers have stored x=9, so it is committed.',
-      at: 'committed-9',
-      shows: 'logs',
+      startMarker: 'committed-9',
+      view: 'logs',
       highlight: [{ kind: 'entry', server: 4, index: 2 }],
     },
     {
       id: 'whole-again',
       text: 'The partition heals. The servers in term 4 reject S1’s messages because term 3 is out of date, or stale. S1 learns about term 4 from their replies and steps down, which means that it becomes a follower (§5.1).',
-      at: 's1-steps-down',
+      startMarker: 's1-steps-down',
       question: {
         text: 'What will S1’s log be after S4’s entries arrive? Enter the term of each entry.',
         hint: 'Entry 1, x=7, is from term 3. At index 2, S1 has x=8 from term 3, and S4 has x=9 from term 4.',
         prompt: {
           kind: 'log',
           server: 1,
-          right: '3 4',
-          wrong: [
+          correctAnswer: '3 4',
+          wrongAnswerFeedback: [
             {
               answer: '3 3 4',
               misconception: 'The writes from both leaders are kept, one after the other.',
@@ -172,13 +172,13 @@ export const losingALeaderLesson: Lesson = {
               because: 'Entry 1 is the same in both logs, so S1 keeps it.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The logs of the old leader and the new leader are merged.',
             because: 'S1’s log ends up identical to S4’s: x=7 from term 3, followed by x=9 from term 4.',
           },
         },
-        until: 's1-follows',
-        observation: {
+        decidingMarker: 's1-follows',
+        observationQuestion: {
           text: 'What happened to x=8 in S1’s log?',
           answers: [
             { text: 'S1 deleted it.', right: true },
@@ -196,9 +196,9 @@ export const losingALeaderLesson: Lesson = {
     {
       id: 'at-most-one',
       text: 'A cluster can have two leaders at the same time, as long as they are in different terms. Only the newer leader can get new writes committed.',
-      at: 'whole-again',
+      startMarker: 'whole-again',
       claims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
-  quiz: ['q13'],
+  quizItemIds: ['q13'],
 };

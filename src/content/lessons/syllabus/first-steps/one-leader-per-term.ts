@@ -3,13 +3,13 @@ import oneVoteEach from './one-vote-each.json?raw';
 
 export const oneLeaderPerTerm: Lesson = {
   id: 'one-leader-per-term',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'Terms and votes',
   goal: 'Explain why two candidates cannot both become leader in the same term.',
   misconception: 'the first candidate always wins, or the servers choose the best candidate.',
   minutes: 6,
   sections: ['§5.1', '§5.2'],
-  teacher:
+  instructorNotes:
     'Give each student in the front row one voting card per term, and have two other students compete for the ' +
     'cards. Watch for students who try to take a vote back. Allow six minutes. Next: How a follower catches up.',
   runs: { main: { text: oneVoteEach } },
@@ -17,12 +17,12 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'followers',
       text: 'Raft divides time into numbered periods called terms, and each term begins with an election (§5.1). These five servers have just started, so they are all followers in term 0 and there is no leader.',
-      at: 'ready',
+      startMarker: 'ready',
     },
     {
       id: 'candidates',
       text: 'A follower that waits too long without hearing from a leader times out and becomes a candidate, a server that is trying to get elected. S1 times out, and then S5 does too. Each candidate moves to term 1, votes for itself and sends a RequestVote message to every other server (§5.2).',
-      at: 'two-candidates',
+      startMarker: 'two-candidates',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 5 },
@@ -33,7 +33,7 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 's3-is-asked-twice',
       text: 'S2 has voted for S1, while S3 and S4 have voted for S5. Now S1’s RequestVote is about to reach S3.',
-      at: 's3-votes',
+      startMarker: 's3-votes',
       highlight: [{ kind: 'message', message: { type: 'RequestVote', from: 1, to: 3 } }],
       question: {
         text: 'Will S3 vote for S1?',
@@ -65,8 +65,8 @@ export const oneLeaderPerTerm: Lesson = {
             },
           ],
         },
-        until: 's3-refuses',
-        observation: {
+        decidingMarker: 's3-refuses',
+        observationQuestion: {
           text: 'Which candidate has S3’s vote now?',
           answers: [{ text: 'S1.' }, { text: 'S5.', right: true }, { text: 'Both S1 and S5.' }],
         },
@@ -78,14 +78,14 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'who-leads',
       text: 'Every server has now voted: S1 and S2 for S1, and S3, S4 and S5 for S5. The RequestVote replies have not reached the candidates yet.',
-      at: 's3-refuses',
+      startMarker: 's3-refuses',
       question: {
         text: 'Which servers will become leader in term 1? Select all that apply.',
         hint: 'A candidate needs three of the five votes, including its own.',
         prompt: {
           kind: 'server',
-          right: [5],
-          wrong: [
+          correctAnswer: [5],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The first candidate always wins.',
@@ -98,14 +98,14 @@ export const oneLeaderPerTerm: Lesson = {
               because: 'A candidate needs votes from a majority of the whole cluster, and only S5 has a majority.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server can become leader without being a candidate.',
             because:
               'Only a candidate can be elected, and the candidates here are S1 and S5. S5 has three votes, and S1 has two.',
           },
         },
-        until: 's5-leads',
-        observation: {
+        decidingMarker: 's5-leads',
+        observationQuestion: {
           text: 'How many votes did S5 have when it became leader?',
           answers: [
             { text: 'Two, including its own.' },
@@ -123,21 +123,21 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'all-follow',
       text: 'S5 announces that it is the leader of term 1 by sending heartbeats, which are AppendEntries messages with no entries. When S1 receives the heartbeat, S1 goes back to being a follower.',
-      at: 'all-follow',
+      startMarker: 'all-follow',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'leader-crashes',
       text: 'S5 has crashed, and S1 will be the first follower to time out.',
-      at: 's5-crashes',
+      startMarker: 's5-crashes',
       question: {
         text: 'In which term will S1 request votes?',
         hint: 'Every server has already voted in term 1.',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A term can have a second leader if its first leader crashes.',
@@ -150,13 +150,13 @@ export const oneLeaderPerTerm: Lesson = {
               because: 'A server’s term only increases, so S1 moved from term 1 to term 2.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A candidate can choose any term.',
             because: 'A new candidate adds one to its current term, and S1’s current term was 1.',
           },
         },
-        until: 'next-term',
-        observation: {
+        decidingMarker: 'next-term',
+        observationQuestion: {
           text: 'Which servers are in term 2 right now?',
           answers: [
             { text: 'Only S1.', right: true },
@@ -172,8 +172,8 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'new-votes',
       text: 'Every server can vote again in a new term. S2 and S3 vote for S1, so S1 becomes the leader of term 2.',
-      at: 's1-leads',
+      startMarker: 's1-leads',
     },
   ],
-  quiz: ['q01'],
+  quizItemIds: ['q01'],
 };

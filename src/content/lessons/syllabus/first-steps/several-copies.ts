@@ -2,15 +2,15 @@ import type { Lesson } from '../../types.ts';
 import oneServer from './one-server.json?raw';
 import threeCopies from './three-copies.json?raw';
 
-export const severalCopies: Lesson = {
+export const whyReplicate: Lesson = {
   id: 'several-copies',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'Why replicate a service?',
   goal: 'Compare the effect of a crash on a service with one server and on a service with three servers.',
   misconception: 'one server keeps the data, and the other servers sit idle until it fails.',
   minutes: 4,
   sections: ['§2'],
-  teacher:
+  instructorNotes:
     'Start by asking what is lost in a crash: the data, or the availability of the service? Listen for the word ' +
     '“backup”. In Raft, every server keeps a replica during normal operation, not just after a crash. Allow four ' +
     'minutes. Next: Majorities and quorums.',
@@ -20,19 +20,19 @@ export const severalCopies: Lesson = {
       id: 'one-server',
       text: 'This service runs on a single server, S1. Programs that use the service are called clients, and they send their writes to S1.',
       run: 'one',
-      at: 'leads',
+      startMarker: 'leads',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'stored',
       text: 'A client writes x=5. S1 records the write in its log, a list of writes that it keeps on disk, and then responds to the client.',
-      at: 'done',
+      startMarker: 'done',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'down',
       text: 'S1 has crashed, and a client now sends the write x=6.',
-      at: 'sent-again',
+      startMarker: 'sent-again',
       question: {
         text: 'What happens to the write x=6 while S1 is down?',
         hint: 'A crashed server cannot receive messages.',
@@ -55,8 +55,8 @@ export const severalCopies: Lesson = {
             },
           ],
         },
-        until: 'waiting',
-        observation: {
+        decidingMarker: 'waiting',
+        observationQuestion: {
           text: 'What happened while S1 was down?',
           answers: [
             { text: 'The client sent its request twice and got no response.', right: true },
@@ -74,7 +74,7 @@ export const severalCopies: Lesson = {
     {
       id: 'back',
       text: 'S1 restarts with x=5 still in its log. The client has kept retrying, and the write x=6 finally succeeds.',
-      at: 'done-again',
+      startMarker: 'done-again',
       highlight: [{ kind: 'log', server: 1 }],
       claims: [],
     },
@@ -82,16 +82,16 @@ export const severalCopies: Lesson = {
       id: 'three-servers',
       text: 'Now the service runs on a cluster of three servers. S1 is the leader, the server that handles client requests. S2 and S3 are called followers. A client sends x=5 to S1.',
       run: 'three',
-      at: 'sent',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'sent',
+      jumpsToMarker: true,
+      view: 'logs',
       question: {
         text: 'Which servers will store x=5? Select all that apply.',
         hint: 'A copy of the data helps only if it was made before the crash.',
         prompt: {
           kind: 'server',
-          right: [1, 2, 3],
-          wrong: [
+          correctAnswer: [1, 2, 3],
+          wrongAnswerFeedback: [
             {
               answer: [1],
               misconception: 'The leader keeps the data, and the followers sit idle until it fails.',
@@ -114,13 +114,13 @@ export const severalCopies: Lesson = {
               because: 'S1 stores x=5 in its own log first, and then sends it to S2 and S3.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Only some of the servers keep the data.',
             because: 'Every server has its own log, and S1, S2 and S3 all store x=5.',
           },
         },
-        until: 'three-stored',
-        observation: {
+        decidingMarker: 'three-stored',
+        observationQuestion: {
           text: 'Which server stored x=5 first?',
           answers: [
             { text: 'S1, the leader.', right: true },
@@ -136,7 +136,7 @@ export const severalCopies: Lesson = {
     {
       id: 'one-is-lost',
       text: 'S1 crashes, but S2 and S3 still have x=5 in their logs.',
-      at: 'crashed',
+      startMarker: 'crashed',
       highlight: [
         { kind: 'entry', server: 2, index: 1 },
         { kind: 'entry', server: 3, index: 1 },
@@ -145,8 +145,8 @@ export const severalCopies: Lesson = {
     {
       id: 'service-goes-on',
       text: 'S2 takes over as leader, and the client’s next write, x=6, succeeds even though S1 is still down. A service that keeps working when a server fails is called fault-tolerant.',
-      at: 'done-again',
-      shows: 'timeline',
+      startMarker: 'done-again',
+      view: 'timeline',
       highlight: [{ kind: 'server', server: 2 }],
       speakerNotes:
         'Compare the two runs. The single server was unavailable until someone restarted it, but the three-server cluster recovered by itself in a fraction of a second.',
@@ -157,5 +157,5 @@ export const severalCopies: Lesson = {
       claims: ['committed-entries-never-conflict'],
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import wholeLog from './whole-log.json?raw';
 
-export const theWholeLog: Lesson = {
+export const electionRestriction: Lesson = {
   id: 'the-whole-log',
-  part: 'first-steps',
+  topic: 'first-steps',
   title: 'The election restriction',
   goal: 'Explain why a server that is missing a committed entry cannot win an election in a later term.',
   misconception: 'any server can win an election and fetch its missing entries afterward.',
   minutes: 6,
   sections: ['§5.4.1'],
-  teacher:
+  instructorNotes:
     'Draw five servers on the board and circle two majorities: the servers that stored x=1 and the servers that ' +
     'vote for a candidate. Ask students to find a server that is in both groups. Allow six minutes. Next: ' +
     'Recovering from failures.',
@@ -18,27 +18,27 @@ export const theWholeLog: Lesson = {
     {
       id: 'committed',
       text: 'S1 is the leader of term 1. Its entry x=1 is committed because S1, S2 and S3 have stored it, and the client knows that the write succeeded. S4 and S5 have not received the entry yet.',
-      at: 'done',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'done',
+      jumpsToMarker: true,
+      view: 'logs',
     },
     {
       id: 'leader-crashes',
       text: 'S1 crashes, and the messages that it had sent to S4 and S5 are lost.',
-      at: 's1-crashes',
+      startMarker: 's1-crashes',
     },
     {
       id: 's5-asks',
       text: 'S5 times out first and becomes a candidate in term 2. A RequestVote message describes the candidate’s last log entry in the fields lastLogIndex and lastLogTerm. S5’s log is empty, so both fields are 0.',
-      at: 's5-asks',
+      startMarker: 's5-asks',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
         text: 'Which of the other servers will vote for S5? Select all that apply.',
         hint: 'Each voter compares the last entry in its own log with the last entry in the candidate’s log.',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: [2, 3, 4],
               misconception: 'The first candidate to ask gets every vote.',
@@ -62,14 +62,14 @@ export const theWholeLog: Lesson = {
                 'S5 already voted for itself when it became a candidate. S4 is the only other server that votes for S5.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server’s vote does not depend on the candidate’s log.',
             because:
               'S2 and S3 deny their votes because they have x=1 and S5 does not. S1 is down, and S4 votes for S5 because S4’s log is empty too.',
           },
         },
-        until: 'all-asked',
-        observation: {
+        decidingMarker: 'all-asked',
+        observationQuestion: {
           text: 'How did S2 and S3 handle S5’s RequestVote?',
           answers: [
             { text: 'They voted for S5.' },
@@ -87,20 +87,20 @@ export const theWholeLog: Lesson = {
     {
       id: 'not-enough',
       text: 'S5 has two of the five votes, its own and S4’s, so S5 does not become the leader of term 2.',
-      at: 's5-has-two',
+      startMarker: 's5-has-two',
     },
     {
       id: 's2-asks',
       text: 'S2 times out next and becomes a candidate in term 3. S2’s log contains x=1.',
-      at: 's2-asks',
+      startMarker: 's2-asks',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
         text: 'Which of the other servers will vote for S2? Select all that apply.',
         hint: 'A candidate’s log is up-to-date enough if it is identical to the voter’s log. Votes from earlier terms do not carry over to term 3.',
         prompt: {
           kind: 'server',
-          right: [3, 4, 5],
-          wrong: [
+          correctAnswer: [3, 4, 5],
+          wrongAnswerFeedback: [
             {
               answer: [4, 5],
               misconception: 'The candidate’s log has to be longer than the voter’s.',
@@ -126,15 +126,15 @@ export const theWholeLog: Lesson = {
               because: 'S4’s vote for S5 was valid only in term 2, so S4 can vote again in term 3.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception:
               'A server can vote while it is down, or a voter rejects a candidate whose log is the same as its own.',
             because:
               'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up-to-date.',
           },
         },
-        until: 'all-asked-again',
-        observation: {
+        decidingMarker: 'all-asked-again',
+        observationQuestion: {
           text: 'What did S5, the candidate from term 2, do?',
           answers: [
             { text: 'S5 voted for S2.', right: true },
@@ -150,13 +150,13 @@ export const theWholeLog: Lesson = {
     {
       id: 's2-leads',
       text: 'S2 becomes the leader of term 3, and the committed entry x=1 is in its log.',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {
       id: 'all-have-it',
       text: 'S2 replicates x=1 to S4 and S5. As long as the servers’ disks keep their data, a committed entry is never lost.',
-      at: 'all-have-x',
+      startMarker: 'all-have-x',
       claims: ['committed-entries-never-conflict', 'latest-leader-has-committed-entries'],
     },
     {
@@ -167,5 +167,5 @@ export const theWholeLog: Lesson = {
       claims: ['latest-leader-has-committed-entries', 'no-vote-for-outdated-log'],
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const commitIndex: Lesson = {
+export const commitIndexAndRestarts: Lesson = {
   id: 'commit-index',
-  part: 'loss',
+  topic: 'loss',
   title: 'commitIndex and restarts',
   goal: 'Explain why commitIndex never decreases while a server is running, and why a restart can safely reset it to 0.',
   misconception: 'commitIndex must be stored on disk, or committed entries could be lost.',
   minutes: 6,
   sections: ['§5.1', '§5.3', '§5.4.2', '§8'],
-  teacher:
+  instructorNotes:
     'While commitIndex is 0 on every server, ask for the value of x: no server can answer yet. If students ' +
     'conclude that x is lost, point out that the entries are still on disk, and that the servers have only ' +
     'forgotten which entries are committed. Allow six minutes. Next: Cluster size and fault tolerance.',
@@ -17,23 +17,23 @@ export const commitIndex: Lesson = {
     {
       id: 'two-on-the-way',
       run: 'late',
-      at: 'm26-sent',
-      jump: true,
+      startMarker: 'm26-sent',
+      jumpsToMarker: true,
       text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, has several AppendEntries RPCs in flight to S3. Watch two of them: message m13, with leaderCommit 1, and the later message m26, with leaderCommit 3.',
       highlight: [{ kind: 'server', server: 3 }],
-      shows: 'logs',
+      view: 'logs',
     },
     {
       id: 'late-message',
-      at: 'overtaken',
+      startMarker: 'overtaken',
       text: 'Message m26 overtakes m13, so S3 stores three entries and advances commitIndex to 3. The older message, m13, arrives next.',
       question: {
         text: 'What will S3’s commitIndex be after message m13 arrives?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A follower sets commitIndex to the leaderCommit of the last message that it received.',
@@ -46,15 +46,15 @@ export const commitIndex: Lesson = {
               because: 'Only a restart resets commitIndex to 0. A late message such as m13 cannot lower commitIndex.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower combines the leaderCommit values from the two messages.',
             because:
               'S3 updates commitIndex only when leaderCommit is higher than its current commitIndex (Figure 2, rule CM-3).',
           },
         },
         hint: 'Can a committed entry ever become uncommitted?',
-        until: 'late',
-        observation: {
+        decidingMarker: 'late',
+        observationQuestion: {
           text: 'How did message m13 affect S3’s log and commitIndex?',
           answers: [
             { text: 'It deleted entries 2 and 3.' },
@@ -70,21 +70,21 @@ export const commitIndex: Lesson = {
     {
       id: 'all-know',
       run: 'restart',
-      at: 'known-everywhere',
-      jump: true,
+      startMarker: 'known-everywhere',
+      jumpsToMarker: true,
       text: 'In this second cluster, each new leader starts its term by appending a no-op, an entry that changes no data (§8). Entry 1 is S1’s no-op, and entry 2 is x=1. All three servers know that both entries are committed.',
     },
     {
       id: 'all-down',
-      at: 'all-down',
+      startMarker: 'all-down',
       text: 'All three servers crash at the same time. Each server will restart with only the persistent state listed in Figure 2 of the paper.',
       question: {
         text: 'What will S1’s commitIndex be after the restart?',
         prompt: {
           kind: 'number',
-          right: 0,
+          correctAnswer: 0,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'commitIndex has to be stored on disk.',
@@ -92,15 +92,15 @@ export const commitIndex: Lesson = {
                 'In the paper, only currentTerm, votedFor and the log are stored on disk. A server keeps commitIndex in memory (Figure 2, rule PS-4).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server can tell from its own log which entries are committed.',
             because:
               'A server’s log does not show which entries the other servers have stored, so each server restarts with a commitIndex of 0 (Figure 2, rule PS-4).',
           },
         },
         hint: 'A server stores three things on disk: currentTerm, votedFor and the log.',
-        until: 'restarted',
-        observation: {
+        decidingMarker: 'restarted',
+        observationQuestion: {
           text: 'What did the servers still have after the restart?',
           answers: [
             { text: 'Their logs, but not the value of x.', right: true },
@@ -118,22 +118,22 @@ export const commitIndex: Lesson = {
     },
     {
       id: 'which-entry',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text: 'S2 becomes the leader of term 2 and immediately appends a no-op. S2 does not know yet which entries are committed.',
       question: {
         text: 'To advance commitIndex, S2 will count the replicas of one entry in its log. Select that entry.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 2, index: 3 }],
-          otherwise: {
+          correctAnswer: [{ server: 2, index: 3 }],
+          defaultFeedback: {
             misconception: 'A new leader advances commitIndex by counting the replicas of entries from earlier terms.',
             because:
               'A leader counts replicas only for entries from its current term (§5.4.2, rule CM-1). When commitIndex advances to such an entry, all the earlier entries are committed too.',
           },
         },
         hint: 'Which entry is from S2’s current term?',
-        until: 'committed-again',
-        observation: {
+        decidingMarker: 'committed-again',
+        observationQuestion: {
           text: 'How did S2’s commitIndex change in that one event?',
           answers: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
         },
@@ -148,10 +148,10 @@ export const commitIndex: Lesson = {
     },
     {
       id: 'summary',
-      at: 'known-again',
+      startMarker: 'known-again',
       text: 'A server does not need to persist commitIndex, because the value can be recovered after a restart. Once an entry from the new leader’s term is committed, the leader advances commitIndex and passes the new value to the followers (dissertation §3.8).',
       claims: ['restarted-servers-wait-for-a-new-entry'],
     },
   ],
-  quiz: ['q10'],
+  quizItemIds: ['q10'],
 };

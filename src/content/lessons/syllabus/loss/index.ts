@@ -1,7 +1,7 @@
 /** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
-import { commitIndex } from './commit-index.ts';
-import { lostPromises } from './lost-promises.ts';
-import { sizes } from './sizes.ts';
+import { commitIndexAndRestarts } from './commit-index.ts';
+import { persistentState } from './lost-promises.ts';
+import { clusterSizes } from './sizes.ts';
 
-export const loss: readonly Lesson[] = [lostPromises, commitIndex, sizes];
+export const persistenceAndClusterSize: readonly Lesson[] = [persistentState, commitIndexAndRestarts, clusterSizes];

@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const lostPromises: Lesson = {
+export const persistentState: Lesson = {
   id: 'lost-promises',
-  part: 'loss',
+  topic: 'loss',
   title: 'Persistent state',
   goal: 'Explain what goes wrong when a server forgets its vote or an entry that it has acknowledged.',
   misconception: 'a server that has lost only its vote, or only its last entry, can safely rejoin the cluster.',
   minutes: 8,
   sections: ['§5.1', '§5.2', 'diss. §3.8'],
-  teacher:
+  instructorNotes:
     'This lesson covers one of the three hard questions in the Raft user study. Make it clear that a faulty disk ' +
     'causes these failures, not the protocol. In each run, ask what the other servers were relying on S2 to ' +
     'remember: first a vote, and then an acknowledged entry. Allow eight minutes. Next: commitIndex and restarts.',
@@ -17,21 +17,21 @@ export const lostPromises: Lesson = {
     {
       id: 'vote-given',
       run: 'vote',
-      at: 's1-leads',
+      startMarker: 's1-leads',
       text: 'Raft assumes that each server’s persistent state (currentTerm, votedFor and the log) survives a crash. This lesson shows what happens when a faulty disk breaks that assumption. S1 has won term 1 with its own vote and S2’s, and S2 has saved votedFor to disk.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'vote-lost',
-      at: 'restarted',
+      startMarker: 'restarted',
       text: 'S2 crashes and restarts, and its disk has lost the vote but nothing else. S2 is still in term 1, but its votedFor is empty.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
         text: 'S3, which has not heard from S1, now starts an election in term 1 and sends RequestVote to S2. Which servers will be leaders of term 1 afterward? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [1, 3],
-          wrong: [
+          correctAnswer: [1, 3],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A server can tell from its term and its log that it has already voted.',
@@ -45,14 +45,14 @@ export const lostPromises: Lesson = {
               because: 'S1 steps down only when it sees a higher term, and S3 is in the same term as S1.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Losing votedFor in a crash does no harm.',
             because: 'S2 votes a second time, so S1 and S3 each get two of the three votes in term 1.',
           },
         },
         hint: 'Which variable does S2 check to see whether it has already voted?',
-        until: 'two-leaders',
-        observation: {
+        decidingMarker: 'two-leaders',
+        observationQuestion: {
           text: 'In which terms are S1 and S3 leaders?',
           answers: [
             { text: 'S1 and S3 are both leaders of term 1.', right: true },
@@ -69,18 +69,18 @@ export const lostPromises: Lesson = {
     },
     {
       id: 'two-values',
-      at: 's3-applies',
+      startMarker: 's3-applies',
       text: 'Each leader appends a different command at index 1 in term 1. S2 stores S1’s entry. S2 then acknowledges S3’s entry too, because the two entries have the same index and term. S1 applies x=1 while S3 applies x=2, which violates State Machine Safety.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 3, index: 1 },
       ],
-      shows: 'logs',
+      view: 'logs',
     },
     {
       id: 'entry-committed',
       run: 'entry',
-      at: 'client-told',
+      startMarker: 'client-told',
       text: 'In a second run, S1 and S2 store x=1. They are two of the three servers, so the entry is committed, and S1 tells the client that the write succeeded.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
@@ -89,7 +89,7 @@ export const lostPromises: Lesson = {
     },
     {
       id: 'entry-lost',
-      at: 'restarted',
+      startMarker: 'restarted',
       text: 'S2 crashes and restarts, and its disk has lost the entry, so its log is empty. S1 is still running and is still the leader.',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
@@ -125,8 +125,8 @@ export const lostPromises: Lesson = {
           ],
         },
         hint: 'Compare the logs of S2 and S3.',
-        until: 's3-leads',
-        observation: {
+        decidingMarker: 's3-leads',
+        observationQuestion: {
           text: 'Why did S2 vote for S3?',
           answers: [
             { text: 'S3’s log was longer than S2’s.' },
@@ -144,22 +144,22 @@ export const lostPromises: Lesson = {
     },
     {
       id: 'what-is-removed',
-      at: 's3-commits',
+      startMarker: 's3-commits',
       text: 'S3 appends x=2 at index 1, and S2 stores the entry. Two of the three servers now have x=2, so S3 advances commitIndex to 1 and applies x=2.',
       question: {
         text: 'S3’s AppendEntries RPCs are about to reach S1. Select the entry that will be deleted.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 1, index: 1 }],
-          otherwise: {
+          correctAnswer: [{ server: 1, index: 1 }],
+          defaultFeedback: {
             misconception: 'A server always keeps an entry that it has applied, even if other servers lose data.',
             because:
               'S1 sees the higher term and becomes S3’s follower. S1’s entry x=1 conflicts with x=2 at index 1, so S1 deletes x=1 (§5.3, rule AE-3).',
           },
         },
         hint: 'Which leader has the higher term, S1 or S3?',
-        until: 'erased',
-        observation: {
+        decidingMarker: 'erased',
+        observationQuestion: {
           text: 'What was the client told about x=1?',
           answers: [
             { text: 'The write failed.' },
@@ -177,5 +177,5 @@ export const lostPromises: Lesson = {
       text: 'A server must write currentTerm, votedFor and its log to stable storage before it replies to an RPC (Figure 2). A server that has lost any of this persistent state must not rejoin the cluster under its old identity (dissertation §3.8).',
     },
   ],
-  quiz: ['q09'],
+  quizItemIds: ['q09'],
 };

@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const sizes: Lesson = {
+export const clusterSizes: Lesson = {
   id: 'sizes',
-  part: 'loss',
+  topic: 'loss',
   title: 'Cluster size and fault tolerance',
   goal: 'Work out how many server failures a cluster of two, three, four or five servers can tolerate.',
   misconception: 'each additional server lets the cluster tolerate one more failure.',
   minutes: 6,
   sections: ['§5.2', '§5.3'],
-  teacher:
+  instructorNotes:
     'Build a table with the class: clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they ' +
     'tolerate 0, 1, 1 and 2 failures. Watch for students who compute the majority from the servers that are up ' +
     'instead of from the whole cluster. Allow six minutes.',
@@ -21,13 +21,13 @@ export const sizes: Lesson = {
     {
       id: 'two-work',
       run: 'two',
-      at: 'first-write',
-      jump: true,
+      startMarker: 'first-write',
+      jumpsToMarker: true,
       text: 'A cluster’s fault tolerance is the number of servers that can fail without stopping the service. We start with a cluster of two servers. S1 is the leader, and x=1 is committed because both servers have stored it.',
     },
     {
       id: 'two-minus-one',
-      at: 's2-down',
+      startMarker: 's2-down',
       text: 'S2 crashes, and a client sends x=2 to S1, which is still the leader.',
       question: {
         text: 'Can x=2 be committed while S2 is down?',
@@ -63,8 +63,8 @@ export const sizes: Lesson = {
           ],
         },
         hint: 'How many servers make up more than half of a two-server cluster?',
-        until: 'not-stored',
-        observation: {
+        decidingMarker: 'not-stored',
+        observationQuestion: {
           text: 'What happened to S1’s AppendEntries RPCs to S2?',
           answers: [
             { text: 'S2 received them and stored x=2.' },
@@ -79,23 +79,23 @@ export const sizes: Lesson = {
     },
     {
       id: 'two-stop',
-      at: 'gave-up',
-      jump: true,
+      startMarker: 'gave-up',
+      jumpsToMarker: true,
       text: 'The client gives up after one second. S1 is still the leader of term 1, but x=2 remains uncommitted.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'three',
       run: 'three',
-      at: 's1-down',
-      jump: true,
+      startMarker: 's1-down',
+      jumpsToMarker: true,
       text: 'The next cluster has three servers, and all three have stored x=1. The leader, S1, now crashes and stays down.',
       question: {
         text: 'Which servers could become the next leader? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [2, 3],
-          wrong: [
+          correctAnswer: [2, 3],
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'The server with the next number takes over.',
@@ -113,14 +113,14 @@ export const sizes: Lesson = {
               because: 'S2 and S3 are a majority of the three servers, so they can elect a leader while S1 is down.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A crashed server can be elected.',
             because: 'S1 is down, so it cannot send RequestVote. S2 and S3 form a majority without S1.',
           },
         },
         hint: 'Which servers are running and have an up-to-date log?',
-        until: 'next-leader',
-        observation: {
+        decidingMarker: 'next-leader',
+        observationQuestion: {
           text: 'How many votes did S2 have when it became leader?',
           answers: [
             { text: 'One: its own.' },
@@ -135,20 +135,20 @@ export const sizes: Lesson = {
     },
     {
       id: 'three-write',
-      at: 'second-write',
+      startMarker: 'second-write',
       text: 'The write x=2 is committed once the two remaining servers have stored it. The client noticed only a short delay.',
       claims: [],
     },
     {
       id: 'four',
       run: 'four',
-      at: 'three-copies',
-      jump: true,
+      startMarker: 'three-copies',
+      jumpsToMarker: true,
       text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it, so a four-server cluster also tolerates one failure.',
     },
     {
       id: 'halves',
-      at: 'sent-again',
+      startMarker: 'sent-again',
       text: 'S4 has restarted, but a network partition now separates S1 and S2 from S3 and S4. A client sends a write to S1.',
       question: {
         text: 'Which half of the cluster can make progress?',
@@ -177,8 +177,8 @@ export const sizes: Lesson = {
           ],
         },
         hint: 'How many servers make up a majority of four?',
-        until: 'two-of-four',
-        observation: {
+        decidingMarker: 'two-of-four',
+        observationQuestion: {
           text: 'How many copies of the new entry does S1 know about?',
           answers: [
             { text: 'One: its own.' },
@@ -193,8 +193,8 @@ export const sizes: Lesson = {
     },
     {
       id: 'no-winner',
-      at: 'no-winner',
-      jump: true,
+      startMarker: 'no-winner',
+      jumpsToMarker: true,
       text: 'S3 and S4 request each other’s votes, but neither candidate can collect three of the four votes. The cluster avoids split brain, but it makes no progress.',
       highlight: [
         { kind: 'server', server: 3 },
@@ -209,5 +209,5 @@ export const sizes: Lesson = {
       text: 'Clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they tolerate 0, 1, 1 and 2 failures. Adding one server to an odd-sized cluster does not improve its fault tolerance, which is why clusters usually have three or five servers.',
     },
   ],
-  quiz: ['q22'],
+  quizItemIds: ['q22'],
 };

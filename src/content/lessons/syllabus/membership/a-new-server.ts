@@ -1,38 +1,38 @@
 import type { Lesson } from '../../types.ts';
 
-export const aNewServer: Lesson = {
+export const addingAServer: Lesson = {
   id: 'a-new-server',
-  part: 'membership',
+  topic: 'membership',
   title: 'Adding a server: catch-up and learners',
   goal: 'Explain when a new server starts to count toward majorities, and what a learner is for.',
   misconception: 'a cluster becomes more fault tolerant as soon as a server is added.',
   minutes: 8,
   sections: ['diss. §4.2.1'],
-  teacher:
+  instructorNotes:
     'Ask how long it takes to copy a log of several gigabytes. In the second run, the cluster would be unavailable for that whole time. ' +
     'Mention that learners are also useful as replicas in distant data centers. Allow 8 minutes. Next: Replacing a server.',
   runs: {
-    first: { scenario: 'catch-up-first' },
-    atOnce: { scenario: 'added-behind' },
+    withCatchUp: { scenario: 'catch-up-first' },
+    withoutCatchUp: { scenario: 'added-behind' },
     learner: { scenario: 'learner' },
     promoted: { scenario: 'learner-votes' },
-    yours: { scenario: 'one-by-one' },
+    studentTask: { scenario: 'one-by-one' },
   },
   steps: [
     {
       id: 'catches-up',
-      run: 'first',
-      at: 's3-down',
-      jump: true,
-      shows: 'logs',
+      run: 'withCatchUp',
+      startMarker: 's3-down',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
         text: 'Besides S1, which server must store y=1 before it is committed? Click that server.',
         prompt: {
           kind: 'server',
-          right: [2],
-          wrong: [
+          correctAnswer: [2],
+          wrongAnswerFeedback: [
             {
               answer: 4,
               misconception: 'A new server counts toward majorities as soon as it starts.',
@@ -46,15 +46,15 @@ export const aNewServer: Lesson = {
                 'S4 is still catching up, so the configuration is still {S1, S2, S3}, and two servers are a majority.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A crashed server is no longer a member of the cluster.',
             because:
               'S3 is down, but it is still one of the three servers in the configuration. S1 therefore needs S2 to store y=1.',
           },
         },
         hint: 'Is S4 in the configuration yet?',
-        until: 'y-committed',
-        observation: {
+        decidingMarker: 'y-committed',
+        observationQuestion: {
           text: 'How many entries did S4 have when y=1 was committed?',
           answers: [{ text: 'Three entries.', right: true }, { text: 'All of the entries.' }],
         },
@@ -64,24 +64,24 @@ export const aNewServer: Lesson = {
     },
     {
       id: 'becomes-a-member',
-      at: 'four',
+      startMarker: 'four',
       text: 'Once S4 had caught up, S1 appended a configuration entry for {S1, S2, S3, S4}, which made S4 a voter. That entry is now committed, because three of the four servers have it: S1, S2 and S4.',
       highlight: [{ kind: 'log', server: 4 }],
     },
     {
       id: 'counts-at-once',
-      run: 'atOnce',
-      at: 'waits',
-      jump: true,
+      run: 'withoutCatchUp',
+      startMarker: 'waits',
+      jumpsToMarker: true,
       text: 'In this run, the leader does not wait for a new server to catch up, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
         text: 'How many entries must S4 store before y=1 is committed?',
         prompt: {
           kind: 'number',
-          right: 11,
+          correctAnswer: 11,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A follower can store the newest entry first and fill in the earlier entries later.',
@@ -94,14 +94,14 @@ export const aNewServer: Lesson = {
               because: 'Two of four servers are not a majority. S3 is down, so the third replica must be on S4.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'S4 needs only part of the log to help commit y=1.',
             because: 'The write y=1 is entry 11, and a log has no gaps, so S4 needs all 11 entries.',
           },
         },
         hint: 'What is the index of the entry for y=1?',
-        until: 'y-committed',
-        observation: {
+        decidingMarker: 'y-committed',
+        observationQuestion: {
           text: 'Was any entry committed while S4 was catching up?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
@@ -113,32 +113,32 @@ export const aNewServer: Lesson = {
     {
       id: 'learner',
       run: 'learner',
-      at: 'two-copies',
-      jump: true,
+      startMarker: 'two-copies',
+      jumpsToMarker: true,
       text: 'A server can also stay in the cluster as a non-voting member, called a learner (dissertation §4.2.1). In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
         text: 'How many servers will have x=1 when it becomes committed?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'Every replica counts toward the majority.',
               because: 'A learner does not count toward the majority, so S2 or S3 must also store x=1.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Committing an entry takes either all of the voters or just the leader.',
             because:
               'Two of the three voters must store x=1. The learner has it too, which makes three servers in total.',
           },
         },
         hint: 'Which of the servers that have x=1 are voters?',
-        until: 'committed',
-        observation: {
+        decidingMarker: 'committed',
+        observationQuestion: {
           text: 'How many voters have x=1 now?',
           answers: [{ text: 'Two of three voters.', right: true }, { text: 'Three of four voters.' }],
         },
@@ -149,21 +149,21 @@ export const aNewServer: Lesson = {
     {
       id: 'does-not-know',
       run: 'promoted',
-      at: 's2-leads',
-      jump: true,
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
       text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. The candidate’s configuration decides whether a vote counts (dissertation §4.1).',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
       id: 'your-turn',
-      run: 'yours',
-      at: 'four',
-      jump: true,
+      run: 'studentTask',
+      startMarker: 'four',
+      jumpsToMarker: true,
       text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       highlight: [{ kind: 'server', server: 2 }],
       task: {
         instruction: 'Press Shift+I, or choose “Membership” below the cluster view. Then choose “Add a server”.',
-        until: { condition: 'commits', args: { server: 2, index: 4 } },
+        completedWhen: { condition: 'commits', args: { server: 2, index: 4 } },
         hint: 'If the simulation is paused, press Play so that the new server can catch up.',
         because:
           'S5 caught up with the leader’s log first. Then S2 appended the five-server configuration, and a majority of those five servers stored it.',
@@ -174,5 +174,5 @@ export const aNewServer: Lesson = {
       text: 'A new server first catches up with the leader’s log, and then a configuration entry makes it a voter. A learner receives the log too, but it does not count toward majorities unless it is promoted to voter.',
     },
   ],
-  quiz: ['q21'],
+  quizItemIds: ['q21'],
 };

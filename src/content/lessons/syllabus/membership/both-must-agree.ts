@@ -1,60 +1,60 @@
 import type { Lesson } from '../../types.ts';
 
-export const bothMustAgree: Lesson = {
+export const jointConsensus: Lesson = {
   id: 'both-must-agree',
-  part: 'membership',
+  topic: 'membership',
   title: 'Joint consensus',
   goal: 'Explain which majorities are needed in each phase of joint consensus, including after a leader crash.',
   misconception: 'during a membership change, a majority of all the old and new servers combined is enough.',
   minutes: 8,
   sections: ['§6', 'diss. §4.3'],
-  teacher:
+  instructorNotes:
     'This lesson follows Figure 11 in the paper. Write the three phases on the board: C_old, C_old,new and C_new. ' +
     'At each step, ask the class which majorities are needed. ' +
     'Use the two crashes to show that a new leader can take over in the middle of a membership change. Allow 8 minutes. ' +
     'Next: The single-server change bug of 2015.',
   runs: {
     main: { scenario: 'other-members' },
-    late: { scenario: 'figure-11-crash-after' },
-    early: { scenario: 'figure-11-crash-before' },
+    lateCrash: { scenario: 'figure-11-crash-after' },
+    earlyCrash: { scenario: 'figure-11-crash-before' },
   },
   steps: [
     {
       id: 'both',
       run: 'main',
-      at: 'both',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'both',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: under this configuration, winning an election or committing an entry requires separate majorities of C_old and C_new.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'three-of-five',
-      at: 'three-of-five',
+      startMarker: 'three-of-five',
       text: 'S1 has replicated C_old,new to S2 and S3 with AppendEntries. Three of the five servers now have entry 2.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 0,
               misconception: 'A majority of all five servers is enough to commit C_old,new.',
               because: 'All three servers in C_old have entry 2, but S3 is the only server in C_new that has it.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Every server in C_new has to store the entry.',
             because:
               'A majority of each configuration is enough. S3 and either S4 or S5 form a majority of {S3, S4, S5}.',
           },
         },
         hint: 'Make a separate count for the servers in C_new, which are S3, S4 and S5.',
-        until: 'agreed',
-        observation: {
+        decidingMarker: 'agreed',
+        observationQuestion: {
           text: 'What did S1 do as soon as S4 acknowledged entry 2?',
           answers: [{ text: 'S1 stepped down.' }, { text: 'S1 appended C_new.', right: true }],
         },
@@ -65,16 +65,16 @@ export const bothMustAgree: Lesson = {
     },
     {
       id: 'not-a-member',
-      at: 'one-of-three',
+      startMarker: 'one-of-three',
       text: 'Entry 3 is C_new, the configuration {S3, S4, S5}. A server uses a configuration as soon as the entry is in its log, even before the entry is committed. S1 is still the leader, and so far S1 and S4 have entry 3.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
       question: {
         text: 'How many of the servers that have entry 3 count toward committing it?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'The leader always counts its own replica.',
@@ -82,15 +82,15 @@ export const bothMustAgree: Lesson = {
                 'S1 is still the leader, but it is not in C_new, so it does not count itself toward the majority.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server counts toward the majority as soon as the leader sends it the entry.',
             because:
               'S1 and S4 have stored entry 3. S4 counts toward the majority because it is in C_new, but S1 does not count.',
           },
         },
         hint: 'Is S1 in C_new?',
-        until: 's1-leaves',
-        observation: {
+        decidingMarker: 's1-leaves',
+        observationQuestion: {
           text: 'What did S1 do when S5 acknowledged entry 3?',
           answers: [{ text: 'S1 remained the leader.' }, { text: 'S1 stepped down.', right: true }],
         },
@@ -101,9 +101,9 @@ export const bothMustAgree: Lesson = {
     },
     {
       id: 'leader-crashes',
-      run: 'late',
-      at: 'crashed',
-      jump: true,
+      run: 'lateCrash',
+      startMarker: 'crashed',
+      jumpsToMarker: true,
       text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
@@ -122,8 +122,8 @@ export const bothMustAgree: Lesson = {
           ],
         },
         hint: 'Count the votes from C_old separately: S1, S2 and S3.',
-        until: 'not-yet',
-        observation: {
+        decidingMarker: 'not-yet',
+        observationQuestion: {
           text: 'What is S2’s role now?',
           answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
         },
@@ -134,15 +134,15 @@ export const bothMustAgree: Lesson = {
     },
     {
       id: 'finishes',
-      at: 'finishes',
+      startMarker: 'finishes',
       text: 'S2 tries again in term 3 and wins with votes from S3 and S4. The latest configuration in S2’s log is C_old,new, so S2 completes the membership change by appending C_new as entry 4.',
       highlight: [{ kind: 'entry', server: 2, index: 4 }],
     },
     {
       id: 'earlier',
-      run: 'early',
-      at: 's1-back',
-      jump: true,
+      run: 'earlyCrash',
+      startMarker: 's1-back',
+      jumpsToMarker: true,
       text: 'In this run, S1 crashed earlier, before it had replicated C_old,new to any other server. S2 was elected under C_old and is the leader of term 2. S1 has now restarted, and it still has the uncommitted C_old,new as entry 2.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
@@ -150,8 +150,8 @@ export const bothMustAgree: Lesson = {
         prompt: {
           kind: 'log',
           server: 1,
-          right: '1 2',
-          wrong: [
+          correctAnswer: '1 2',
+          wrongAnswerFeedback: [
             {
               answer: '1 1',
               misconception: 'A configuration entry cannot be overwritten.',
@@ -165,14 +165,14 @@ export const bothMustAgree: Lesson = {
                 'A log has one entry at each index, and the leader’s entry replaces a conflicting entry in the follower’s log.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Configuration entries are stored separately from the other log entries.',
             because: 'C_old,new is an ordinary log entry at index 2, and S2 has a different entry at that index.',
           },
         },
         hint: 'The terms of the entries in S2’s log are 1 and 2.',
-        until: 'undone',
-        observation: {
+        decidingMarker: 'undone',
+        observationQuestion: {
           text: 'How many servers are in S1’s configuration now?',
           answers: [{ text: 'Three.', right: true }, { text: 'Five.' }],
         },
@@ -186,5 +186,5 @@ export const bothMustAgree: Lesson = {
       text: 'Joint consensus moves a cluster from C_old to C_old,new and then to C_new, so there is no point at which both C_old and C_new can make decisions on their own (§6). If the leader crashes partway through, the next leader either overwrites the change or completes it. Keep the old servers running until C_new is committed, because an election may still need their votes.',
     },
   ],
-  quiz: ['q20'],
+  quizItemIds: ['q20'],
 };

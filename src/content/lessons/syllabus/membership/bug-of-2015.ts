@@ -2,33 +2,33 @@ import type { Lesson } from '../../types.ts';
 
 export const bugOf2015: Lesson = {
   id: 'bug-of-2015',
-  part: 'membership',
+  topic: 'membership',
   title: 'The single-server change bug of 2015',
   goal: 'Explain how single-server changes, as first published, could lose a committed write, and which rule fixes the bug.',
   misconception: 'changing one server at a time is enough for safety, because the old and new majorities overlap.',
   minutes: 8,
   sections: ['diss. §4.1'],
-  teacher:
+  instructorNotes:
     'The rule that prevents this bug was missing from the 2014 dissertation. ' +
     'Huanchen Zhang and Brandon Amos found the bug during a class project, and Diego Ongaro announced it in July 2015. ' +
     'Joint consensus does not have this bug. Write {S1, S2, S3, S4} on the board, and draw the two new configurations below it. ' +
     'Show that any majority of either new configuration overlaps every majority of the original. Then show that majorities of the two new configurations can be disjoint. ' +
     'If the original configuration had an odd number of servers, those two majorities would overlap. Allow 8 minutes. ' +
     'Next: Adding a server: catch-up and learners.',
-  runs: { main: { scenario: 'bug-of-2015' }, cured: { scenario: 'bug-of-2015-cured' } },
+  runs: { main: { scenario: 'bug-of-2015' }, withFix: { scenario: 'bug-of-2015-cured' } },
   steps: [
     {
       id: 'first-change',
       run: 'main',
-      at: 's2-removed',
-      jump: true,
-      shows: 'logs',
+      startMarker: 's2-removed',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'A single-server change adds or removes one server, so that every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). This run follows the algorithm as it was published in 2014. S1, the leader of four servers, removes S2 by appending the configuration {S1, S3, S4}. No other server has received that entry.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'second-change',
-      at: 'x-committed',
+      startMarker: 'x-committed',
       text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1.',
       highlight: [
         { kind: 'log', server: 2 },
@@ -38,8 +38,8 @@ export const bugOf2015: Lesson = {
         text: 'S1 still uses the configuration {S1, S3, S4} and is about to start an election. Which other server will vote for S1? Click that server.',
         prompt: {
           kind: 'server',
-          right: [3],
-          wrong: [
+          correctAnswer: [3],
+          wrongAnswerFeedback: [
             {
               answer: 4,
               misconception: 'Any server in the candidate’s configuration will vote for the candidate.',
@@ -47,15 +47,15 @@ export const bugOf2015: Lesson = {
                 'S4’s last entry is from term 2 and S1’s is from term 1, so S4 would deny the vote under the election restriction (§5.4.1).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server that has been removed can no longer win an election.',
             because:
               'S3 has received neither configuration entry, so it votes for S1. {S1, S3} is a majority of {S1, S3, S4}.',
           },
         },
         hint: 'Which server has no entry from term 2?',
-        until: 's1-leads-again',
-        observation: {
+        decidingMarker: 's1-leads-again',
+        observationQuestion: {
           text: 'Does the new leader have x=1 in its log?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
@@ -65,7 +65,7 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'siblings',
-      shows: 'timeline',
+      view: 'timeline',
       text: 'The write x=1 was committed because it was stored on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
       highlight: [
         { kind: 'server', server: 1 },
@@ -74,7 +74,7 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'overwrites',
-      shows: 'logs',
+      view: 'logs',
       text: 'S1 is now the leader of term 3. A client is about to send the write x=3 to S1, which will then replicate its log to S3 and S4 with AppendEntries.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
@@ -82,8 +82,8 @@ export const bugOf2015: Lesson = {
         prompt: {
           kind: 'log',
           server: 4,
-          right: '1 3',
-          wrong: [
+          correctAnswer: '1 3',
+          wrongAnswerFeedback: [
             {
               answer: '2 2 3',
               misconception: 'A follower keeps its committed entries and appends the leader’s entries after them.',
@@ -97,15 +97,15 @@ export const bugOf2015: Lesson = {
                 'A follower does not check whether a conflicting entry is committed. S4’s entries conflict with the leader’s, so S4 deletes them.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The follower merges its own entries with the leader’s entries.',
             because:
               'S4’s log becomes a copy of S1’s log: the configuration entry from term 1, followed by x=3 from term 3.',
           },
         },
         hint: 'After S1 appends x=3, the terms of the entries in its log are 1 and 3.',
-        until: 'lost',
-        observation: {
+        decidingMarker: 'lost',
+        observationQuestion: {
           text: 'Which servers still have x=1 in their logs?',
           answers: [{ text: 'Only S2.', right: true }, { text: 'S3 and S4.' }],
         },
@@ -116,18 +116,18 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'cure',
-      run: 'cured',
-      at: 'asked',
-      jump: true,
+      run: 'withFix',
+      startMarker: 'asked',
+      jumpsToMarker: true,
       text: 'The fix, announced in 2015, adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, and it has just been asked to remove S1.',
       highlight: [{ kind: 'entry', server: 2, index: 2 }],
       question: {
         text: 'How many servers must store S2’s no-op entry before S2 may append the new configuration?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'S2 already uses the new configuration to determine a majority.',
@@ -140,14 +140,14 @@ export const bugOf2015: Lesson = {
               because: 'A majority of the configuration is enough to commit the no-op entry.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader only has to append the no-op entry to its own log.',
             because: 'The no-op entry has to be committed, so three of the four servers must store it.',
           },
         },
         hint: 'How many servers form a majority of four?',
-        until: 'own-term',
-        observation: {
+        decidingMarker: 'own-term',
+        observationQuestion: {
           text: 'What did S2 append as soon as the no-op entry was committed?',
           answers: [{ text: 'The new configuration.', right: true }, { text: 'Nothing.' }],
         },
@@ -158,7 +158,7 @@ export const bugOf2015: Lesson = {
     },
     {
       id: 'refused',
-      at: 'refused',
+      startMarker: 'refused',
       text: 'S1 starts an election, as it did in the first run. This time, S3 and S4 both have S2’s no-op entry from term 2, so both deny their votes under the election restriction (§5.4.1). S1 loses the election and cannot complete its own membership change.',
       highlight: [
         { kind: 'entry', server: 3, index: 2 },
@@ -172,5 +172,5 @@ export const bugOf2015: Lesson = {
       claims: [],
     },
   ],
-  quiz: ['q19'],
+  quizItemIds: ['q19'],
 };

@@ -1,33 +1,33 @@
 import type { Lesson } from '../../types.ts';
 
-export const inTwoMinutes: Lesson = {
+export const membershipOverview: Lesson = {
   id: 'members-in-two-minutes',
-  part: 'membership',
+  topic: 'membership',
   title: 'Membership changes in two minutes',
   goal: 'Watch a cluster add servers one at a time, use joint consensus and remove its own leader, and see what goes wrong when a membership rule is turned off.',
   misconception: 'a cluster has to shut down before its membership can change.',
   minutes: 2,
   sections: ['§6', 'diss. §4'],
-  teacher:
+  instructorNotes:
     'Use this overview at the end of a class, or as a preview of the next class. ' +
     'Advance through the steps with the keyboard, and let the class answer the final question by a show of hands. ' +
     'The other lessons on membership changes cover these examples in detail. Allow 2 minutes. Next: Figure 10: switching configurations directly.',
   runs: {
-    slowly: { scenario: 'one-by-one' },
-    atOnce: { scenario: 'figure-11' },
+    singleServerChanges: { scenario: 'one-by-one' },
+    jointConsensus: { scenario: 'figure-11' },
     crashBefore: { scenario: 'figure-11-crash-before' },
     crashBetween: { scenario: 'figure-11-crash-after' },
     crashLate: { scenario: 'figure-11-crash-late' },
-    leader: { scenario: 'remove-leader' },
-    broken: { scenario: 'figure-10' },
+    removedLeader: { scenario: 'remove-leader' },
+    directSwitch: { scenario: 'figure-10' },
   },
   steps: [
     {
       id: 'one-by-one',
-      run: 'slowly',
-      at: 'five',
-      jump: true,
-      shows: 'logs',
+      run: 'singleServerChanges',
+      startMarker: 'five',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
       highlight: [
         { kind: 'entry', server: 2, index: 3 },
@@ -36,24 +36,24 @@ export const inTwoMinutes: Lesson = {
     },
     {
       id: 'both-agree',
-      shows: 'timeline',
-      run: 'atOnce',
-      at: 'three-of-five',
-      jump: true,
+      view: 'timeline',
+      run: 'jointConsensus',
+      startMarker: 'three-of-five',
+      jumpsToMarker: true,
       text: 'To add two servers at the same time, Raft uses joint consensus (§6). Entry 2 is the joint configuration C_old,new, which needs separate majorities of the old configuration (three servers) and the new configuration (five servers). S1, S4 and S5 have entry 2, but it is not committed yet, because S2 or S3 must also store it.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'new-decide',
-      at: 'new',
+      startMarker: 'new',
       text: 'Once C_old,new was committed, S1 appended the new configuration, C_new, as entry 3. From then on, S1 needed a majority of just the new configuration: any three of the five servers.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
     },
     {
       id: 'crash-before',
       run: 'crashBefore',
-      at: 's1-back',
-      jump: true,
+      startMarker: 's1-back',
+      jumpsToMarker: true,
       text: 'The leader can crash in the middle of a membership change. In this run, S1 crashed before it had replicated C_old,new to any other server. The new leader, S2, never received that entry, so it still uses the old configuration {S1, S2, S3}.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: [],
@@ -61,32 +61,32 @@ export const inTwoMinutes: Lesson = {
     {
       id: 'crash-between',
       run: 'crashBetween',
-      at: 'finishes',
-      jump: true,
+      startMarker: 'finishes',
+      jumpsToMarker: true,
       text: 'In this run, S1 crashed after C_old,new was committed. The new leader, S2, found C_old,new in its log and appended C_new to complete the membership change.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'crash-late',
       run: 'crashLate',
-      at: 's4-leads',
-      jump: true,
+      startMarker: 's4-leads',
+      jumpsToMarker: true,
       text: 'In this run, S1 crashed even later, after it had replicated C_new to S4. A server uses the latest configuration in its log, so S4 won the next election with votes from three of the five servers in C_new.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {
       id: 'leader-leaves',
-      run: 'leader',
-      at: 'steps-down',
-      jump: true,
+      run: 'removedLeader',
+      startMarker: 'steps-down',
+      jumpsToMarker: true,
       text: 'A leader can also remove itself from the cluster (dissertation §4.2.2). S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'two-leaders',
-      run: 'broken',
-      at: 's2-leads',
-      jump: true,
+      run: 'directSwitch',
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
       text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
       highlight: [
         { kind: 'server', server: 2 },
@@ -96,9 +96,9 @@ export const inTwoMinutes: Lesson = {
         text: 'How many leaders will term 2 have?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'Any two majorities overlap, even if they belong to different configurations.',
@@ -106,15 +106,15 @@ export const inTwoMinutes: Lesson = {
                 'S2 won with {S2, S3}, a majority of the old three servers. S4 won with {S1, S4, S5}, a majority of the new five. No server is in both majorities.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Term 2 will have either no leader or more than two leaders.',
             because:
               'S2 is already the leader of term 2. S4 gets three of five votes and becomes a second leader in the same term.',
           },
         },
         hint: 'Have S1 and S5 voted in term 2?',
-        until: 'two-leaders',
-        observation: {
+        decidingMarker: 'two-leaders',
+        observationQuestion: {
           text: 'Which server voted for both S2 and S4?',
           answers: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'No server.', right: true }],
         },
@@ -123,5 +123,5 @@ export const inTwoMinutes: Lesson = {
       },
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

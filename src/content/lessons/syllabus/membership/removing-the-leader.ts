@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
-  part: 'membership',
+  topic: 'membership',
   title: 'Removed leaders and disruptive servers',
   goal: 'Explain when a leader steps down after removing itself, and how a removed server can disrupt the cluster.',
   misconception: 'a server stops participating as soon as it is removed.',
   minutes: 7,
   sections: ['§6', 'diss. §4.2.2', 'diss. §4.2.3'],
-  teacher:
+  instructorNotes:
     'Ask which server could complete the membership change if S1 stepped down immediately. ' +
     'Then ask how a removed follower finds out that it has been removed. ' +
     'The leader does not notify the removed follower, so in practice an operator shuts that follower down. Allow 7 minutes. This is the last lesson on membership changes.',
@@ -22,18 +22,18 @@ export const removingTheLeader: Lesson = {
     {
       id: 'one-copy',
       run: 'main',
-      at: 'one-copy',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'one-copy',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, S1 and S2 have stored entry 2.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 0,
               misconception: 'Two replicas are enough, because the cluster has three servers.',
@@ -41,14 +41,14 @@ export const removingTheLeader: Lesson = {
                 'S1 is not in C_new, so its replica does not count. A majority of {S2, S3} requires both servers.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The replica on S2 does not count yet.',
             because: 'S2 is in C_new, so its replica counts. S3 still has to store the entry.',
           },
         },
         hint: 'Which servers are in C_new?',
-        until: 'steps-down',
-        observation: {
+        decidingMarker: 'steps-down',
+        observationQuestion: {
           text: 'When did S1 step down?',
           answers: [{ text: 'When it appended entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
         },
@@ -59,8 +59,8 @@ export const removingTheLeader: Lesson = {
     {
       id: 'too-early',
       run: 'tooEarly',
-      at: 's2-refused',
-      jump: true,
+      startMarker: 's2-refused',
+      jumpsToMarker: true,
       text: 'Why does the leader wait until C_new is committed? In this run, that rule is turned off, so S1 stepped down as soon as it appended C_new, and no other server received the entry. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
       highlight: [{ kind: 'log', server: 1 }],
       question: {
@@ -87,8 +87,8 @@ export const removingTheLeader: Lesson = {
           ],
         },
         hint: 'In this run, what does S1 do when it is the leader but is not in its own configuration?',
-        until: 'and-again',
-        observation: {
+        decidingMarker: 'and-again',
+        observationQuestion: {
           text: 'Which server is the leader after two more elections?',
           answers: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'No server.', right: true }],
         },
@@ -99,24 +99,24 @@ export const removingTheLeader: Lesson = {
     {
       id: 'a-follower',
       run: 'follower',
-      at: 'removed',
-      jump: true,
-      shows: 'timeline',
+      startMarker: 'removed',
+      jumpsToMarker: true,
+      view: 'timeline',
       text: 'Removing a follower causes a different problem. In this four-server cluster, the leader, S2, has just removed S1. S1 is still running, but the leader no longer sends it AppendEntries.',
       question: {
         text: 'Which server will start the next election? Click that server.',
         prompt: {
           kind: 'server',
-          right: [1],
-          otherwise: {
+          correctAnswer: [1],
+          defaultFeedback: {
             misconception: 'A server that has been removed stops sending messages.',
             because:
               'S3 and S4 still receive heartbeats, so they do not time out. S1 receives no heartbeats and does not know that it has been removed.',
           },
         },
         hint: 'Which server no longer receives heartbeats?',
-        until: 'asks',
-        observation: {
+        decidingMarker: 'asks',
+        observationQuestion: {
           text: 'Does S1 know that it has been removed?',
           answers: [{ text: 'Yes, the leader sent it C_new.' }, { text: 'No, C_new is not in its log.', right: true }],
         },
@@ -126,16 +126,16 @@ export const removingTheLeader: Lesson = {
     },
     {
       id: 'restless',
-      at: 'restless',
-      jump: true,
+      startMarker: 'restless',
+      jumpsToMarker: true,
       text: 'S1 has become a disruptive server (dissertation §4.2.3, MC-12). S1 cannot win an election, because its log is missing a committed entry. But the higher terms in its RequestVote RPCs force one leader after another to step down.',
       claims: [],
     },
     {
       id: 'ignored',
       run: 'ignored',
-      at: 'quiet',
-      jump: true,
+      startMarker: 'quiet',
+      jumpsToMarker: true,
       text: 'Raft’s solution is commonly called leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). This run has leader stickiness and CheckQuorum turned on. S1 has been starting elections for three seconds, and S2 is still the leader of term 1.',
       highlight: [{ kind: 'server', server: 1 }],
     },
@@ -144,5 +144,5 @@ export const removingTheLeader: Lesson = {
       text: 'A leader that removes itself remains the leader until C_new is committed, and then steps down. A removed follower is not notified, so it keeps starting elections until an operator shuts it down. Leader stickiness prevents those elections from deposing a leader whose heartbeats are reaching its followers.',
     },
   ],
-  quiz: ['q23', 'q33'],
+  quizItemIds: ['q23', 'q33'],
 };

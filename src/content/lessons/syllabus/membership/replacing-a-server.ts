@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
-  part: 'membership',
+  topic: 'membership',
   title: 'Replacing a server',
   goal: 'Explain when the order of adding and removing servers matters, and why a replacement server needs a new ID.',
   misconception: 'a server that has lost its disk can rejoin under its old ID and copy the missing entries.',
   minutes: 7,
   sections: ['§5.1', 'diss. §4.4'],
-  teacher:
+  instructorNotes:
     'Replacing a server is the membership change that operators perform most often. Ask what the class would do with a server whose disk has failed. ' +
     'Most students will suggest installing a new disk and restarting the server. ' +
     'Point out that a three-server cluster with one failed server has no fault tolerance left until the replacement is complete. ' +
@@ -24,18 +24,18 @@ export const replacingAServer: Lesson = {
     {
       id: 'dead',
       run: 'main',
-      at: 'asked',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'asked',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
         text: 'How many servers must store the configuration entry that adds S4 before that entry is committed?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception:
@@ -49,14 +49,14 @@ export const replacingAServer: Lesson = {
               because: 'A configuration entry needs a majority, like any other entry.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader can change the configuration by itself.',
             because: 'The configuration entry must be stored on a majority of {S1, S2, S3, S4}.',
           },
         },
         hint: 'Which servers are in the configuration once S2 appends the entry?',
-        until: 'added',
-        observation: {
+        decidingMarker: 'added',
+        observationQuestion: {
           text: 'Is S3 still in the configuration?',
           answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
         },
@@ -66,7 +66,7 @@ export const replacingAServer: Lesson = {
     },
     {
       id: 'replaced',
-      at: 'goes-on',
+      startMarker: 'goes-on',
       text: 'The second change removed S3, so the configuration is now {S1, S2, S4}, and the cluster can tolerate a failure again. When S1 crashed, S2 and S4 still formed a majority and served the client’s next write.',
       highlight: [
         { kind: 'server', server: 2 },
@@ -76,8 +76,8 @@ export const replacingAServer: Lesson = {
     {
       id: 'other-order',
       run: 'removeFirst',
-      at: 's1-down',
-      jump: true,
+      startMarker: 's1-down',
+      jumpsToMarker: true,
       text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
       highlight: [
         { kind: 'server', server: 2 },
@@ -105,8 +105,8 @@ export const replacingAServer: Lesson = {
           ],
         },
         hint: 'How many votes does a candidate need in a two-server configuration?',
-        until: 'stuck',
-        observation: {
+        decidingMarker: 'stuck',
+        observationQuestion: {
           text: 'What is S2’s role now?',
           answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
         },
@@ -118,39 +118,39 @@ export const replacingAServer: Lesson = {
     {
       id: 'right-order',
       run: 'addFirst',
-      at: 's2-leads',
-      jump: true,
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
       text: 'In this run, S4 was added first, and S1 crashed at the same point. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'old-name',
       run: 'oldName',
-      at: 'empty',
-      jump: true,
+      startMarker: 'empty',
+      jumpsToMarker: true,
       text: 'Why not give the old server a new disk instead? In this run, S1 and S3 stored x=1, so it was committed. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
         text: 'Which other server will vote for S2? Click that server.',
         prompt: {
           kind: 'server',
-          right: [3],
-          wrong: [
+          correctAnswer: [3],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The current leader votes for any candidate with a higher term.',
               because: 'S1 has x=1 and S2 does not, so S1 would deny its vote under the election restriction (§5.4.1).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server that once stored an entry will not vote for a candidate that is missing it.',
             because:
               'S3 lost x=1 along with its disk. S2’s empty log is as up-to-date as S3’s empty log, so S3 grants its vote.',
           },
         },
         hint: 'Which server no longer has x=1?',
-        until: 's2-leads',
-        observation: {
+        decidingMarker: 's2-leads',
+        observationQuestion: {
           text: 'Does the new leader have x=1 in its log?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
@@ -163,5 +163,5 @@ export const replacingAServer: Lesson = {
       text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
     },
   ],
-  quiz: ['q32'],
+  quizItemIds: ['q32'],
 };

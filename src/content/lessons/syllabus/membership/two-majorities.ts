@@ -1,14 +1,14 @@
 import type { Lesson } from '../../types.ts';
 
-export const twoMajorities: Lesson = {
+export const disjointMajorities: Lesson = {
   id: 'two-majorities',
-  part: 'membership',
+  topic: 'membership',
   title: 'Figure 10: switching configurations directly',
   goal: 'Explain why it is unsafe to switch directly from a three-server configuration to a five-server configuration.',
   misconception: 'any two majorities overlap, even if they belong to different configurations.',
   minutes: 6,
   sections: ['§6', 'diss. §4.1'],
-  teacher:
+  instructorNotes:
     'This lesson follows Figure 10 in the paper. Draw S1 to S5 in a row, and circle the servers that voted for S2 and the servers that voted for S4. ' +
     'Ask whether any server that voted for the first candidate also had to vote for the second. ' +
     'Then ask which servers have the new configuration, and when each of them received it. Allow 6 minutes. Next: Joint consensus.',
@@ -16,15 +16,15 @@ export const twoMajorities: Lesson = {
   steps: [
     {
       id: 'three',
-      at: 'three',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'three',
+      jumpsToMarker: true,
+      view: 'logs',
       text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. Raft has two safe ways to change the configuration: single-server changes and joint consensus. In this run, S1 uses neither method and adds both servers in a single step.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'who-knows',
-      at: 's4-knows',
+      startMarker: 's4-knows',
       text: 'S4 and S5 have caught up with the leader’s log, and S1 has appended entry 2. Entry 2 is a configuration entry: it replaces the old configuration, C_old, with the five-server configuration C_new. So far, only S1 and S4 have entry 2. The configuration that each server uses is shown next to its log.',
       highlight: [
         { kind: 'entry', server: 1, index: 2 },
@@ -34,9 +34,9 @@ export const twoMajorities: Lesson = {
         text: 'S2 is about to time out and become a candidate. How many votes does S2 need, including its own?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'All servers switch to the new configuration at the same time.',
@@ -44,14 +44,14 @@ export const twoMajorities: Lesson = {
                 'Three votes would be a majority of C_new. But S2 has not received entry 2, so it still uses C_old, which has three servers.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A candidate needs a vote from every server, or a candidate’s own vote is enough to win.',
             because: 'A candidate needs a majority of its configuration, and S2’s configuration has three servers.',
           },
         },
         hint: 'Which configuration does S2 use?',
-        until: 's2-leads',
-        observation: {
+        decidingMarker: 's2-leads',
+        observationQuestion: {
           text: 'Which other servers voted for S2?',
           answers: [{ text: 'Only S3.', right: true }, { text: 'S1 and S3.' }, { text: 'No other server.' }],
         },
@@ -68,23 +68,23 @@ export const twoMajorities: Lesson = {
         text: 'Which other servers can still vote for S4 in term 2? Click each of them.',
         prompt: {
           kind: 'server',
-          right: [1, 5],
-          wrong: [
+          correctAnswer: [1, 5],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'A server can vote for every candidate that sends it RequestVote.',
               because: 'A server votes for at most one candidate per term, and S3 has already voted for S2 in term 2.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Once a term has a leader, no server will vote for another candidate in that term.',
             because:
               'S1 and S5 have not voted in term 2, so both can vote for S4. With its own vote, S4 then has three of five votes.',
           },
         },
         hint: 'Which servers have not voted for S2?',
-        until: 'two-leaders',
-        observation: {
+        decidingMarker: 'two-leaders',
+        observationQuestion: {
           text: 'How many leaders does term 2 have now?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }],
         },
@@ -95,7 +95,7 @@ export const twoMajorities: Lesson = {
     },
     {
       id: 'nobody-in-both',
-      shows: 'timeline',
+      view: 'timeline',
       text: '{S2, S3} is a majority of C_old, and {S1, S4, S5} is a majority of C_new. Election Safety relies on two majorities having a server in common, because that server will not vote twice in one term (§5.2). These two majorities are disjoint, so nothing stopped the second election from succeeding.',
       highlight: [
         { kind: 'server', server: 2 },
@@ -106,8 +106,8 @@ export const twoMajorities: Lesson = {
     },
     {
       id: 'two-histories',
-      shows: 'logs',
-      at: 's4-commits',
+      view: 'logs',
+      startMarker: 's4-commits',
       text: 'Both leaders now accept writes. S2 applied x=2 after S3 stored it, and S4 applied x=4 after S1 and S5 stored it. Both clients received a success response, but the two state machines have diverged.',
       highlight: [
         { kind: 'log', server: 2 },
@@ -116,9 +116,9 @@ export const twoMajorities: Lesson = {
     },
     {
       id: 'with-the-rule',
-      at: 'two-leaders',
-      jump: true,
-      compare: 'rule',
+      startMarker: 'two-leaders',
+      jumpsToMarker: true,
+      compareWithEnabled: 'rule',
       text: 'The two runs shown side by side are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
     },
     {
@@ -126,5 +126,5 @@ export const twoMajorities: Lesson = {
       text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1). Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
     },
   ],
-  quiz: ['q31'],
+  quizItemIds: ['q31'],
 };

@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const deposedLeader: Lesson = {
   id: 'deposed-leader',
-  part: 'partitions',
+  topic: 'partitions',
   title: 'A deposed leader',
   goal: 'Determine which entries an old leader can still get committed after a new leader is elected, and explain why those entries are never lost.',
   misconception: 'once a new leader is elected, the old leader can no longer get any entry committed.',
   minutes: 8,
   sections: ['§5.4.1', '§5.4.3'],
-  teacher:
+  instructorNotes:
     'This lesson covers one of the hardest questions in the Raft user study. Ask which server belongs both to the ' +
     'majority that stored x=1 and to the majority that elected S2: the answer is S2 itself. Watch for students who ' +
     'expect the new leader to overwrite x=1. Allow eight minutes, and ask the question again a week later. Next: ' +
@@ -18,10 +18,10 @@ export const deposedLeader: Lesson = {
     {
       id: 'two-copies',
       run: 'deposed',
-      at: 'two-copies',
-      jump: true,
+      startMarker: 'two-copies',
+      jumpsToMarker: true,
       text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
-      shows: 'logs',
+      view: 'logs',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 2, index: 1 },
@@ -29,7 +29,7 @@ export const deposedLeader: Lesson = {
     },
     {
       id: 's2-leads',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text: 'S2 times out and wins the election for term 2 with votes from S4 and S5. S1 is now a deposed leader: it has been replaced by a leader with a higher term. However, no message from term 2 has reached S1 or S3 yet.',
       highlight: [{ kind: 'server', server: 2 }],
       speakerNotes: 'Write on the board that S1 and S3 are in term 1, while S2, S4 and S5 are in term 2.',
@@ -71,8 +71,8 @@ export const deposedLeader: Lesson = {
           ],
         },
         hint: 'Which servers will have x=1 once S3 has stored it? Is S2 one of them?',
-        until: 's1-commits',
-        observation: {
+        decidingMarker: 's1-commits',
+        observationQuestion: {
           text: 'Which copies of x=1 did S1 count?',
           answers: [
             { text: 'Its own and S3’s.' },
@@ -94,15 +94,15 @@ export const deposedLeader: Lesson = {
     },
     {
       id: 'takes-y',
-      at: 'takes-y',
+      startMarker: 'takes-y',
       text: 'S1 still considers itself the leader, so it accepts another write, y=2, and sends the entry to all the other servers.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
         text: 'Which of the other servers would accept y=2 from S1? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [3],
-          wrong: [
+          correctAnswer: [3],
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'A server that accepted x=1 from S1 will also accept y=2.',
@@ -128,15 +128,15 @@ export const deposedLeader: Lesson = {
                 'S5 moved to term 2 when it voted for S2, so it rejects every RPC from term 1 as stale (§5.1, rule AE-1).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'S1 can replicate y=2 in the same way that it replicated x=1.',
             because:
               'S2, S4 and S5 are in term 2, so they reject RPCs from term 1. Only S3 still accepts entries from S1.',
           },
         },
         hint: 'Look at each server’s current term.',
-        until: 's4-refuses',
-        observation: {
+        decidingMarker: 's4-refuses',
+        observationQuestion: {
           text: 'How did S3 and S4 handle S1’s AppendEntries RPCs?',
           answers: [
             { text: 'S3 and S4 both accepted them.' },
@@ -151,13 +151,13 @@ export const deposedLeader: Lesson = {
     },
     {
       id: 's1-steps-down',
-      at: 's1-steps-down',
+      startMarker: 's1-steps-down',
       text: 'S4’s rejection carries term 2, so S1 updates its currentTerm to 2 and steps down (§5.1, rule TM-1).',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 's3-log',
-      at: 'takes-z',
+      startMarker: 'takes-z',
       text: 'S2 appends z=3 at index 2. Written as a list of terms, S2’s log is 1 2 and S3’s log is 1 1. S2’s AppendEntries RPCs are about to reach S3.',
       highlight: [
         { kind: 'log', server: 2 },
@@ -168,8 +168,8 @@ export const deposedLeader: Lesson = {
         prompt: {
           kind: 'log',
           server: 3,
-          right: '1 2',
-          wrong: [
+          correctAnswer: '1 2',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 2',
               misconception: 'An entry that two servers have stored is always kept.',
@@ -187,14 +187,14 @@ export const deposedLeader: Lesson = {
               because: 'y=2 conflicts with z=3 at index 2, so S3 deletes y=2 (§5.3, rule AE-3).',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The old leader’s entries are merged with the new leader’s entries.',
             because: 'S3 keeps x=1, deletes y=2 and stores z=3, which makes its log identical to S2’s.',
           },
         },
         hint: 'Which entry in S3’s log conflicts with S2’s log?',
-        until: 's3-follows',
-        observation: {
+        decidingMarker: 's3-follows',
+        observationQuestion: {
           text: 'Which entry did S3 delete?',
           answers: [{ text: 'x=1.' }, { text: 'y=2.', right: true }, { text: 'None.' }],
         },
@@ -205,10 +205,10 @@ export const deposedLeader: Lesson = {
     },
     {
       id: 'summary',
-      at: 'all-agree',
+      startMarker: 'all-agree',
       text: 'A deposed leader’s entry can still be committed in the old term, if a majority of the servers acknowledge it while they are in that term. In that case, the new leader is certain to have the entry. If the deposed leader appends an entry after a new leader is elected, that entry cannot be committed in the old term.',
       claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
-  quiz: ['q12', 'q24'],
+  quizItemIds: ['q12', 'q24'],
 };

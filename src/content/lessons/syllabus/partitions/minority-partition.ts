@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const minorityPartition: Lesson = {
   id: 'minority-partition',
-  part: 'partitions',
+  topic: 'partitions',
   title: 'A leader in a minority partition',
   goal: 'Explain why a cluster can have two leaders at the same time, and why only one of them can get new writes committed.',
   misconception: 'two leaders at the same time means split brain, which is a bug.',
   minutes: 7,
   sections: ['§5.2', '§5.3'],
-  teacher:
+  instructorNotes:
     'Pause when two servers are labeled as leaders, and ask whether this is split brain. It would be split brain ' +
     'if both leaders could get conflicting writes committed. Watch for students who expect S1 to step down when S3 wins: no ' +
     'message from term 2 can reach S1. Allow seven minutes. Next: A deposed leader.',
@@ -17,13 +17,13 @@ export const minorityPartition: Lesson = {
     {
       id: 'one-leader',
       run: 'cut',
-      at: 's1-leads',
-      jump: true,
+      startMarker: 's1-leads',
+      jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and all five servers voted for it.',
     },
     {
       id: 'cut',
-      at: 's1-takes',
+      startMarker: 's1-takes',
       text: 'A network partition separates S1 and S2 from S3, S4 and S5. S1 is now in a minority partition, a group with fewer than half of the servers. A client sends x=1 to S1, which appends the write to its log.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
@@ -34,8 +34,8 @@ export const minorityPartition: Lesson = {
         text: 'Which servers could win an election now? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [3, 4, 5],
-          wrong: [
+          correctAnswer: [3, 4, 5],
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'The server closest to the old leader takes over.',
@@ -52,15 +52,15 @@ export const minorityPartition: Lesson = {
               because: 'S3, S4 and S5 form a majority, so they can elect a leader without S1.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A candidate needs only a majority of the servers that it can reach.',
             because:
               'A candidate needs a majority of the whole cluster, which is three of the five servers (§5.2, rule EL-3). Only the side with S3, S4 and S5 has three servers.',
           },
         },
         hint: 'How many votes can a candidate collect on each side of the partition?',
-        until: 's3-leads',
-        observation: {
+        decidingMarker: 's3-leads',
+        observationQuestion: {
           text: 'What is S1’s role now?',
           answers: [
             { text: 'S1 has stepped down to follower.' },
@@ -86,7 +86,7 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'who-commits',
-      at: 's3-takes',
+      startMarker: 's3-takes',
       text: 'A client sends x=2 to S3. Each leader now has its own entry at index 1 and tries to replicate that entry with AppendEntries.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
@@ -96,8 +96,8 @@ export const minorityPartition: Lesson = {
         text: 'Which leaders can get their entry committed? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [3],
-          wrong: [
+          correctAnswer: [3],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The write that arrived first is the one that gets committed.',
@@ -111,15 +111,15 @@ export const minorityPartition: Lesson = {
                 'An entry must be stored on three of the five servers to be committed, and S1’s side has only two servers.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower can decide that an entry in its log is committed.',
             because:
               'Only a leader replicates entries and counts the replicas. Followers learn the commitIndex from the leader.',
           },
         },
         hint: 'Committing an entry requires a majority of the whole cluster, just as winning an election does.',
-        until: 's3-commits',
-        observation: {
+        decidingMarker: 's3-commits',
+        observationQuestion: {
           text: 'How many servers have stored x=2?',
           answers: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
         },
@@ -130,22 +130,22 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'healed',
-      at: 'healed',
+      startMarker: 'healed',
       text: 'The partition heals. S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
       question: {
         text: 'Select the entry that will be deleted when S3’s AppendEntries reaches S1.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 1, index: 1 }],
-          otherwise: {
+          correctAnswer: [{ server: 1, index: 1 }],
+          defaultFeedback: {
             misconception: 'The old leader’s entry is kept because it was written first.',
             because:
               'The log of the leader with the higher term takes precedence. S1 becomes S3’s follower and deletes x=1, which was never committed.',
           },
         },
         hint: 'Two entries conflict at index 1. Which of the two is committed?',
-        until: 's1-follows',
-        observation: {
+        decidingMarker: 's1-follows',
+        observationQuestion: {
           text: 'What did S1 do when S3’s AppendEntries arrived?',
           answers: [
             { text: 'S1 rejected it and remained the leader of term 1.' },
@@ -162,7 +162,7 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'clients',
-      at: 'done-told',
+      startMarker: 'done-told',
       text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
     },
     {
@@ -171,5 +171,5 @@ export const minorityPartition: Lesson = {
       claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },
   ],
-  quiz: ['q13'],
+  quizItemIds: ['q13'],
 };

@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const leaderCrashes: Lesson = {
   id: 'leader-crashes',
-  part: 'replication',
+  topic: 'replication',
   title: 'A leader crash during replication',
   goal: 'Explain three possible outcomes of a write whose leader crashes, and what the client can conclude.',
   misconception: 'if the client gets no response, the write did not happen.',
   minutes: 8,
   sections: ['§5.3', '§5.4', '§8'],
-  teacher:
+  instructorNotes:
     'The lesson shows the same crash with three different outcomes, which all look the same to the client. After ' +
     'each outcome, ask what response the client received. In the third case, many students expect the heartbeat to ' +
     'delete the entry, but a heartbeat deletes nothing. Allow eight minutes. Next: Figure 7: repairing ' +
@@ -22,20 +22,20 @@ export const leaderCrashes: Lesson = {
     {
       id: 'taken',
       run: 'vanishes',
-      at: 'appended',
-      shows: 'logs',
+      startMarker: 'appended',
+      view: 'logs',
       text: 'This lesson shows three things that can happen to an uncommitted entry when its leader crashes. In the first case, S1 is the leader of term 1 and has appended x=1 to its log. S1’s AppendEntries RPCs are still in flight.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'on-one-disk',
-      at: 'on-one-disk',
+      startMarker: 'on-one-disk',
       text: 'S1 crashes, and all of its messages are lost, so x=1 exists only on S1’s disk.',
       claims: [],
     },
     {
       id: 'back-again',
-      at: 's1-restarts',
+      startMarker: 's1-restarts',
       text: 'S2 has become the leader of term 2, and its entry y=2 is committed at index 1. S1 has now restarted with x=1 at index 1 of its own log.',
       highlight: [
         { kind: 'log', server: 1 },
@@ -46,8 +46,8 @@ export const leaderCrashes: Lesson = {
         prompt: {
           kind: 'log',
           server: 1,
-          right: '2',
-          wrong: [
+          correctAnswer: '2',
+          wrongAnswerFeedback: [
             {
               answer: '1',
               misconception: 'An entry that has been written to disk stays in the log forever.',
@@ -60,14 +60,14 @@ export const leaderCrashes: Lesson = {
                 'A log has only one entry at index 1. When two entries conflict, the leader’s entry replaces the follower’s.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A former leader gets to keep its own log.',
             because: 'S1 is now a follower, and the leader makes each follower’s log match its own.',
           },
         },
         hint: 'S1 and S2 have different entries at index 1.',
-        until: 'x-removed',
-        observation: {
+        decidingMarker: 'x-removed',
+        observationQuestion: {
           text: 'What happened to x=1?',
           answers: [
             { text: 'S1 moved it to index 2.' },
@@ -83,13 +83,13 @@ export const leaderCrashes: Lesson = {
     {
       id: 'second-ending',
       run: 'survives',
-      at: 's1-crashes',
+      startMarker: 's1-crashes',
       text: 'In the second case, S2 stores x=1 before S1 crashes. As in the first case, the client has received no response.',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {
       id: 'on-a-majority',
-      at: 's2-leads',
+      startMarker: 's2-leads',
       text: 'S2 becomes the leader of term 2 and is about to replicate x=1 to S3 and S4. S2 will then know of three copies of x=1, including its own.',
       question: {
         text: 'Will x=1 be committed once S3 and S4 have stored it?',
@@ -115,8 +115,8 @@ export const leaderCrashes: Lesson = {
             },
           ],
         },
-        until: 'on-majority',
-        observation: {
+        decidingMarker: 'on-majority',
+        observationQuestion: {
           text: 'How far has S2 advanced commitIndex?',
           answers: [
             { text: 'To index 1, which contains x=1.' },
@@ -133,14 +133,14 @@ export const leaderCrashes: Lesson = {
     },
     {
       id: 'both-committed',
-      at: 'both-committed',
+      startMarker: 'both-committed',
       text: 'S2 appends y=2 in term 2 and replicates it on a majority. The new entry is committed, and so is x=1, which comes before it in the log. The write x=1 has taken effect even though its client never got a response.',
       claims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
     },
     {
       id: 'third-ending',
       run: 'dies',
-      at: 's3-leads',
+      startMarker: 's3-leads',
       text: 'In the third case, S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S4 and S5 voted for S3, and none of these three servers has x=1.',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
@@ -151,8 +151,8 @@ export const leaderCrashes: Lesson = {
         text: 'Which servers will have x=1 in their logs after the heartbeat arrives? Select all that apply, including any crashed servers.',
         prompt: {
           kind: 'server',
-          right: [1, 2],
-          wrong: [
+          correctAnswer: [1, 2],
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'A new leader’s heartbeat deletes any entries that the leader does not have.',
@@ -170,14 +170,14 @@ export const leaderCrashes: Lesson = {
               because: 'Entries flow only from the leader to the followers, so S3 never receives x=1.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A heartbeat adds or deletes log entries.',
             because: 'A heartbeat carries no entries. S1 and S2 still have x=1, and S3, S4 and S5 never had it.',
           },
         },
         hint: 'What does a heartbeat contain?',
-        until: 'heartbeat',
-        observation: {
+        decidingMarker: 'heartbeat',
+        observationQuestion: {
           text: 'What did S2 get from the heartbeat?',
           answers: [
             { text: 'The new term and the leader’s identity.', right: true },
@@ -192,16 +192,16 @@ export const leaderCrashes: Lesson = {
     },
     {
       id: 'removed',
-      at: 'x-removed',
+      startMarker: 'x-removed',
       text: 'S3 appends y=2 at index 1 in term 2 and sends it to S2. This entry conflicts with x=1, so S2 finally deletes x=1.',
       claims: [],
     },
     {
       id: 'told',
-      at: 'answered',
+      startMarker: 'answered',
       text: 'The write x=1 was deleted in the first and third cases and committed in the second. The client got no response in any of the three cases, so it cannot tell whether its write took effect (§8). The lesson “Retries and client sessions” shows how a client can retry safely.',
       claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     },
   ],
-  quiz: ['q14'],
+  quizItemIds: ['q14'],
 };

@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const logReplication: Lesson = {
   id: 'log-replication',
-  part: 'replication',
+  topic: 'replication',
   title: 'Replicating and committing an entry',
   goal: 'Follow one write as it is replicated, committed and applied, and explain what each server knows at each stage.',
   misconception: 'all servers apply a command at the same time.',
   minutes: 6,
   sections: ['§5.3'],
-  teacher:
+  instructorNotes:
     'Count the copies of the entry aloud, starting with the leader’s own copy. Pause when the client receives its ' +
     'response, and ask which servers have applied x=1. Watch for two mistakes: assuming that a stored entry is ' +
     'committed, and assuming that every server knows when an entry is committed. Allow six minutes. Next: Slow and ' +
@@ -17,13 +17,13 @@ export const logReplication: Lesson = {
   steps: [
     {
       id: 'leader',
-      at: 's1-leads',
+      startMarker: 's1-leads',
       text: 'This lesson follows one write through log replication, the process by which the leader copies its entries to the followers (§5.3). S1 is the leader of term 1, and all the logs are empty. Messages are delivered one at a time so that you can follow each of them.',
     },
     {
       id: 'appended',
-      at: 'appended',
-      shows: 'logs',
+      startMarker: 'appended',
+      view: 'logs',
       text: 'A client sends the write x=1. S1 appends the command to its own log as entry 1 (§5.3, rule LR-1), and then sends the entry to all four followers in AppendEntries RPCs.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
@@ -35,9 +35,9 @@ export const logReplication: Lesson = {
         text: 'How many servers must store entry 1 for it to be committed?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: 'servers',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
@@ -62,14 +62,14 @@ export const logReplication: Lesson = {
               because: 'Entry 1 was committed before S4 and S5 had received it.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The number of copies needed does not depend on the size of the cluster.',
             because: 'An entry must be stored on a majority of the cluster, which here is three of the five servers.',
           },
         },
         hint: 'The servers that store the entry must overlap with any group that could elect a new leader.',
-        until: 'committed',
-        observation: {
+        decidingMarker: 'committed',
+        observationQuestion: {
           text: 'Which follower’s reply caused S1 to advance commitIndex to 1?',
           answers: [{ text: 'S2’s reply.' }, { text: 'S3’s reply.', right: true }, { text: 'S5’s reply.' }],
         },
@@ -87,8 +87,8 @@ export const logReplication: Lesson = {
         text: 'Which servers will have applied x=1 when the client receives the response? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [1],
-          wrong: [
+          correctAnswer: [1],
+          wrongAnswerFeedback: [
             {
               answer: [1, 2, 3],
               misconception: 'Every server that has stored a committed entry applies it immediately.',
@@ -100,14 +100,14 @@ export const logReplication: Lesson = {
               because: 'When the client received its response, S4 and S5 had not even stored entry 1.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'Storing an entry is the same as applying it.',
             because: 'Only S1 knew that entry 1 was committed, so only S1 had applied x=1.',
           },
         },
         hint: 'Which servers know that entry 1 is committed?',
-        until: 'answered',
-        observation: {
+        decidingMarker: 'answered',
+        observationQuestion: {
           text: 'In which logs has the commitIndex marker reached entry 1?',
           answers: [
             { text: 'Only in S1’s log.', right: true },
@@ -122,7 +122,7 @@ export const logReplication: Lesson = {
     },
     {
       id: 'still-unknown',
-      at: 'everywhere',
+      startMarker: 'everywhere',
       text: 'All five servers have now stored entry 1, but S1 is still the only server that knows the entry is committed.',
       claims: [],
     },
@@ -150,8 +150,8 @@ export const logReplication: Lesson = {
             },
           ],
         },
-        until: 'applied',
-        observation: {
+        decidingMarker: 'applied',
+        observationQuestion: {
           text: 'How many followers applied x=1?',
           answers: [{ text: 'None.' }, { text: 'Two.' }, { text: 'All four.', right: true }],
         },
@@ -166,5 +166,5 @@ export const logReplication: Lesson = {
       claims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },
   ],
-  quiz: ['q04'],
+  quizItemIds: ['q04'],
 };

@@ -2,22 +2,22 @@ import type { Lesson } from '../../types.ts';
 
 export const slowFollower: Lesson = {
   id: 'slow-follower',
-  part: 'replication',
+  topic: 'replication',
   title: 'Slow and crashed followers',
   goal: 'Explain what a write has to wait for while a follower is down, and how that follower catches up.',
   misconception: 'every write has to wait for the slowest server.',
   minutes: 4,
   sections: ['§5.3'],
-  teacher:
+  instructorNotes:
     'Start by asking which servers a write has to wait for, and have students name the servers instead of giving a ' +
     'number. If they answer “all the servers that are up”, remind them that Raft needs a majority of the whole ' +
     'cluster. Allow four minutes. Next: A leader crash during replication.',
   runs: { main: { scenario: 'slow-follower' } },
   steps: [
-    { id: 'leader', at: 's1-leads', text: 'S1 is the leader of term 1, and all five servers are up.' },
+    { id: 'leader', startMarker: 's1-leads', text: 'S1 is the leader of term 1, and all five servers are up.' },
     {
       id: 'what-it-waits-for',
-      at: 's5-crashes',
+      startMarker: 's5-crashes',
       text: 'S5 crashes just before a client sends the write x=1 to S1.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
@@ -47,8 +47,8 @@ export const slowFollower: Lesson = {
           ],
         },
         hint: 'S1’s own copy counts toward the majority.',
-        until: 'first-commit',
-        observation: {
+        decidingMarker: 'first-commit',
+        observationQuestion: {
           text: 'How many copies of entry 1 did S1 know about when it advanced commitIndex to 1?',
           answers: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
@@ -59,36 +59,36 @@ export const slowFollower: Lesson = {
     },
     {
       id: 'five-writes',
-      at: 'five-commits',
-      shows: 'logs',
+      startMarker: 'five-commits',
+      view: 'logs',
       text: 'Four more writes are committed in the same way. S5 is still down, so it has missed all five entries.',
       highlight: [{ kind: 'log', server: 5 }],
     },
     {
       id: 'catches-up',
-      at: 's5-restarts',
+      startMarker: 's5-restarts',
       text: 'S5 restarts, and its log is still empty. The clients send no more writes.',
       question: {
         text: 'What will S5’s log be after S1’s next AppendEntries arrives? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 5,
-          right: '1 1 1 1 1',
-          wrong: [
+          correctAnswer: '1 1 1 1 1',
+          wrongAnswerFeedback: [
             {
               answer: '1',
               misconception: 'A restarted server receives only the newest entry.',
               because: 'S1 sent all five entries that S5 had missed, because a log cannot have gaps.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A restarted server never receives the entries that it missed.',
             because: 'The leader keeps retrying AppendEntries until S5 has every entry in the leader’s log.',
           },
         },
         hint: 'Which server keeps track of the entries that S5 has acknowledged?',
-        until: 'caught-up',
-        observation: {
+        decidingMarker: 'caught-up',
+        observationQuestion: {
           text: 'Which term are the servers in now?',
           answers: [
             { text: 'They are all still in term 1.', right: true },
@@ -107,5 +107,5 @@ export const slowFollower: Lesson = {
       claims: ['commit-needs-only-a-majority'],
     },
   ],
-  quiz: [],
+  quizItemIds: [],
 };

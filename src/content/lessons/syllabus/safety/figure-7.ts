@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const figure7: Lesson = {
   id: 'figure-7',
-  part: 'safety',
+  topic: 'safety',
   title: 'Figure 7: repairing inconsistent logs',
   goal: 'Predict which servers can vote for a candidate, and explain how a new leader makes the followers’ logs match its own.',
   misconception: 'a follower can lag behind the leader, but can never have more entries than the leader.',
   minutes: 8,
   sections: ['§5.3', '§5.4.1'],
-  teacher:
+  instructorNotes:
     'S1 is the leader in Figure 7 of the paper, and S2 to S7 have the logs (a) to (f). Give the class time ' +
     'for the first question: a voter compares the last terms first and the log lengths second. Watch for the ' +
     'misconception that the longer log is more up-to-date. Allow 8 minutes. Next: Fast log backtracking.',
@@ -16,8 +16,8 @@ export const figure7: Lesson = {
   steps: [
     {
       id: 'six-logs',
-      at: 'six-logs',
-      shows: 'logs',
+      startMarker: 'six-logs',
+      view: 'logs',
       text:
         'These seven logs come from Figure 7 of the paper (§5.3), and a series of crashes can produce all of ' +
         'them. S1 is about to start an election for term 8. Its last entry is at index 10 and is from term 6.',
@@ -33,8 +33,8 @@ export const figure7: Lesson = {
         text: 'Which of the six servers will vote for S1? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [2, 3, 6, 7],
-          wrong: [
+          correctAnswer: [2, 3, 6, 7],
+          wrongAnswerFeedback: [
             {
               answer: [2, 3, 6],
               misconception: 'The longer log is the more up-to-date log.',
@@ -58,15 +58,15 @@ export const figure7: Lesson = {
               because: 'S4’s log also ends in term 6, but it is one entry longer than S1’s, so S4 denied its vote.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A voter compares its entire log with the candidate’s log.',
             because:
               'A voter compares the terms of the two last entries. If the terms are equal, it compares their indexes.',
           },
         },
         hint: 'Compare the last entry of each log with S1’s last entry, first by term and then by index.',
-        until: 'elected',
-        observation: {
+        decidingMarker: 'elected',
+        observationQuestion: {
           text: 'How many votes did S1 get, including its own?',
           answers: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
         },
@@ -80,7 +80,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'one-refusal',
-      at: 'a-repaired',
+      startMarker: 'a-repaired',
       text:
         'Every AppendEntries RPC identifies the entry just before the new ones by prevLogIndex and prevLogTerm. ' +
         'A follower that does not have that entry rejects the RPC. This test is called the consistency check (§5.3). ' +
@@ -99,9 +99,9 @@ export const figure7: Lesson = {
         text: 'How many times will S3 reject AppendEntries?',
         prompt: {
           kind: 'number',
-          right: 6,
+          correctAnswer: 6,
           unit: 'times',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The first rejection tells the leader where the follower’s log ends.',
@@ -120,7 +120,7 @@ export const figure7: Lesson = {
                 'S3 rejects the RPCs with prevLogIndex 10, 9, 8, 7, 6 and 5, and accepts the RPC with prevLogIndex 4.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A new leader starts looking for a match somewhere in the middle of its log.',
             because:
               'A new leader starts at the end of its own log and moves back one entry at a time. S3 rejects the RPCs ' +
@@ -128,8 +128,8 @@ export const figure7: Lesson = {
           },
         },
         hint: 'What is the last index at which the logs of S1 and S3 match?',
-        until: 'b-repaired',
-        observation: {
+        decidingMarker: 'b-repaired',
+        observationQuestion: {
           text: 'At which prevLogIndex did the consistency check succeed?',
           answers: [{ text: 'Index 0.' }, { text: 'Index 4.', right: true }, { text: 'Index 10.' }],
         },
@@ -150,8 +150,8 @@ export const figure7: Lesson = {
         prompt: {
           kind: 'log',
           server: 4,
-          right: '1 1 1 4 4 5 5 6 6 6 6',
-          wrong: [
+          correctAnswer: '1 1 1 4 4 5 5 6 6 6 6',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1 4 4 5 5 6 6 6',
               misconception: 'A heartbeat deletes any entries that the leader does not have.',
@@ -160,15 +160,15 @@ export const figure7: Lesson = {
                 'carries no entries, so S4 deletes nothing.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A heartbeat adds entries to the follower’s log.',
             because:
               'A heartbeat carries no entries. The consistency check succeeded at index 10, and S4’s log did not change.',
           },
         },
         hint: 'Does the heartbeat carry an entry for index 11?',
-        until: 'c-heartbeat',
-        observation: {
+        decidingMarker: 'c-heartbeat',
+        observationQuestion: {
           text: 'How did S4 reply to the heartbeat?',
           answers: [
             { text: 'It rejected the heartbeat.' },
@@ -184,7 +184,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'wrong-ones',
-      at: 'e-repaired',
+      startMarker: 'e-repaired',
       text:
         'S5 keeps its two extra entries for the same reason as S4. S6’s entries 6 and 7 conflict with the ' +
         'leader’s. S6 rejects five RPCs, and then replaces those entries with the leader’s entries.',
@@ -192,7 +192,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'worst',
-      at: 'f-repaired',
+      startMarker: 'f-repaired',
       text:
         'S7’s log conflicts with the leader’s log starting at index 4. S7 rejects seven RPCs before the ' +
         'consistency check succeeds, and then its log matches S1’s.',
@@ -200,12 +200,12 @@ export const figure7: Lesson = {
     },
     {
       id: 'all-equal',
-      at: 'all-equal',
+      startMarker: 'all-equal',
       text:
         'S1 appends its first entry of term 8 at index 11. That entry conflicts with the extra entries of S4 and ' +
         'S5, so both servers finally delete them. All seven logs are now identical.',
       claims: ['conflict-deletes-later-entries'],
     },
   ],
-  quiz: ['q06', 'q07', 'q08', 'q11'],
+  quizItemIds: ['q06', 'q07', 'q08', 'q11'],
 };

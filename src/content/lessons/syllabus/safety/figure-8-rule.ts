@@ -2,29 +2,29 @@ import type { Lesson } from '../../types.ts';
 
 export const figure8Rule: Lesson = {
   id: 'figure-8-rule',
-  part: 'safety',
+  topic: 'safety',
   title: 'Figure 8 with the commit rule',
   goal: 'Explain which entries a leader can commit by counting replicas, and how entries from earlier terms become committed.',
   misconception: 'an uncommitted entry from an earlier term can never become committed.',
   minutes: 8,
   sections: ['§5.4.2', '§8'],
-  teacher:
+  instructorNotes:
     'This lesson repeats Figure 8 with the commit rule intact. Ask why stage (d) is now harmless (no server ' +
     'applied x=A, and no client was told that the write succeeded). Then compare the two branches side by ' +
     'side. Finish with the no-op entry that a new leader appends. Allow 8 minutes. Next: Figure 8 with three ' +
     'servers.',
   runs: {
-    on: { scenario: 'figure-8-with-rule' },
-    off: { scenario: 'figure-8' },
-    own: { scenario: 'figure-8-own-term' },
+    ruleEnabled: { scenario: 'figure-8-with-rule' },
+    ruleDisabled: { scenario: 'figure-8' },
+    ownTermEntry: { scenario: 'figure-8-own-term' },
   },
   steps: [
     {
       id: 'rule-on',
-      run: 'on',
-      at: 'third-copy',
-      jump: true,
-      shows: 'logs',
+      run: 'ruleEnabled',
+      startMarker: 'third-copy',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'This is stage (c) of Figure 8 again, now with every rule turned on. S1 was the leader of term 2, ' +
         'crashed, and is now the leader of term 4. Its entry 2 (x=A, from term 2) is stored on S1, S2 and S3. S5 ' +
@@ -59,8 +59,8 @@ export const figure8Rule: Lesson = {
           ],
         },
         hint: 'Compare the term of entry 2 with S1’s current term.',
-        until: 'on-majority',
-        observation: {
+        decidingMarker: 'on-majority',
+        observationQuestion: {
           text: 'Did S1 tell the client that the write x=A succeeded?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
@@ -71,27 +71,27 @@ export const figure8Rule: Lesson = {
     },
     {
       id: 'harmless',
-      at: 's2-overwritten',
+      startMarker: 's2-overwritten',
       text:
         '(d) S1 crashes. S5 restarts, wins the election for term 5 and overwrites x=A. Overwriting x=A is safe, ' +
         'because no server has applied it and no client was told that the write succeeded.',
     },
     {
       id: 'side-by-side',
-      run: 'off',
-      at: 'applied-twice',
-      jump: true,
+      run: 'ruleDisabled',
+      startMarker: 'applied-twice',
+      jumpsToMarker: true,
       text:
         'Compare the two branches at the end of stage (d). Without the commit rule, S1 and S5 applied different ' +
         'commands at index 2, and both Leader Completeness and State Machine Safety are violated. With the ' +
         'commit rule, all five safety properties hold.',
-      compare: 'rule',
+      compareWithEnabled: 'rule',
     },
     {
       id: 'e',
-      run: 'own',
-      at: 'c-appended',
-      jump: true,
+      run: 'ownTermEntry',
+      startMarker: 'c-appended',
+      jumpsToMarker: true,
       text:
         '(e) This run shows a different way to continue from stage (c). Before it crashes, S1 appends y=C as ' +
         'entry 3, in its current term, term 4.',
@@ -104,9 +104,9 @@ export const figure8Rule: Lesson = {
         text: 'What will S1’s commitIndex be after S2 and S3 reply?',
         prompt: {
           kind: 'number',
-          right: 3,
+          correctAnswer: 3,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 2,
               misconception: 'Entries become committed one at a time, starting with the oldest.',
@@ -125,14 +125,14 @@ export const figure8Rule: Lesson = {
                 'Entry 3 is from the leader’s current term and is stored on a majority, which is all that the commit rule requires.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A leader can advance commitIndex past the end of its log.',
             because: 'S1’s log ends at index 3, so its commitIndex is at most 3.',
           },
         },
         hint: 'Which term is entry 3 from, and which entries come before it in the log?',
-        until: 'both-committed',
-        observation: {
+        decidingMarker: 'both-committed',
+        observationQuestion: {
           text: 'Which commands did S1 apply when it advanced commitIndex?',
           answers: [{ text: 'Only y=C.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'Only x=1 and x=A.' }],
         },
@@ -144,7 +144,7 @@ export const figure8Rule: Lesson = {
     },
     {
       id: 's5-tries',
-      at: 's5-restarts',
+      startMarker: 's5-restarts',
       text:
         'S1 crashes, and S5 restarts with a log that ends in term 3. S5 will send RequestVote to S2, S3 and S4. ' +
         'Under the election restriction, a server denies its vote if the candidate’s log ends in an earlier term ' +
@@ -154,8 +154,8 @@ export const figure8Rule: Lesson = {
         text: 'Which of S2, S3 and S4 will vote for S5? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [4],
-          wrong: [
+          correctAnswer: [4],
+          wrongAnswerFeedback: [
             {
               answer: [2, 3, 4],
               misconception: 'S5 can still win the election, just as it did in stage (d).',
@@ -168,7 +168,7 @@ export const figure8Rule: Lesson = {
               because: 'S2 and S3 denied their votes because their logs end in term 4 and S5’s log ends in term 3.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A vote depends only on which candidate asks first.',
             because:
               'A server denies its vote to a candidate whose log is less up-to-date than its own (RV-3). S5’s log is ' +
@@ -176,8 +176,8 @@ export const figure8Rule: Lesson = {
           },
         },
         hint: 'In which term does each server’s log end?',
-        until: 's5-refused',
-        observation: {
+        decidingMarker: 's5-refused',
+        observationQuestion: {
           text: 'How many votes did S5 get, including its own?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],
         },
@@ -189,7 +189,7 @@ export const figure8Rule: Lesson = {
     },
     {
       id: 'summary',
-      at: 'end',
+      startMarker: 'end',
       text:
         'S2 is now the leader. To advance its commitIndex, S2 must replicate an entry from its own term to a ' +
         'majority. That is why the paper has every new leader immediately append a no-op entry, which contains ' +
@@ -197,5 +197,5 @@ export const figure8Rule: Lesson = {
       claims: ['earlier-entries-commit-indirectly'],
     },
   ],
-  quiz: ['q04', 'q05'],
+  quizItemIds: ['q04', 'q05'],
 };

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const figure8: Lesson = {
   id: 'figure-8',
-  part: 'safety',
+  topic: 'safety',
   title: 'Figure 8 without the commit rule',
   goal:
     'See how an entry that is stored on a majority can be overwritten, and why a leader must not advance ' +
@@ -10,7 +10,7 @@ export const figure8: Lesson = {
   misconception: 'an entry is committed as soon as it is stored on a majority of the servers.',
   minutes: 8,
   sections: ['§5.4.2'],
-  teacher:
+  instructorNotes:
     'This lesson turns off the current-term check in the commit rule (CM-1), and the page shows that the ' +
     'rule is broken. Take your time at stage (c), and let the class work out that S5 can still win. Watch ' +
     'for the misconception that an entry is safe because S1 has applied it. Allow 8 minutes. Next: Figure 8 ' +
@@ -19,9 +19,9 @@ export const figure8: Lesson = {
   steps: [
     {
       id: 'rule-off',
-      at: 'entry-1',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'entry-1',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
@@ -30,7 +30,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'a',
-      at: 'two-copies',
+      startMarker: 'two-copies',
       text: '(a) S1 is the leader of term 2. It has replicated entry 2 (x=A) to S2.',
       highlight: [
         { kind: 'entry', server: 1, index: 2 },
@@ -39,7 +39,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'b',
-      at: 's5-appends',
+      startMarker: 's5-appends',
       text:
         '(b) S1 crashes. S5 wins the election for term 3 with votes from S3 and S4, and appends x=B at index 2. ' +
         'No other server has received x=B yet.',
@@ -47,7 +47,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'c',
-      at: 'third-copy',
+      startMarker: 'third-copy',
       text:
         '(c) S5 crashes. S1 restarts, wins the election for term 4 and continues to replicate its log. S3 has ' +
         'just stored entry 2 from term 2.',
@@ -84,8 +84,8 @@ export const figure8: Lesson = {
           ],
         },
         hint: 'In this run, a leader does not check which term an entry is from.',
-        until: 'counted',
-        observation: {
+        decidingMarker: 'counted',
+        observationQuestion: {
           text: 'What did S1 do with x=A?',
           answers: [
             { text: 'It kept the entry but did not apply it.' },
@@ -107,8 +107,8 @@ export const figure8: Lesson = {
         text: 'Which server could win an election and overwrite x=A at index 2? Select that server.',
         prompt: {
           kind: 'server',
-          right: [5],
-          wrong: [
+          correctAnswer: [5],
+          wrongAnswerFeedback: [
             {
               answer: 4,
               misconception: 'Any server that is missing the entry could win the election.',
@@ -135,15 +135,15 @@ export const figure8: Lesson = {
               because: 'S1 has x=A in its log and would keep that entry if it became leader again.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A leader can overwrite an entry in its own log.',
             because:
               'S1, S2 and S3 have x=A and would keep it. S4 and S5 are missing x=A. Of those two, only S5 can win an election, because its log ends in term 3.',
           },
         },
         hint: 'Which server’s log ends in the latest term?',
-        until: 's5-leads-again',
-        observation: {
+        decidingMarker: 's5-leads-again',
+        observationQuestion: {
           text: 'Which servers voted for S5 even though they have x=A?',
           answers: [{ text: 'S2 and S3.', right: true }, { text: 'None of them.' }, { text: 'S1.' }],
         },
@@ -164,8 +164,8 @@ export const figure8: Lesson = {
         prompt: {
           kind: 'log',
           server: 3,
-          right: '1 3',
-          wrong: [
+          correctAnswer: '1 3',
+          wrongAnswerFeedback: [
             {
               answer: '1 2',
               misconception: 'A follower keeps any entry that an earlier leader has applied.',
@@ -177,14 +177,14 @@ export const figure8: Lesson = {
               because: 'A log has exactly one entry at each index. S5’s entry belongs at index 2, so it replaces x=A.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower chooses which entries to keep.',
             because: 'A follower makes its log match the leader’s log. The leader’s entries are from terms 1 and 3.',
           },
         },
         hint: 'What does a follower do when its entry conflicts with the leader’s entry at the same index?',
-        until: 'applied-twice',
-        observation: {
+        decidingMarker: 'applied-twice',
+        observationQuestion: {
           text: 'What has S5 applied at index 2?',
           answers: [{ text: 'x=A, the same command as S1.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
         },
@@ -196,12 +196,12 @@ export const figure8: Lesson = {
     },
     {
       id: 'lost',
-      at: 'end',
+      startMarker: 'end',
       text:
         'When S1 restarts, it also deletes x=A from its log, even though it applied that entry earlier. An entry ' +
         'from an earlier term is not necessarily safe just because a majority of the servers store it (§5.4.2).',
       claims: ['entry-on-four-of-five-can-be-lost'],
     },
   ],
-  quiz: ['q04', 'q05'],
+  quizItemIds: ['q04', 'q05'],
 };

@@ -4,6 +4,6 @@ import { figure7 } from './figure-7.ts';
 import { figure8 } from './figure-8.ts';
 import { figure8Rule } from './figure-8-rule.ts';
 import { logRepair } from './log-repair.ts';
-import { threeServers } from './three-servers.ts';
+import { figure8WithThreeServers } from './three-servers.ts';
 
-export const safety: readonly Lesson[] = [figure7, logRepair, figure8, figure8Rule, threeServers];
+export const safety: readonly Lesson[] = [figure7, logRepair, figure8, figure8Rule, figure8WithThreeServers];

@@ -2,13 +2,13 @@ import type { Lesson } from '../../types.ts';
 
 export const logRepair: Lesson = {
   id: 'log-repair',
-  part: 'safety',
+  topic: 'safety',
   title: 'Fast log backtracking',
   goal: 'Predict a follower’s log after the leader repairs it, and identify the RPC that removes extra entries.',
   misconception: 'there is no faster way to find where two logs match than to back up one entry per RPC.',
   minutes: 6,
   sections: ['§5.3', 'diss. §3.5'],
-  teacher:
+  instructorNotes:
     'This lesson reuses the logs from Figure 7, but nextIndex now moves back a whole term at a time, which ' +
     'reduces 19 rejections to 6. Have students write down S7’s repaired log on paper first. Watch for the ' +
     'misconceptions that logs are merged and that a longer log keeps its last entries. Ask why the paper ' +
@@ -18,9 +18,9 @@ export const logRepair: Lesson = {
   steps: [
     {
       id: 'refusals-tell-more',
-      at: 'elected',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'elected',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'These are the logs from Figure 7 again, and S1 is the leader of term 8. This run uses an optimization ' +
         'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
@@ -32,7 +32,7 @@ export const logRepair: Lesson = {
     },
     {
       id: 'too-short',
-      at: 'a-repaired',
+      startMarker: 'a-repaired',
       text:
         'S1 has repaired S2’s log. Next is S3, whose log ends at index 4. Without fast log backtracking, S3 ' +
         'rejected six AppendEntries RPCs.',
@@ -41,9 +41,9 @@ export const logRepair: Lesson = {
         text: 'How many times will S3 reject AppendEntries now?',
         prompt: {
           kind: 'number',
-          right: 1,
+          correctAnswer: 1,
           unit: 'times',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 6,
               misconception: 'Even with fast log backtracking, the leader moves back one entry at a time.',
@@ -62,14 +62,14 @@ export const logRepair: Lesson = {
                 'Like every new leader, S1 initialized nextIndex to the index just after its own last entry. S3 has no entry at index 10, so it had to reject the first RPC.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader needs several attempts to find the end of a short log.',
             because: 'S3’s first rejection reported where its log ends, so S1’s next AppendEntries RPC succeeded.',
           },
         },
         hint: 'What does S1 learn from the first rejection?',
-        until: 'b-repaired',
-        observation: {
+        decidingMarker: 'b-repaired',
+        observationQuestion: {
           text: 'What did S1 send right after S3’s rejection?',
           answers: [
             { text: 'Another RPC that S3 rejected.' },
@@ -83,7 +83,7 @@ export const logRepair: Lesson = {
     },
     {
       id: 'two-refusals',
-      at: 'e-repaired',
+      startMarker: 'e-repaired',
       text:
         'S6 rejected two RPCs. The first rejection reported where S6’s log ends, and the second reported where ' +
         'its entries from term 4 begin.',
@@ -101,8 +101,8 @@ export const logRepair: Lesson = {
         prompt: {
           kind: 'log',
           server: 7,
-          right: '1 1 1 4 4 5 5 6 6 6',
-          wrong: [
+          correctAnswer: '1 1 1 4 4 5 5 6 6 6',
+          wrongAnswerFeedback: [
             {
               answer: '1 1 1 2 2 2 3 3 3 3 3',
               misconception: 'When two logs conflict, the longer log is kept.',
@@ -121,15 +121,15 @@ export const logRepair: Lesson = {
                 'A log has exactly one entry at each index. When two entries conflict, the follower replaces its own entry with the leader’s.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower can keep entries that conflict with the leader’s entries.',
             because:
               'The two logs match up to index 3, and S7 replaces everything after that index with the leader’s entries.',
           },
         },
         hint: 'What is the last index at which the logs of S1 and S7 match?',
-        until: 'f-repaired',
-        observation: {
+        decidingMarker: 'f-repaired',
+        observationQuestion: {
           text: 'How many times did S7 reject AppendEntries?',
           answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }, { text: 'Seven times.' }],
         },
@@ -142,15 +142,15 @@ export const logRepair: Lesson = {
     },
     {
       id: 'who-removes',
-      at: 'written',
+      startMarker: 'written',
       text: 'S1 receives its first write of term 8, appends it as entry 11 and sends it to every follower.',
       highlight: [{ kind: 'entry', server: 1, index: 11 }],
       question: {
         text: 'Which servers will delete entries when entry 11 arrives? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [4, 5],
-          wrong: [
+          correctAnswer: [4, 5],
+          wrongAnswerFeedback: [
             {
               answer: 5,
               misconception: 'S4’s extra entry from term 6 is safe because the leader also has entries from term 6.',
@@ -172,14 +172,14 @@ export const logRepair: Lesson = {
                 'S2, S3, S6 and S7 had no entry at index 11, so they appended the new entry without deleting anything.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower deletes entries even if none of them conflicts with the new entry.',
             because: 'Only S4 and S5 had a different entry at index 11, so no other server had anything to delete.',
           },
         },
         hint: 'Which followers already have an entry at index 11?',
-        until: 'all-equal',
-        observation: {
+        decidingMarker: 'all-equal',
+        observationQuestion: {
           text: 'S5 had twelve entries. How many entries does it have now?',
           answers: [{ text: 'Ten.' }, { text: 'Eleven.', right: true }, { text: 'Thirteen.' }],
         },
@@ -198,5 +198,5 @@ export const logRepair: Lesson = {
       claims: ['leaders-only-append'],
     },
   ],
-  quiz: ['q07', 'q08', 'q11'],
+  quizItemIds: ['q07', 'q08', 'q11'],
 };

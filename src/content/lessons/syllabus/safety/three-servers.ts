@@ -1,15 +1,15 @@
 import type { Lesson } from '../../types.ts';
 import fourCopies from './four-copies.json?raw';
 
-export const threeServers: Lesson = {
+export const figure8WithThreeServers: Lesson = {
   id: 'three-servers-suffice',
-  part: 'safety',
+  topic: 'safety',
   title: 'Figure 8 with three servers',
   goal: 'Work out whether the problem in Figure 8 can occur with three servers, and whether four replicas out of five make an entry safe.',
   misconception: 'the problem in Figure 8 requires five servers.',
   minutes: 7,
   sections: ['§5.4.2'],
-  teacher:
+  instructorNotes:
     'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
     'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer elections. The second ' +
     'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
@@ -18,9 +18,9 @@ export const threeServers: Lesson = {
   steps: [
     {
       id: 'start',
-      at: 'entry-1',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'entry-1',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'This cluster has three servers, and all three have entry 1. The current-term check in the commit rule ' +
         '(§5.4.2) is turned off again, so a leader treats any entry that a majority stores as committed. Can such a small ' +
@@ -28,7 +28,7 @@ export const threeServers: Lesson = {
     },
     {
       id: 'two-leaders-later',
-      at: 's2-appends',
+      startMarker: 's2-appends',
       text:
         'S1 became the leader of term 2, appended x=A and crashed. S2 then won the election for term 3 with S3’s ' +
         'vote and appended x=B. Neither entry has been replicated.',
@@ -39,12 +39,12 @@ export const threeServers: Lesson = {
     },
     {
       id: 'third-election',
-      at: 's1-leads-again',
+      startMarker: 's1-leads-again',
       text: 'S2 crashes. S1 restarts and wins the election for term 4 with S3’s vote. S1 is about to send x=A to S3.',
     },
     {
       id: 'who-can-overwrite',
-      at: 'counted',
+      startMarker: 'counted',
       text:
         'S3 has stored x=A, so the entry is on two of the three servers. S1 advances commitIndex too early and ' +
         'applies x=A. Next, S1 will crash and S2 will restart.',
@@ -53,8 +53,8 @@ export const threeServers: Lesson = {
         text: 'Which server could then win an election and overwrite x=A? Select that server.',
         prompt: {
           kind: 'server',
-          right: [2],
-          wrong: [
+          correctAnswer: [2],
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'Every new leader overwrites the entries from earlier terms.',
@@ -66,15 +66,15 @@ export const threeServers: Lesson = {
               because: 'S1 has x=A in its log and would keep that entry if it became leader again.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A leader can overwrite an entry in its own log.',
             because:
               'S1 and S3 have x=A and would keep it. Only S2 is missing x=A, and S2’s log ends in the latest term.',
           },
         },
         hint: 'Which server’s log ends in the latest term?',
-        until: 's2-leads-again',
-        observation: {
+        decidingMarker: 's2-leads-again',
+        observationQuestion: {
           text: 'Which other server voted for S2?',
           answers: [{ text: 'S1.' }, { text: 'S3, which has x=A.', right: true }, { text: 'No other server.' }],
         },
@@ -91,22 +91,22 @@ export const threeServers: Lesson = {
         prompt: {
           kind: 'log',
           server: 3,
-          right: '1 3',
-          wrong: [
+          correctAnswer: '1 3',
+          wrongAnswerFeedback: [
             {
               answer: '1 2',
               misconception: 'A follower keeps any entry that an earlier leader has applied.',
               because: 'S3 does not know that S1 applied x=A, so it replaces x=A with the current leader’s entry.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower merges the leader’s log with its own.',
             because:
               'A log has exactly one entry at each index. When two entries conflict, the follower replaces its own entry with the leader’s.',
           },
         },
-        until: 's3-overwritten',
-        observation: {
+        decidingMarker: 's3-overwritten',
+        observationQuestion: {
           text: 'Which commands were applied at index 2?',
           answers: [
             { text: 'x=A on S1 and x=B on S2.', right: true },
@@ -122,7 +122,7 @@ export const threeServers: Lesson = {
     },
     {
       id: 'fewest',
-      at: 'end',
+      startMarker: 'end',
       text:
         'In this run, a three-server cluster lost an applied entry after four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
         'run that does it with fewer elections.',
@@ -131,8 +131,8 @@ export const threeServers: Lesson = {
     {
       id: 'four-copies',
       run: 'four',
-      at: 'four-copies',
-      jump: true,
+      startMarker: 'four-copies',
+      jumpsToMarker: true,
       text:
         'This second run has five servers, and every rule is turned on. The entry x=A is from term 1 and is ' +
         'stored on four servers. S1 is now the leader of term 3. Because x=A is from an earlier term, it is still not committed.',
@@ -143,8 +143,8 @@ export const threeServers: Lesson = {
     },
     {
       id: 'four-against-one',
-      at: 's5-fails',
-      jump: true,
+      startMarker: 's5-fails',
+      jumpsToMarker: true,
       text:
         'S1 crashes, and S5 restarts. S5 loses the election for term 3, because S2 and S3 already voted for S1 ' +
         'in that term. S5 will try again in term 4.',
@@ -153,8 +153,8 @@ export const threeServers: Lesson = {
         text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Select all that apply.',
         prompt: {
           kind: 'server',
-          right: [2, 3, 4],
-          wrong: [
+          correctAnswer: [2, 3, 4],
+          wrongAnswerFeedback: [
             {
               answer: 4,
               misconception: 'A server that has denied a candidate its vote will do so again in later terms.',
@@ -168,7 +168,7 @@ export const threeServers: Lesson = {
               because: 'S2, S3 and S4 all have x=A, and they still voted for S5.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A server that has an entry denies its vote to any candidate that is missing the entry.',
             because:
               'A voter compares just the last entries of the two logs (RV-3). S5’s last entry is from term 2, while ' +
@@ -176,8 +176,8 @@ export const threeServers: Lesson = {
           },
         },
         hint: 'In which term does S5’s log end, and in which term do the other logs end?',
-        until: 's5-leads-again',
-        observation: {
+        decidingMarker: 's5-leads-again',
+        observationQuestion: {
           text: 'How many of the servers that voted for S5 have x=A?',
           answers: [{ text: 'None.' }, { text: 'One.' }, { text: 'Three.', right: true }],
         },
@@ -188,7 +188,7 @@ export const threeServers: Lesson = {
     },
     {
       id: 'three-gone',
-      at: 'overwritten',
+      startMarker: 'overwritten',
       text:
         'S5 overwrites x=A on S2, S3 and S4. No safety property is violated, because x=A was not committed and ' +
         'no client was told that the write succeeded.',
@@ -202,5 +202,5 @@ export const threeServers: Lesson = {
       claims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },
   ],
-  quiz: ['q05'],
+  quizItemIds: ['q05'],
 };

@@ -1,25 +1,25 @@
 import type { Lesson } from '../../types.ts';
 
-export const entry3IsGone: Lesson = {
+export const catchUpAfterCompaction: Lesson = {
   id: 'entry-3-is-gone',
-  part: 'snapshots',
+  topic: 'snapshots',
   title: 'Catching up after log compaction',
   goal: 'Explain how a follower catches up when the leader has already discarded the entries that the follower needs.',
   misconception: 'a leader can resend any log entry at any time.',
   minutes: 6,
   sections: ['§7'],
-  teacher:
+  instructorNotes:
     'Before the partition heals, ask the class where entry 3 still exists. The entry itself is in S2’s log, ' +
     'and S1 and S2 have both applied it to their state machines. Then ask what S3 actually needs in order to ' +
     'catch up. Allow 6 minutes. Next: InstallSnapshot and the follower’s log.',
-  runs: { behind: { scenario: 'install-snapshot' } },
+  runs: { main: { scenario: 'install-snapshot' } },
   steps: [
     {
       id: 'ten-entries',
-      run: 'behind',
-      at: 'ten-entries',
-      jump: true,
-      shows: 'logs',
+      run: 'main',
+      startMarker: 'ten-entries',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
         'between the keys a and b have been committed, and S1 and S2 store them.',
@@ -27,7 +27,7 @@ export const entry3IsGone: Lesson = {
     },
     {
       id: 'snapshot',
-      at: 'snapshot',
+      startMarker: 'snapshot',
       text:
         'S1 compacts its log by taking a snapshot up to entry 8. The snapshot replaces those eight entries with ' +
         'the state that they produced: a=4 and b=4. Its lastIncludedIndex, the index of the last entry that it ' +
@@ -36,7 +36,7 @@ export const entry3IsGone: Lesson = {
     },
     {
       id: 'entry-3',
-      at: 'healed',
+      startMarker: 'healed',
       text: 'The partition has healed. S1 is still the leader, and it has to bring S3’s empty log up to date.',
       highlight: [
         { kind: 'log', server: 1 },
@@ -71,8 +71,8 @@ export const entry3IsGone: Lesson = {
           ],
         },
         hint: 'What is the first entry that is still in S1’s log?',
-        until: 'first-part',
-        observation: {
+        decidingMarker: 'first-part',
+        observationQuestion: {
           text: 'What did S1 send to S3?',
           answers: [{ text: 'Entry 1.' }, { text: 'A chunk of its snapshot.', right: true }, { text: 'Entry 9.' }],
         },
@@ -92,7 +92,7 @@ export const entry3IsGone: Lesson = {
     },
     {
       id: 'installed',
-      at: 'installed',
+      startMarker: 'installed',
       text:
         'All four chunks have arrived, and S3 has installed the snapshot. Its state machine contains a=4 and ' +
         'b=4, just as if S3 had applied the first eight entries itself. S1’s log ends at entry 10.',
@@ -101,9 +101,9 @@ export const entry3IsGone: Lesson = {
         text: 'How many entries will S1 send to S3 now?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: 'entries',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 10,
               misconception: 'A follower that installs a snapshot still needs the entries that the snapshot covers.',
@@ -115,14 +115,14 @@ export const entry3IsGone: Lesson = {
               because: 'The snapshot ends at entry 8, so it does not include entries 9 and 10.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader’s snapshot stops at the last entry that the follower already had.',
             because: 'The snapshot ends at entry 8 and S1’s log ends at entry 10, so S3 is missing two entries.',
           },
         },
         hint: 'What is the last entry that the snapshot covers?',
-        until: 'caught-up',
-        observation: {
+        decidingMarker: 'caught-up',
+        observationQuestion: {
           text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
@@ -140,5 +140,5 @@ export const entry3IsGone: Lesson = {
         'lastIncludedIndex.',
     },
   ],
-  quiz: ['q29'],
+  quizItemIds: ['q29'],
 };

@@ -1,29 +1,29 @@
 import type { Lesson } from '../../types.ts';
 
-export const snapshotMeetsLog: Lesson = {
+export const snapshotAndFollowerLog: Lesson = {
   id: 'snapshot-meets-log',
-  part: 'snapshots',
+  topic: 'snapshots',
   title: 'InstallSnapshot and the follower’s log',
   goal: 'Predict what happens to a follower’s existing log entries when the follower receives a snapshot.',
   misconception: 'a snapshot from the leader replaces everything that the follower has.',
   minutes: 7,
   sections: ['§7'],
-  teacher:
+  instructorNotes:
     'This lesson covers three cases: the follower’s log conflicts with the snapshot, the log extends past ' +
     'the snapshot, and the snapshot is out of date. Before each case, ask the class what could go wrong. In ' +
     'the second case, the rule protects entries that the leader may count toward a majority. Allow 7 minutes.',
   runs: {
     conflict: { scenario: 'snapshot-replaces-log' },
-    further: { scenario: 'snapshot-keeps-suffix' },
-    late: { scenario: 'late-snapshot' },
+    longerLog: { scenario: 'snapshot-keeps-suffix' },
+    lateSnapshot: { scenario: 'late-snapshot' },
   },
   steps: [
     {
       id: 'conflict',
       run: 'conflict',
-      at: 'healed',
-      jump: true,
-      shows: 'logs',
+      startMarker: 'healed',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'S3 was the leader of term 1 when it was isolated, and it has since appended entries 5 to 7, which no ' +
         'other server received. S1 is now the leader of term 2 and has a snapshot of entries 1 to 8. The ' +
@@ -36,9 +36,9 @@ export const snapshotMeetsLog: Lesson = {
         text: 'How many of S3’s seven entries will remain in its log after it installs the snapshot?',
         prompt: {
           kind: 'number',
-          right: 0,
+          correctAnswer: 0,
           unit: 'entries',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 3,
               misconception: 'A server keeps the entries that it created and places them after the snapshot.',
@@ -59,7 +59,7 @@ export const snapshotMeetsLog: Lesson = {
                 'S3’s entries 5 to 7 conflict with the committed entries in the snapshot, so S3 must discard them.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'The leader and the follower negotiate which entries to keep.',
             because:
               'S3 checks whether its log contains the snapshot’s last entry, entry 8 from term 2. That entry is ' +
@@ -67,8 +67,8 @@ export const snapshotMeetsLog: Lesson = {
           },
         },
         hint: 'At which index does the snapshot end, and at which index does S3’s log end?',
-        until: 'installed',
-        observation: {
+        decidingMarker: 'installed',
+        observationQuestion: {
           text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
         },
@@ -82,9 +82,9 @@ export const snapshotMeetsLog: Lesson = {
     },
     {
       id: 'further',
-      run: 'further',
-      at: 'on-its-way',
-      jump: true,
+      run: 'longerLog',
+      startMarker: 'on-its-way',
+      jumpsToMarker: true,
       text:
         'In this second run, S3 has stored five entries, but its reply to S1 is delayed. S1 assumes that S3’s ' +
         'log is still empty, so it sends S3 a snapshot of entries 1 to 3.',
@@ -115,8 +115,8 @@ export const snapshotMeetsLog: Lesson = {
           ],
         },
         hint: 'Does S3’s log contain the last entry that the snapshot covers?',
-        until: 'kept',
-        observation: {
+        decidingMarker: 'kept',
+        observationQuestion: {
           text: 'How many entries has S3 applied now?',
           answers: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
@@ -128,7 +128,7 @@ export const snapshotMeetsLog: Lesson = {
     },
     {
       id: 'why-it-matters',
-      at: 's3-leads',
+      startMarker: 's3-leads',
       text:
         'Keeping entries 4 and 5 turned out to be essential. When S3’s delayed reply arrived, S1 counted it and ' +
         'advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those two ' +
@@ -137,9 +137,9 @@ export const snapshotMeetsLog: Lesson = {
     },
     {
       id: 'late',
-      run: 'late',
-      at: 'own-snapshot',
-      jump: true,
+      run: 'lateSnapshot',
+      startMarker: 'own-snapshot',
+      jumpsToMarker: true,
       text:
         'In this third run, the network has duplicated all four chunks of an old snapshot that contains a=1 and ' +
         'b=1. S3 has since applied entries up to index 4, so its state machine contains a=2 and b=2. The ' +
@@ -149,9 +149,9 @@ export const snapshotMeetsLog: Lesson = {
         text: 'What will the value of b be in S3’s state machine after the duplicates arrive?',
         prompt: {
           kind: 'number',
-          right: 2,
+          correctAnswer: 2,
           unit: '',
-          wrong: [
+          wrongAnswerFeedback: [
             {
               answer: 1,
               misconception: 'The snapshot that arrives last is the most recent one.',
@@ -160,14 +160,14 @@ export const snapshotMeetsLog: Lesson = {
                 'snapshot, so S3 ignores that snapshot.',
             },
           ],
-          otherwise: {
+          defaultFeedback: {
             misconception: 'A follower combines an incoming snapshot with its current state.',
             because: 'S3 ignores the old snapshot, so its state machine does not change.',
           },
         },
         hint: 'Compare the old snapshot’s lastIncludedIndex with S3’s commitIndex.',
-        until: 'left-aside',
-        observation: {
+        decidingMarker: 'left-aside',
+        observationQuestion: {
           text: 'How did S3 respond to the duplicate chunks?',
           answers: [
             { text: 'It reported that it already has the data.', right: true },
@@ -190,5 +190,5 @@ export const snapshotMeetsLog: Lesson = {
         'the snapshot covers, but it must keep the later entries.',
     },
   ],
-  quiz: ['q30'],
+  quizItemIds: ['q30'],
 };

@@ -1,25 +1,25 @@
 import type { Lesson } from '../../types.ts';
 
-export const whatMayGo: Lesson = {
+export const takingASnapshot: Lesson = {
   id: 'what-may-go',
-  part: 'snapshots',
+  topic: 'snapshots',
   title: 'Taking a snapshot',
   goal: 'Explain which log entries a server can discard after it takes a snapshot, and whether other servers have to agree.',
   misconception: 'the leader decides when log entries are discarded, and all servers discard them together.',
   minutes: 5,
   sections: ['§7', 'diss. §5.1'],
-  teacher:
+  instructorNotes:
     'Start with disk space: ten writes per second add up to 315 million log entries per year, even if the ' +
     'key-value store contains just ten values. The main point is that the servers end up with logs of ' +
     'different lengths but identical state machines. Allow 5 minutes. Next: Catching up after log compaction.',
-  runs: { own: { scenario: 'own-snapshots' } },
+  runs: { main: { scenario: 'own-snapshots' } },
   steps: [
     {
       id: 'four-applied',
-      run: 'own',
-      at: 'four-applied',
-      jump: true,
-      shows: 'logs',
+      run: 'main',
+      startMarker: 'four-applied',
+      jumpsToMarker: true,
+      view: 'logs',
       text:
         'Every write makes the log longer, so the log would eventually fill the disk. Here, all three servers ' +
         'have applied four entries, and each state machine (a key-value store) contains a=2 and b=2. The state ' +
@@ -32,7 +32,7 @@ export const whatMayGo: Lesson = {
     },
     {
       id: 'which-entries',
-      at: 'five-stored',
+      startMarker: 'five-stored',
       text:
         'S3 has stored entry 5 (a=3) but has not applied it yet. S3 is about to take a snapshot, which means ' +
         'writing the current state of its state machine to disk. S3 can then discard the entries that the ' +
@@ -42,8 +42,8 @@ export const whatMayGo: Lesson = {
         text: 'Click the last entry that S3 can discard.',
         prompt: {
           kind: 'entry',
-          right: [{ server: 3, index: 4 }],
-          otherwise: {
+          correctAnswer: [{ server: 3, index: 4 }],
+          defaultFeedback: {
             misconception:
               'Log compaction depends on which entries a server has stored, or on which entries the leader has discarded.',
             because:
@@ -52,8 +52,8 @@ export const whatMayGo: Lesson = {
           },
         },
         hint: 'Which entries has S3 applied to its state machine?',
-        until: 's3-snapshot',
-        observation: {
+        decidingMarker: 's3-snapshot',
+        observationQuestion: {
           text: 'Which entries did S1 and S2 discard?',
           answers: [{ text: 'The same entries as S3.' }, { text: 'No entries.', right: true }],
         },
@@ -75,7 +75,7 @@ export const whatMayGo: Lesson = {
     },
     {
       id: 'sent-again',
-      at: 'healed',
+      startMarker: 'healed',
       text:
         'S3’s recent replies were lost, so the leader, S1, does not know that S3 has any entries after index 2. ' +
         'S1 is about to send entries 3 to 5 again in an AppendEntries RPC.',
@@ -106,8 +106,8 @@ export const whatMayGo: Lesson = {
           ],
         },
         hint: 'Did S3 lose the effects of entries 3 and 4 when it discarded them?',
-        until: 's1-knows',
-        observation: {
+        decidingMarker: 's1-knows',
+        observationQuestion: {
           text: 'What is S1’s commitIndex now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
@@ -118,12 +118,12 @@ export const whatMayGo: Lesson = {
     },
     {
       id: 'summary',
-      at: 'end',
+      startMarker: 'end',
       text:
         'In log compaction, a server writes a snapshot of its state machine to disk and then discards the ' +
         'applied entries that the snapshot covers. Each server decides independently when to take a snapshot ' +
         '(§7). The logs may then have different lengths, but they still produce the same state.',
     },
   ],
-  quiz: ['q28'],
+  quizItemIds: ['q28'],
 };

@@ -14,4 +14,4 @@ export const manualExamples: readonly string[] = Array.from(
   ([, text]) => text!,
 );
 
-export const examples: readonly string[] = [...library, ...manualExamples];
+export const validScenarioTexts: readonly string[] = [...library, ...manualExamples];

@@ -8,18 +8,20 @@ import styles from './Form.module.css';
 type BoundId = keyof ModelCheckBounds;
 
 const COMMON_BOUNDS: readonly BoundId[] = ['steps', 'crashes', 'term', 'writes'];
-const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !COMMON_BOUNDS.includes(id));
+const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter(
+  (id) => id !== 'messagesInFlight' && !COMMON_BOUNDS.includes(id),
+);
 const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
   value,
   label: queryFormText.deliveryModes[value],
 }));
 
 /**
- * The fields for the search bounds and the message delivery mode. The `flights` bound is the number of messages that
- * may stay in flight between steps, so 0 means that no message is delayed.
+ * The fields for the search bounds and the message delivery mode. If no message may stay in flight between steps, no
+ * message is delayed.
  */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
-  const deliveryMode = bounds.flights === 0 ? 'single' : 'overlap';
+  const deliveryMode = bounds.messagesInFlight === 0 ? 'single' : 'overlap';
   const field = (id: BoundId) => {
     const { label, min, max, allowsInfinity = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
@@ -28,7 +30,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
         <IntegerField
           label={label}
           value={bounds[id]}
-          min={id === 'flights' ? 1 : min}
+          min={id === 'messagesInFlight' ? 1 : min}
           max={max}
           mayBeEmpty={allowsInfinity}
           onChange={(value) => queryFormActions.setBounds({ [id]: value })}
@@ -45,12 +47,12 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
         label={queryFormText.delivery}
         choices={DELIVERY_MODES}
         value={deliveryMode}
-        onChange={(mode) => queryFormActions.setBounds({ flights: mode === 'single' ? 0 : 1 })}
+        onChange={(mode) => queryFormActions.setBounds({ messagesInFlight: mode === 'single' ? 0 : 1 })}
       />
-      {deliveryMode === 'overlap' && field('flights')}
+      {deliveryMode === 'overlap' && field('messagesInFlight')}
       <p className={styles.note}>{queryFormText.deliveryNotes[deliveryMode]}</p>
       <details>
-        <summary>{queryFormText.more}</summary>
+        <summary>{queryFormText.moreBounds}</summary>
         <div className={styles.bounds}>{ADVANCED_BOUNDS.map(field)}</div>
       </details>
     </fieldset>

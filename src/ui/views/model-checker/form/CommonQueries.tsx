@@ -14,23 +14,20 @@ import { CustomQuery } from './CustomQuery.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-// The read modes that the model checker supports. A query's `way` field is its read mode.
-const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
+const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', readMode: id }) === null);
 
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
 /** Returns the id of the radio button that represents a question. */
 function rowOf(question: ModelCheckQuery): string {
-  // `lacking` is the index of an entry that the server must win without.
-  if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
+  if (question.kind === 'winsElection' && question.missingEntryIndex !== undefined) return 'winsWithoutEntry';
   if (isAboutEntry(question)) return 'entry';
-  return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
+  return ['violatesProperty', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
 }
 
 /** A radio button with inline fields for each common question, and a final one that opens the custom question form. */
 export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
   const name = useId();
-  // `cluster.longest` is the length of the longest log.
   const { index, server } = fieldValuesOf(question, cluster);
   const row = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
     const isChosen = rowOf(query) === rowOf(question);
@@ -52,7 +49,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       label={label}
       value={index}
       min={1}
-      max={cluster.longest}
+      max={cluster.longestLogLength}
       onChange={(value) => void queryFormActions.setQuestion(queryFor(value))}
     />
   );
@@ -79,10 +76,15 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
     const term = termFor(index);
     return { kind, index, ...(term && { term }) };
   };
-  const winQuery = (server: number): ModelCheckQuery => ({ kind: 'wins', server });
+  const winQuery = (server: number): ModelCheckQuery => ({ kind: 'winsElection', server });
   const winWithoutEntryQuery = (server: number, missingIndex = index): ModelCheckQuery => {
-    const lackingTerm = termFor(missingIndex);
-    return { kind: 'wins', server, lacking: missingIndex, ...(lackingTerm && { lackingTerm }) };
+    const missingEntryTerm = termFor(missingIndex);
+    return {
+      kind: 'winsElection',
+      server,
+      missingEntryIndex: missingIndex,
+      ...(missingEntryTerm && { missingEntryTerm }),
+    };
   };
   const outcomeField = (
     <SelectField
@@ -102,7 +104,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           onChange={(value) => void queryFormActions.setQuestion(withTerm(Number(value)))}
         >
           <SelectOptions
-            options={termsAt(cluster, index).map((option) => [String(option), queryFormText.ofTerm(option)])}
+            options={termsAt(cluster, index).map((option) => [String(option), queryFormText.entryFromTerm(option)])}
           />
         </SelectField>
       </div>
@@ -123,8 +125,8 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           </ul>
         </>
       )}
-      {row({ kind: 'committedLost' })}
-      {cluster.longest > 0 &&
+      {row({ kind: 'committedEntryLost' })}
+      {cluster.longestLogLength > 0 &&
         row(
           entryQuery(index),
           <>
@@ -133,35 +135,35 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
         )}
       {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
       {row(winQuery(server), <>Can {serverField(winQuery)} still win an election?</>)}
-      {cluster.longest > 0 &&
+      {cluster.longestLogLength > 0 &&
         row(
           winWithoutEntryQuery(server),
           <>
             Can {serverField(winWithoutEntryQuery)} win without entry{' '}
-            {entryField(queryFormText.lacking, (value) => winWithoutEntryQuery(server, value))}?
+            {entryField(queryFormText.missingEntry, (value) => winWithoutEntryQuery(server, value))}?
           </>,
         )}
-      {question.kind === 'wins' &&
-        question.lacking !== undefined &&
-        termField((lackingTerm) => ({ ...question, lackingTerm }))}
+      {question.kind === 'winsElection' &&
+        question.missingEntryIndex !== undefined &&
+        termField((missingEntryTerm) => ({ ...question, missingEntryTerm }))}
       {row({ kind: 'staleRead' })}
       {question.kind === 'staleRead' && (
         <div className={styles.other}>
           <SelectField
             label={queryFormText.readMode}
-            value={question.way ?? ''}
+            value={question.readMode ?? ''}
             onChange={(value) => {
               const readMode = READ_MODES.find(({ id }) => id === value)?.id;
-              void queryFormActions.setQuestion({ kind: 'staleRead', ...(readMode && { way: readMode }) });
+              void queryFormActions.setQuestion({ kind: 'staleRead', ...(readMode && { readMode }) });
             }}
           >
             <option value="">{queryFormText.defaultReadMode}</option>
-            <SelectOptions options={READ_MODES.map(({ id, how: description }) => [id, description])} />
+            <SelectOptions options={READ_MODES.map(({ id, sentencePhrase: description }) => [id, description])} />
           </SelectField>
         </div>
       )}
-      {row({ kind: 'breaks', property: 'any' }, queryFormText.other)}
-      {rowOf(question) === 'other' && <CustomQuery question={question} size={cluster.servers.length} />}
+      {row({ kind: 'violatesProperty', property: 'any' }, queryFormText.customQuestion)}
+      {rowOf(question) === 'other' && <CustomQuery question={question} serverCount={cluster.servers.length} />}
     </fieldset>
   );
 }
@@ -172,7 +174,7 @@ function termsAt({ servers }: RunDiagramCluster, index: number): readonly number
 }
 
 function termIn(question: ModelCheckQuery): number | undefined {
-  if (question.kind === 'wins') return question.lackingTerm;
+  if (question.kind === 'winsElection') return question.missingEntryTerm;
   return isAboutEntry(question) ? question.term : undefined;
 }
 
@@ -182,9 +184,10 @@ function termIn(question: ModelCheckQuery): number | undefined {
  */
 function fieldValuesOf(
   question: ModelCheckQuery,
-  { servers, longest }: RunDiagramCluster,
+  { servers, longestLogLength }: RunDiagramCluster,
 ): { readonly index: number; readonly server: number } {
-  if (question.kind === 'wins') return { index: question.lacking ?? longest, server: question.server };
+  if (question.kind === 'winsElection')
+    return { index: question.missingEntryIndex ?? longestLogLength, server: question.server };
   const server = servers.find(({ role }) => role !== 'leader')?.id ?? 1;
-  return { index: isAboutEntry(question) ? question.index : longest, server };
+  return { index: isAboutEntry(question) ? question.index : longestLogLength, server };
 }

@@ -17,24 +17,24 @@ const CONDITIONS = OFFERED_CONDITIONS.map((option) => ({
 })).filter(({ goal }) => whyUnsupported(goal) === null);
 const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly goal: QueryGoal }[]>> = {
   [queryFormText.properties]: [
-    { label: queryFormText.anyProperty, goal: { kind: 'breaks', property: 'any' } },
+    { label: queryFormText.anyProperty, goal: { kind: 'violatesProperty', property: 'any' } },
     ...catalog.checks.map(({ id }) => ({
       label: queryFormText.violated(checkName(id)),
-      goal: { kind: 'breaks', property: id } as const,
+      goal: { kind: 'violatesProperty', property: id } as const,
     })),
   ],
   [queryFormText.conditions]: CONDITIONS,
   [queryFormText.expectation]: [
-    { label: queryFormText.holds, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION } },
-    { label: queryFormText.fails, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION, not: true } },
+    { label: queryFormText.expectationMet, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION } },
+    { label: queryFormText.expectationFails, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION, isNegated: true } },
   ],
 };
 
-/** Returns the value of a goal's option in the select field. A `breaks` goal is a violation of a safety property. */
+/** Returns the value of a goal's option in the select field. */
 function keyOf(goal: QueryGoal): string {
-  if (goal.kind === 'breaks') return goal.property;
+  if (goal.kind === 'violatesProperty') return goal.property;
   if (goal.kind === 'condition') return goal.condition.name;
-  return goal.kind === 'expect' && goal.not ? 'not' : goal.kind;
+  return goal.kind === 'expect' && goal.isNegated ? 'not' : goal.kind;
 }
 const goalByKey = (key: string): QueryGoal =>
   Object.values(GROUPS)
@@ -45,10 +45,16 @@ const goalByKey = (key: string): QueryGoal =>
  * The form for a custom question: a safety property, a "Run until" condition or a scenario expectation, with an
  * optional condition that excludes runs.
  */
-export function CustomQuery({ question, size }: { readonly question: ModelCheckQuery; readonly size: number }) {
-  const { without: exclusion, ...goal } = question;
+export function CustomQuery({
+  question,
+  serverCount,
+}: {
+  readonly question: ModelCheckQuery;
+  readonly serverCount: number;
+}) {
+  const { excludedCondition: exclusion, ...goal } = question;
   const set = (newGoal: QueryGoal, newExclusion: NamedCondition | undefined) =>
-    void queryFormActions.setQuestion({ ...newGoal, ...(newExclusion && { without: newExclusion }) });
+    void queryFormActions.setQuestion({ ...newGoal, ...(newExclusion && { excludedCondition: newExclusion }) });
   return (
     <div className={styles.other}>
       <label>
@@ -64,7 +70,7 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
       {goal.kind === 'condition' && (
         <Params
           condition={goal.condition}
-          size={size}
+          serverCount={serverCount}
           onChange={(condition) => set({ ...goal, condition }, exclusion)}
         />
       )}
@@ -83,9 +89,9 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
         />
       )}
       <label>
-        {queryFormText.without}
+        {queryFormText.exclusion}
         <SelectField
-          label={queryFormText.without}
+          label={queryFormText.exclusion}
           value={exclusion?.name ?? ''}
           onChange={(key) => set(goal, CONDITIONS.find((option) => keyOf(option.goal) === key)?.goal.condition)}
         >
@@ -93,14 +99,16 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
           <SelectOptions options={CONDITIONS.map((option) => [keyOf(option.goal), option.label])} />
         </SelectField>
       </label>
-      {exclusion && <Params condition={exclusion} size={size} onChange={(condition) => set(goal, condition)} />}
+      {exclusion && (
+        <Params condition={exclusion} serverCount={serverCount} onChange={(condition) => set(goal, condition)} />
+      )}
     </div>
   );
 }
 
 function Params(props: {
   readonly condition: NamedCondition;
-  readonly size: number;
+  readonly serverCount: number;
   readonly onChange: (condition: NamedCondition) => void;
 }) {
   const { name, args } = props.condition;
@@ -124,7 +132,7 @@ function Params(props: {
             value={String(args[param.name])}
             onChange={(value) => set(param.type === 'choice' ? value : Number(value))}
           >
-            <SelectOptions options={parameterOptions(param, props.size) ?? []} />
+            <SelectOptions options={parameterOptions(param, props.serverCount) ?? []} />
           </SelectField>
         )}
       </label>

@@ -1,9 +1,9 @@
 import type { FormEvent } from 'react';
 import { Button } from '../../../kit/controls/index.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
-import { rulesByBox } from '../../../../narration/index.ts';
-import { mutantsOfRule } from '../../../../narration/rules/broken-rule-text.ts';
-import { brokenRulesSummary } from '../../../../narration/rules/broken-rules.ts';
+import { ruleGroups } from '../../../../narration/index.ts';
+import { waysToDisableRule } from '../../../../narration/rules/disabled-rule-text.ts';
+import { disabledRulesSummary } from '../../../../narration/rules/disabled-rules.ts';
 import { queryFormActions, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
 import { ClusterLogs, ClusterServers } from '../run/cluster-state.tsx';
 import { runLogColumns } from '../run/layout.ts';
@@ -14,19 +14,18 @@ import { CommonQueries } from './CommonQueries.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const RULES = rulesByBox().flatMap(({ rules }) =>
-  rules.flatMap(({ id }) => mutantsOfRule(id).map((mutant) => mutant.id)),
+const RULES = ruleGroups().flatMap(({ rules }) =>
+  rules.flatMap(({ id }) => waysToDisableRule(id).map((mutant) => mutant.id)),
 );
 const LOGS_WIDTH = 245;
-const SMALL_CLUSTER_START = { kind: 'small' } as const;
+const SMALL_CLUSTER_START = { kind: 'smallCluster' } as const;
 
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
-  // `start.off` is the rule that is turned off for this search, if any. `cluster.longest` is the longest log's length.
-  const { start, cluster, unsafe: disabledRules } = form;
+  const { start, cluster, disabledRules } = form;
   const startLabels = {
-    moment: queryFormText.thisMoment,
-    small: startText(SMALL_CLUSTER_START),
+    moment: queryFormText.currentState,
+    smallCluster: startText(SMALL_CLUSTER_START),
     [start.kind]: startText(start),
   };
   return (
@@ -34,26 +33,28 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
       <div className={styles.fields}>
         <div>
           <label className={styles.from}>
-            {queryFormText.from}
+            {queryFormText.startFrom}
             <SelectField
-              label={queryFormText.from}
+              label={queryFormText.startFrom}
               value={start.kind}
-              onChange={(kind) => void queryFormActions.setStart(kind === 'small' ? SMALL_CLUSTER_START : undefined)}
+              onChange={(kind) =>
+                void queryFormActions.setStart(kind === 'smallCluster' ? SMALL_CLUSTER_START : undefined)
+              }
             >
               <SelectOptions options={Object.entries(startLabels)} />
             </SelectField>
           </label>
           <div className={styles.cluster}>
             <ClusterServers cluster={cluster} />
-            {cluster.longest === 0 ? (
+            {cluster.longestLogLength === 0 ? (
               <p className={styles.note}>{queryFormText.noEntries}</p>
             ) : (
-              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, LOGS_WIDTH)} />
+              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longestLogLength, LOGS_WIDTH)} />
             )}
           </div>
           {disabledRules.length > 0 && (
             <p className={styles.problem}>
-              <SubscriptText text={brokenRulesSummary(disabledRules)} />
+              <SubscriptText text={disabledRulesSummary(disabledRules)} />
             </p>
           )}
         </div>
@@ -61,16 +62,18 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
         <BoundsFields bounds={toModelCheckQuery(form).bounds} />
       </div>
       <div className={styles.foot}>
-        <Button look="primary" type="submit">
-          {hasSearched ? queryFormText.again : queryFormText.search}
+        <Button variant="primary" type="submit">
+          {hasSearched ? queryFormText.searchAgain : queryFormText.search}
         </Button>
         {start.kind !== 'rule' && (
           <SelectField
-            label={queryFormText.ruleOff}
-            value={start.off ?? ''}
-            onChange={(ruleId) => void queryFormActions.setRuleOff(RULES.find((id) => id === ruleId))}
+            label={queryFormText.disabledRuleLabel}
+            value={start.disabledRule ?? ''}
+            onChange={(ruleId) => void queryFormActions.setDisabledRule(RULES.find((id) => id === ruleId))}
           >
-            <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
+            <option value="">
+              {start.disabledRule ? queryFormText.enableRule : queryFormText.disableRulePlaceholder}
+            </option>
             <SelectOptions options={RULES.map((id) => [id, ruleName(id)])} />
           </SelectField>
         )}

@@ -3,7 +3,7 @@ import { OverlayPage, PageLoadStatus } from '../../../components/page/OverlayPag
 import { game, useGame } from '../../../store/model-checker/index.ts';
 import { GameRoundView } from './GameRoundView.tsx';
 import { gameText } from './text.ts';
-import frame from '../model-checker.module.css';
+import pageStyles from '../model-checker.module.css';
 import styles from './Game.module.css';
 
 /**
@@ -17,11 +17,11 @@ export function Game() {
   }, []);
   const { levels, round, scores, problem } = useGame();
   return (
-    <OverlayPage title={gameText.title} sentence={gameText.sentence}>
+    <OverlayPage title={gameText.title} subtitle={gameText.subtitle}>
       {round === null || problem !== '' ? (
         <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onRetry={() => void game.enter()} />
       ) : (
-        <div className={frame.page}>
+        <div className={pageStyles.page}>
           <ol className={styles.levels} aria-label={gameText.levels}>
             {levels.map((level, i) => {
               const score = scores[level.rule];
@@ -31,7 +31,7 @@ export function Game() {
                     type="button"
                     aria-current={level.rule === round.level.rule}
                     data-solved={score && ''}
-                    onClick={() => void game.begin(level)}
+                    onClick={() => void game.startLevel(level)}
                   >
                     <b>{i + 1}</b> <span>{gameText.level(level)}</span>{' '}
                     <small>

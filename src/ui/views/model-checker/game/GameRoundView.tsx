@@ -17,17 +17,16 @@ import { RunActions } from '../run/RunActions.tsx';
 import { RunPicture } from '../run/RunPicture.tsx';
 import { describeOutcome } from '../text.ts';
 import { hintText, describeRound, gameText } from './text.ts';
-import frame from '../model-checker.module.css';
+import pageStyles from '../model-checker.module.css';
 import styles from './Game.module.css';
 
 /** Shows the level's goal, the run so far, and the steps to choose from. */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
-  // `isBroken` is true once the player's run violates the property. `level.par` is the fewest steps that can do so.
-  const { level, on: areAllRulesOn, run, isBroken } = round;
+  const { level, isRuleEnabled: areAllRulesOn, run, violatesProperty } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];
-  const canContinue = !isBroken && getStepsLeft(round) > 0 && round.next.length > 0;
+  const canContinue = !violatesProperty && getStepsLeft(round) > 0 && round.nextSteps.length > 0;
   const heading = describeRound(round);
   const toolbar = useRef<HTMLDivElement>(null);
   // The clicked step's button disappears, so focus the toolbar. Tab then moves to the new choices.
@@ -39,42 +38,48 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
     if (!canContinue) toolbar.current!.parentElement!.firstElementChild!.scrollIntoView({ block: 'nearest' });
   }, [canContinue]);
   return (
-    <section className={frame.main} aria-label={gameText.round}>
-      <ResultHeading kicker={gameText.kicker(number, round)} {...heading}>
-        {isBroken && <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />}
+    <section className={pageStyles.main} aria-label={gameText.round}>
+      <ResultHeading overline={gameText.levelOverline(number, round)} {...heading}>
+        {violatesProperty && (
+          <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />
+        )}
       </ResultHeading>
-      <RunPicture run={run} isOpen={!isBroken} board={{ places: getStepLimit(level), par: level.par }} />
+      <RunPicture
+        run={run}
+        isUnfinished={!violatesProperty}
+        gameLayout={{ slotCount: getStepLimit(level), par: level.shortestStepCount }}
+      />
       <div
         ref={toolbar}
         className={styles.bar}
         role="group"
-        aria-label={canContinue ? gameText.choose(round) : heading.title}
+        aria-label={canContinue ? gameText.chooseStep(round) : heading.title}
         tabIndex={-1}
       >
-        {canContinue && <h3>{gameText.choose(round)}</h3>}
-        {isBroken && (
-          <Button look="primary" onClick={() => void game.begin(level, true)}>
-            {gameText.allOn}
+        {canContinue && <h3>{gameText.chooseStep(round)}</h3>}
+        {violatesProperty && (
+          <Button variant="primary" onClick={() => void game.startLevel(level, true)}>
+            {gameText.tryWithAllRulesOn}
           </Button>
         )}
-        {(isBroken || areAllRulesOn) && nextLevel && (
-          <Button onClick={() => void game.begin(nextLevel)}>{gameText.nextLevel}</Button>
+        {(violatesProperty || areAllRulesOn) && nextLevel && (
+          <Button onClick={() => void game.startLevel(nextLevel)}>{gameText.nextLevel}</Button>
         )}
-        {canContinue && !areAllRulesOn && <Button onClick={game.hint}>{gameText.hint}</Button>}
+        {canContinue && !areAllRulesOn && <Button onClick={game.requestHint}>{gameText.hint}</Button>}
         <Button unavailable={run.steps.length === 0} onClick={() => void game.undo()}>
           <icons.Undo />
           {gameText.undo}
         </Button>
-        <Button unavailable={run.steps.length === 0} onClick={() => void game.begin(level, areAllRulesOn)}>
+        <Button unavailable={run.steps.length === 0} onClick={() => void game.startLevel(level, areAllRulesOn)}>
           {gameText.startOver}
         </Button>
-        <p role="status">{search && !areAllRulesOn ? hintText(search) : !isBroken && gameText.within(round)}</p>
+        <p role="status">{search && !areAllRulesOn ? hintText(search) : !violatesProperty && gameText.bounds(round)}</p>
       </div>
       {canContinue && (
         <Choices
           key={run.steps.length}
           round={round}
-          hint={areAllRulesOn ? undefined : search?.found?.steps[run.steps.length]}
+          hint={areAllRulesOn ? undefined : search?.foundRun?.steps[run.steps.length]}
         />
       )}
       {areAllRulesOn && search && <CheckerResult search={search} />}
@@ -84,29 +89,31 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
 
 /** Returns the server at which a step takes effect. */
 const serverOf = ({ choice }: DescribedStep): number =>
-  'server' in choice ? choice.server : choice.do === 'send' ? choice.flight.from : choice.flight.to;
+  'server' in choice ? choice.server : choice.do === 'send' ? choice.rpc.from : choice.rpc.to;
 
 function Choices({
-  round: { run, next: nextSteps },
+  round: { run, nextSteps },
   hint,
 }: {
   readonly round: GameRound;
   readonly hint: DescribedStep | undefined;
 }) {
-  const { servers } = run.steps.at(-1)?.after ?? run.before;
+  const { servers } = run.steps.at(-1)?.clusterAfter ?? run.clusterBefore;
   return (
-    <div className={frame.groups}>
+    <div className={pageStyles.groups}>
       {servers.map(({ id }) => (
-        <div key={id} role="group" aria-label={gameText.at(id)}>
-          <h4>{gameText.at(id)}</h4>
-          {nextSteps.every((step) => serverOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
+        <div key={id} role="group" aria-label={gameText.stepsAtServer(id)}>
+          <h4>{gameText.stepsAtServer(id)}</h4>
+          {nextSteps.every((step) => serverOf(step) !== id) && (
+            <p className={styles.idle}>{gameText.noStepsAtServer}</p>
+          )}
           {nextSteps
             .filter((step) => serverOf(step) === id)
             .map(({ choice, description }, i) => (
               <Button
                 key={i}
-                look={deepEqual(choice, hint?.choice) ? 'primary' : 'plain'}
-                onClick={() => void game.take(choice)}
+                variant={deepEqual(choice, hint?.choice) ? 'primary' : 'plain'}
+                onClick={() => void game.takeStep(choice)}
               >
                 {deepEqual(choice, hint?.choice) ? `${gameText.hint}: ${description}` : description}
               </Button>
@@ -122,7 +129,7 @@ function CheckerResult({ search }: { readonly search: ModelCheckState }) {
   const { title, detail } = describeOutcome(search);
   return (
     <>
-      <ResultHeading kicker={gameText.checkerResult} title={title} detail={detail} />
+      <ResultHeading overline={gameText.checkerResult} title={title} detail={detail} />
       <DepthProgress search={search} />
       <Coverage search={search} />
     </>

@@ -1,7 +1,7 @@
 /** The text of the "Break it" game. */
 import { boundsText } from '../../../../model-checker/bounds.ts';
 import { checkName, pluralize } from '../../../../narration/index.ts';
-import { brokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
+import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
 import {
   getStepLimit,
   type GameLevel,
@@ -16,66 +16,66 @@ import { describeOutcome, ruleName, stepCountText } from '../text.ts';
 
 const hintCountSuffix = (hints: number): string => (hints === 0 ? '' : `, ${pluralize(hints, 'hint', 'hints')}`);
 
-const targetOf = ({ question, property }: GameLevel): string =>
-  question.kind === 'breaks' && question.property !== 'any' ? checkName(question.property) : property;
+const targetPropertyName = ({ question, property }: GameLevel): string =>
+  question.kind === 'violatesProperty' && question.property !== 'any' ? checkName(question.property) : property;
 
 export const gameText = {
   title: 'Break it',
-  sentence: 'One rule is turned off. Control the network and the servers to make Raft fail.',
+  subtitle: 'One rule is turned off. Control the network and the servers to make Raft fail.',
   loading: 'Loading the levels…',
   levels: 'Levels',
   level: ({ rule }: GameLevel) => `No ${ruleName(rule)}`,
-  par: ({ par }: GameLevel) => `Par ${par}`,
+  par: ({ shortestStepCount }: GameLevel) => `Par ${shortestStepCount}`,
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hintCountSuffix(score.hints)}`,
   round: 'Current level',
-  kicker: (number: number, { level, on: areAllRulesOn }: GameRound) =>
+  levelOverline: (number: number, { level, isRuleEnabled: areAllRulesOn }: GameRound) =>
     `Level ${number} · ${areAllRulesOn ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
   solution: ({ level, run }: GameRound) =>
-    `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${brokenRuleText(level.rule).short}`,
-  choose: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
-  at: (server: number) => `Steps at S${server}`,
-  idle: 'No step within the bounds affects this server right now.',
-  within: (round: GameRound) => `Bounds: ${boundsText(toRoundQuery(round).bounds)}.`,
+    `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${disabledRuleText(level.rule).requirementName}`,
+  chooseStep: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
+  stepsAtServer: (server: number) => `Steps at S${server}`,
+  noStepsAtServer: 'No step within the bounds affects this server right now.',
+  bounds: (round: GameRound) => `Bounds: ${boundsText(toRoundQuery(round).bounds)}.`,
   hint: 'Hint',
   undo: 'Undo',
   startOver: 'Start over',
-  allOn: 'Try with all rules on',
+  tryWithAllRulesOn: 'Try with all rules on',
   nextLevel: 'Next level',
   checkerResult: 'Can the model checker find a violation?',
 } as const;
 
 export function describeRound(round: GameRound): { readonly title: string; readonly detail: string } {
-  const { level, on: areAllRulesOn, run, isBroken, hints, next: nextSteps } = round;
-  const { label, help } = brokenRuleText(level.rule);
-  if (isBroken) {
-    const stepsOverPar = run.steps.length - level.par;
+  const { level, isRuleEnabled: areAllRulesOn, run, violatesProperty, hintsUsed, nextSteps } = round;
+  const { label, help } = disabledRuleText(level.rule);
+  if (violatesProperty) {
+    const stepsOverPar = run.steps.length - level.shortestStepCount;
     const score = stepsOverPar === 0 ? 'on par' : `${stepsOverPar} over par`;
     return {
-      title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)} (${score}${hintCountSuffix(hints)}).`,
-      detail: `${run.broken} How Raft prevents this: ${help}`,
+      title: `You broke ${targetPropertyName(level)} in ${stepCountText(run.steps.length)} (${score}${hintCountSuffix(hintsUsed)}).`,
+      detail: `${run.violationText} How Raft prevents this: ${help}`,
     };
   }
   if (getStepsLeft(round) === 0 || nextSteps.length === 0)
     return {
-      title: `You did not break ${targetOf(level)}.`,
+      title: `You did not break ${targetPropertyName(level)}.`,
       detail: 'The limits of this level don’t allow any more steps. Undo some steps, or start over.',
     };
   const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
   const guarantee = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
   return areAllRulesOn
     ? {
-        title: `Now try to break ${targetOf(level)} with all rules on.`,
+        title: `Now try to break ${targetPropertyName(level)} with all rules on.`,
         detail: `${guarantee}Try repeating your solution. Any step that the rule forbids is no longer available.`,
       }
     : {
-        title: `Break ${targetOf(level)}. Par is ${stepCountText(level.par)}.`,
+        title: `Break ${targetPropertyName(level)}. Par is ${stepCountText(level.shortestStepCount)}.`,
         detail: `${guarantee}The bug in this level: ${label}.`,
       };
 }
 
 export function hintText(search: ModelCheckState): string {
   const { kind, title, detail } = describeOutcome(search);
-  const remainingSteps = search.found?.steps.slice(search.query.after?.length) ?? [];
+  const remainingSteps = search.foundRun?.steps.slice(search.query.priorSteps?.length) ?? [];
   if (remainingSteps[0])
     return `Hint: ${remainingSteps[0].description}. The shortest solution from here takes ${stepCountText(remainingSteps.length)}.`;
   if (kind === 'searching') return 'Searching for a solution…';

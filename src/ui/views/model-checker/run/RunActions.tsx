@@ -10,16 +10,20 @@ import styles from '../model-checker.module.css';
 export function RunActions(foundRun: TitledFoundRun) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
-  const { copied: copyStatus, copiedText: link, copy } = useCopy(field);
+  const { copyStatus, copiedText: link, copy } = useCopy(field);
   // A run that doesn't start from the current moment replaces the open lesson's run.
   const leavesLesson = useStore(({ lesson }) => lesson !== null) && foundRun.start.kind !== 'moment';
-  const copyFailed = copyStatus === 'refused';
-  const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
+  const copyFailed = copyStatus === 'blocked';
+  const note = copyFailed
+    ? manualCopyHint(isMac())
+    : link !== '' && isLocalUrl(link)
+      ? runPictureText.localLinkWarning
+      : '';
   return (
     <>
       <div className={styles.actions}>
         <Button
-          look="primary"
+          variant="primary"
           onClick={({ detail: clickCount }) => clickCount < 2 && void foundRunActions.play(foundRun).then(setProblem)}
         >
           <icons.Play />
@@ -41,7 +45,7 @@ export function RunActions(foundRun: TitledFoundRun) {
             await copy(text);
           }}
         >
-          {copyStatus === 'yes' ? runPictureText.copied : runPictureText.copy}
+          {copyStatus === 'copied' ? runPictureText.copied : runPictureText.copy}
         </Button>
       </div>
       <p className={styles.note}>

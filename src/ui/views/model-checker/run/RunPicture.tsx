@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { type CSSProperties, useEffect, useId, useRef, useState } from 'react';
-import { useNarrow } from '../../../hooks/use-screen.ts';
+import { useIsNarrowWindow } from '../../../hooks/use-screen.ts';
 import { useSize } from '../../../hooks/use-size.ts';
 import { IconButton, icons } from '../../../kit/controls/index.ts';
 import type { RunDiagram } from '../../../store/model-checker/index.ts';
@@ -14,38 +14,39 @@ import styles from './RunPicture.module.css';
 interface RunPictureProps {
   readonly run: RunDiagram;
   /** Whether more steps may follow, in which case no step is marked as the key step yet. */
-  readonly isOpen?: boolean;
+  readonly isUnfinished?: boolean;
   /**
-   * In the game, reserves `places` slots on one line, so that the layout doesn't shift when a step is added. `par` is
-   * the number of steps in the shortest solution.
+   * In the game, reserves a fixed number of slots on one line, so that the layout doesn't shift when a step is added. `par`
+   * is the number of steps in the shortest solution.
    */
-  readonly board?: { readonly places: number; readonly par: number };
+  readonly gameLayout?: { readonly slotCount: number; readonly par: number };
 }
 
 /**
  * Draws a run step by step, wrapping onto several lines if needed. Each line ends with the logs after its last step, or
  * after the selected step.
  */
-export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
-  const { before: initialCluster, steps } = run;
+export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPictureProps) {
+  const { clusterBefore: initialCluster, steps } = run;
   const [selection, setSelection] = useState<{ readonly run: RunDiagram; readonly step: number } | null>(null);
   const selectedStep = selection?.run === run ? selection.step : null;
   const selectStep = (step: number) => setSelection({ run, step });
-  const keyStep = isOpen ? null : run.decisive;
-  const explainedStep = selectedStep ?? keyStep?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
-  const clusters = [initialCluster, ...steps.map(({ after }) => after)];
+  const keyStep = isUnfinished ? null : run.decisiveEvent;
+  const explainedStep =
+    selectedStep ?? keyStep?.stepIndex ?? (isUnfinished || steps.length === 0 ? steps.length - 1 : 0);
+  const clusters = [initialCluster, ...steps.map(({ clusterAfter }) => clusterAfter)];
   const serverCount = clusters.at(-1)!.servers.length;
 
   const radioGroupName = useId();
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box, { width: 1000, height: 0 });
-  const isList = useNarrow();
+  const isList = useIsNarrowWindow();
   const columns = runLogColumns(
-    Math.max(board ? 2 : 1, ...clusters.map(({ longest: longestLogLength }) => longestLogLength)),
+    Math.max(gameLayout ? 2 : 1, ...clusters.map(({ longestLogLength }) => longestLogLength)),
     isList ? width - 110 : width / 3,
   );
-  const slotCount = board?.places ?? Math.max(1, steps.length);
-  const slotsPerLine = isList || board ? slotCount : stepsPerLine(slotCount, width, columns);
+  const slotCount = gameLayout?.slotCount ?? Math.max(1, steps.length);
+  const slotsPerLine = isList || gameLayout ? slotCount : stepsPerLine(slotCount, width, columns);
   useEffect(() => {
     if (selectedStep !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
   }, [selectedStep]);
@@ -54,9 +55,9 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
     const step = steps[i];
     if (step === undefined)
       return (
-        board && (
+        gameLayout && (
           <span key={i} className={styles.free} aria-hidden="true">
-            {i + 1 === board.par ? runPictureText.par : i + 1}
+            {i + 1 === gameLayout.par ? runPictureText.par : i + 1}
           </span>
         )
       );
@@ -70,12 +71,12 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
           onClick={() => selectStep(i)}
         />
         <b>
-          {i + 1} {i === keyStep?.step && !board && <small>{runPictureText.keyStep}</small>}
+          {i + 1} {i === keyStep?.stepIndex && !gameLayout && <small>{runPictureText.keyStep}</small>}
         </b>{' '}
-        <span className={board && !isList ? 'visually-hidden' : undefined}>
+        <span className={gameLayout && !isList ? 'visually-hidden' : undefined}>
           {runPictureText.caption(step.description)}
         </span>
-        <StepDiagram before={clusters[i]!} step={step} rows={serverCount} />
+        <StepDiagram clusterBefore={clusters[i]!} step={step} serverCount={serverCount} />
       </label>
     );
   };
@@ -84,7 +85,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       ref={box}
       className={styles.run}
       style={{ '--rows': serverCount, '--places': slotsPerLine } as CSSProperties}
-      data-roomy={(slotsPerLine === slotCount && !board && !isOpen) || undefined}
+      data-roomy={(slotsPerLine === slotCount && !gameLayout && !isUnfinished) || undefined}
       role="group"
       aria-label={runPictureText.steps}
     >
@@ -101,14 +102,14 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
             </div>
             <div className={styles.steps}>{line.map(renderSlot)}</div>
             <div className={styles.end}>
-              <b>{runPictureText.after(stepsTaken)}</b>
+              <b>{runPictureText.afterStep(stepsTaken)}</b>
               <ClusterServers cluster={clusters[stepsTaken]!} />
               <ClusterLogs cluster={clusters[stepsTaken]!} columns={columns} />
             </div>
           </div>
         );
       })}
-      {(explainedStep >= 0 || board) && (
+      {(explainedStep >= 0 || gameLayout) && (
         <div className={styles.reason}>
           {explainedStep < 0 ? (
             <p>{runPictureText.noStep}</p>
@@ -116,22 +117,22 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
             <StepReason
               step={steps[explainedStep]!}
               number={explainedStep + 1}
-              decisive={keyStep?.step === explainedStep ? keyStep : null}
+              keyStep={keyStep?.stepIndex === explainedStep ? keyStep : null}
             />
           )}
           <IconButton
-            label={runPictureText.earlier}
+            label={runPictureText.previousStep}
             unavailable={explainedStep <= 0}
             onClick={() => selectStep(explainedStep - 1)}
           >
-            <icons.Left />
+            <icons.ChevronLeft />
           </IconButton>
           <IconButton
-            label={runPictureText.later}
+            label={runPictureText.nextStep}
             unavailable={explainedStep === steps.length - 1}
             onClick={() => selectStep(explainedStep + 1)}
           >
-            <icons.Right />
+            <icons.ChevronRight />
           </IconButton>
         </div>
       )}

@@ -19,23 +19,19 @@ const [REQUEST_SENT_X, REQUEST_ARRIVES_X, REPLY_ARRIVES_X] = [20, 50, 80];
 const IN_FLIGHT_MARK = <circle className={styles.late} r={4.5} />;
 const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
 
-/**
- * Draws one step as a slice of a space-time diagram that fills its container. `rows` is the number of servers in the
- * run.
- */
+/** Draws one step as a slice of a space-time diagram that fills its container. */
 export function StepDiagram(props: {
-  readonly before: RunDiagramCluster;
+  readonly clusterBefore: RunDiagramCluster;
   readonly step: RunDiagramStep;
-  readonly rows: number;
+  readonly serverCount: number;
 }) {
-  const { before, rows } = props;
-  const { choice, messages, after } = props.step;
-  const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
+  const { clusterBefore, serverCount } = props;
+  const { choice, messages, clusterAfter } = props.step;
+  const y = (row: number) => `${((row - 0.5) / serverCount) * 100}%`;
   const [request, reply] = messages;
-  // `choice.do` is the kind of step, and `choice.flight` is the message that it affects, if any.
-  const wasDelayed = choice.do === 'arrive' || choice.do === 'duplicate';
+  const wasDelayed = choice.do === 'deliver' || choice.do === 'duplicate';
   const xOfStateChange = (id: number) => (id === reply?.to ? REPLY_ARRIVES_X : REQUEST_ARRIVES_X);
-  const hasNewTerm = (id: number) => before.servers[id - 1]?.term !== after.servers[id - 1]!.term;
+  const hasNewTerm = (id: number) => clusterBefore.servers[id - 1]?.term !== clusterAfter.servers[id - 1]!.term;
   const mark = (x: number, row: number, shape: ReactNode) => (
     <svg key={`${x} ${row}`} x={`${x}%`} y={y(row)}>
       {shape}
@@ -56,7 +52,7 @@ export function StepDiagram(props: {
     const endRow = halfRowToward(from, to);
     return (
       <>
-        {stroke(x, from, x + 24, endRow, after.servers[from - 1]!.term)}
+        {stroke(x, from, x + 24, endRow, clusterAfter.servers[from - 1]!.term)}
         {mark(x + 24, endRow, isLost ? <FaultShape kind="lost" unit={6} /> : IN_FLIGHT_MARK)}
       </>
     );
@@ -75,14 +71,14 @@ export function StepDiagram(props: {
       {reply && (
         <g strokeDasharray="4 3">{stroke(REQUEST_ARRIVES_X, reply.from, REPLY_ARRIVES_X, reply.to, reply.term)}</g>
       )}
-      {'answer' in choice &&
-        choice.answer === 'late' &&
-        partialMessage(REQUEST_ARRIVES_X, choice.flight.to, choice.flight.from, false)}
-      {(choice.do === 'send' || choice.do === 'lose') &&
-        partialMessage(REQUEST_SENT_X, choice.flight.from, choice.flight.to, choice.do === 'lose')}
-      {after.servers.map((server, i) => (
+      {'replyFate' in choice &&
+        choice.replyFate === 'delayed' &&
+        partialMessage(REQUEST_ARRIVES_X, choice.rpc.to, choice.rpc.from, false)}
+      {(choice.do === 'send' || choice.do === 'drop') &&
+        partialMessage(REQUEST_SENT_X, choice.rpc.from, choice.rpc.to, choice.do === 'drop')}
+      {clusterAfter.servers.map((server, i) => (
         <svg key={server.id} y={y(server.id)}>
-          <StepLifeline server={before.servers[i]} from={0} to={xOfStateChange(server.id)} />
+          <StepLifeline server={clusterBefore.servers[i]} from={0} to={xOfStateChange(server.id)} />
           <StepLifeline server={server} from={xOfStateChange(server.id)} to={100} />
         </svg>
       ))}
@@ -93,7 +89,7 @@ export function StepDiagram(props: {
           request.to,
           <MessageShape kind={(reply ?? request).kind} term={(reply ?? request).term} unit={9} />,
         )}
-      {after.servers.map(
+      {clusterAfter.servers.map(
         ({ id, term }) => hasNewTerm(id) && mark(xOfStateChange(id), id, <TermBulletShape term={term} radius={10.5} />),
       )}
       {'server' in choice && mark(REQUEST_ARRIVES_X, choice.server, <StepAction action={choice.do} />)}
@@ -134,7 +130,7 @@ function StepAction({ action }: { readonly action: ModelChoice['do'] }) {
   if (action !== 'crash' && action !== 'restart') return <path className={styles.actionMark} d="M-7,-20h14l-7,11z" />;
   return (
     <g transform="translate(-22 0)">
-      <FaultShape kind="stop" unit={10} />
+      <FaultShape kind="circledCross" unit={10} />
     </g>
   );
 }

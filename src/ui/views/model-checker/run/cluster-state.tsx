@@ -27,8 +27,8 @@ export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluste
 
 /** Shows the last entries of each server's log, in rows that line up with `ClusterServers`. */
 export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
-  const { servers, longest: longestLogLength } = props.cluster;
-  const { count, pitch: columnPitch, hasCommands } = props.columns;
+  const { servers, longestLogLength } = props.cluster;
+  const { count, columnSpacing: columnPitch, hasCommands } = props.columns;
   const firstIndex = Math.max(1, longestLogLength - count + 1);
   const columns = { first: firstIndex, last: firstIndex + count - 1 };
   return (
@@ -50,8 +50,7 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
                   term={entry.term}
                   command={hasCommands ? shortEntryText(entry) : ''}
                   state={state}
-                  // A doomed entry is at or after a conflict with a committed entry, and will be deleted.
-                  doomed={entry.doomed}
+                  willBeOverwritten={entry.willBeOverwritten}
                 />
               ) : (
                 <span key={index} className={styles.missing} />

@@ -4,30 +4,30 @@ import { MAX_DIAGRAM_ENTRIES } from '../../../../workers/model-checker/protocol.
 export interface RunLogColumns {
   readonly count: number;
   /** The distance from the start of one cell to the start of the next. */
-  readonly pitch: number;
+  readonly columnSpacing: number;
   readonly hasCommands: boolean;
 }
 
-const WIDE_PITCH = 55;
-const NARROW_PITCH = 27;
+const WIDE_COLUMN_SPACING = 55;
+const NARROW_COLUMN_SPACING = 27;
 const MIN_STEP_WIDTH = 92;
 /** The combined width of the server names at both ends of a line. */
 const NAMES_WIDTH = 196;
 
 /** Fits the logs into `width`, first by hiding commands, and then by showing only the last entries. */
 export function runLogColumns(longestLogLength: number, width: number): RunLogColumns {
-  const hasCommands = longestLogLength * WIDE_PITCH <= width;
+  const hasCommands = longestLogLength * WIDE_COLUMN_SPACING <= width;
   // A three-digit index needs the wide column.
-  const pitch = hasCommands || longestLogLength > 99 ? WIDE_PITCH : NARROW_PITCH;
+  const columnSpacing = hasCommands || longestLogLength > 99 ? WIDE_COLUMN_SPACING : NARROW_COLUMN_SPACING;
   return {
-    count: Math.min(longestLogLength, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / pitch))),
-    pitch,
-    hasCommands: pitch === WIDE_PITCH,
+    count: Math.min(longestLogLength, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / columnSpacing))),
+    columnSpacing,
+    hasCommands: columnSpacing === WIDE_COLUMN_SPACING,
   };
 }
 
 /** Uses as few lines as possible, and spreads the steps evenly across them. */
-export function stepsPerLine(steps: number, width: number, { count, pitch }: RunLogColumns): number {
-  const maxPerLine = Math.max(2, Math.floor((width - NAMES_WIDTH - count * pitch) / MIN_STEP_WIDTH));
+export function stepsPerLine(steps: number, width: number, { count, columnSpacing }: RunLogColumns): number {
+  const maxPerLine = Math.max(2, Math.floor((width - NAMES_WIDTH - count * columnSpacing) / MIN_STEP_WIDTH));
   return Math.ceil(steps / Math.ceil(steps / maxPerLine));
 }

@@ -15,7 +15,7 @@ export const runPictureText = {
   log: ({ id, entries }: RunDiagramServer) =>
     `S${id}’s log: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entries to show'}`,
   steps: 'Steps of the run',
-  after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
+  afterStep: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
   step: (step: number, isKeyStep: boolean) => `Step ${step}${isKeyStep ? ' (key step)' : ''}`,
   par: 'par',
   noStep:
@@ -24,12 +24,13 @@ export const runPictureText = {
   caption: (description: string) => description.replaceAll(/ (?=\d)/g, '\u00a0'),
   leavesLesson: 'Playing this run exits the lesson. Use your browser’s Back button to return.',
   keyStep: 'key step',
-  earlier: 'Previous step',
-  later: 'Next step',
+  previousStep: 'Previous step',
+  nextStep: 'Next step',
   play: 'Play this run',
   present: 'Present',
   copy: 'Copy link',
   copied: 'Copied',
   link: 'Link to this run',
-  local: 'This link works only on this device. To share the run, play it and then press S to save it as a file.',
+  localLinkWarning:
+    'This link works only on this device. To share the run, play it and then press S to save it as a file.',
 } as const;

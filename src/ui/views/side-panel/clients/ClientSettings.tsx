@@ -16,31 +16,30 @@ const labels = {
   guarantees: 'Client guarantees',
 } as const;
 
-const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of: settingScope }) => settingScope === 'eachClient');
+const PER_CLIENT_SETTINGS = catalog.settings.filter(({ scope: settingScope }) => settingScope === 'eachClient');
 const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(
-  ({ of: settingScope }) => settingScope === 'clients',
+  ({ scope: settingScope }) => settingScope === 'clients',
 );
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
 /** The client settings and options. Some settings can be overridden for the given client. */
 export function ClientSettings({ client }: { readonly client: number }) {
   const network = useStore((state) => state.network);
-  // The rules that are turned off.
-  const unsafe = useStore((state) => state.unsafe);
+  const disabledRules = useStore((state) => state.disabledRules);
   const [scope, setScope] = useState<'all' | 'only'>('all');
   const hasSeveralClients = network.clients.length > 1;
   // 0 stands for all clients.
   const targetClient = hasSeveralClients && scope === 'only' ? client : 0;
-  // `dials` holds the settings. A client's own values override the shared ones.
-  const values = { ...network.dials, ...network.clients[targetClient - 1]?.dials };
+  // A client's own values override the shared ones.
+  const values = { ...network.settings, ...network.clients[targetClient - 1]?.settings };
   const notes = settingNotes(network);
   const renderRow = (setting: SettingDefinition) => (
     <SettingRow
       key={setting.id}
       setting={setting}
-      client={setting.of === 'eachClient' ? targetClient : 0}
+      client={setting.scope === 'eachClient' ? targetClient : 0}
       value={values[setting.id]}
-      verdict={notes[setting.id] ?? ''}
+      effectNote={notes[setting.id] ?? ''}
     />
   );
   const choices = [
@@ -65,7 +64,7 @@ export function ClientSettings({ client }: { readonly client: number }) {
       <PanelSection title={labels.guarantees}>
         <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
-          {leaseWarning(network, unsafe)}
+          {leaseWarning(network, disabledRules)}
         </p>
         {SHARED_SETTINGS.map(renderRow)}
       </PanelSection>

@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { useState } from 'react';
-import { clientStatusLine, selectClient } from '../../../components/clients/client-status.ts';
+import { clientStatusLine, selectLatestOperation } from '../../../components/clients/client-status.ts';
 import { toggleClientLinkArgs } from '../../../components/clients/client-settings.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
@@ -36,7 +36,7 @@ export function InspectClient({ id }: { readonly id: number }) {
   if (!exists) return <MissingSelection kind="client" />;
   return (
     <>
-      <SelectionTitle title={labels.title(id)} lead={<ClientStatus id={id} />} />
+      <SelectionTitle title={labels.title(id)} subtitle={<ClientStatus id={id} />} />
       <ClientPicker id={id} />
       <OperationForm key={id} />
       <ReadModeForm />
@@ -48,17 +48,17 @@ export function InspectClient({ id }: { readonly id: number }) {
 }
 
 function ClientStatus({ id }: { readonly id: number }) {
-  const client = useStore((state) => selectClient(state, id));
+  const client = useStore((state) => selectLatestOperation(state, id));
   // The first alternative is the longest text.
   return client ? clientStatusLine(client)[0] : labels.idle;
 }
 
 function ClientPicker({ id }: { readonly id: number }) {
-  // `dials` holds the run's settings, and the `setDial` command changes one. `run` resolves to '' on success.
-  const count = useStore(({ network }) => network.dials.clients);
-  const { run, problem } = useCommand();
+  // The `setDial` command changes a setting. `runCommand` resolves to '' on success.
+  const count = useStore(({ network }) => network.settings.clients);
+  const { runCommand, rejection } = useCommand();
   const add = async () => {
-    if ((await run('setDial', { dial: 'clients', value: count + 1 })) === '') inspectClient(count + 1);
+    if ((await runCommand('setDial', { dial: 'clients', value: count + 1 })) === '') inspectClient(count + 1);
   };
   return (
     <div className={styles.row} role="group" aria-label={labels.clients}>
@@ -68,52 +68,52 @@ function ClientPicker({ id }: { readonly id: number }) {
           {sidePanelText.client(client)}
         </Button>
       ))}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </div>
   );
 }
 
 function ReadModeForm() {
-  const currentMode = useStore(({ network }) => network.reads);
+  const currentMode = useStore(({ network }) => network.defaultReadMode);
   const [pendingMode, setPendingMode] = useState<ReadModeId | null>(null);
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? currentMode))!;
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
         // `way` is the command's name for the read mode.
-        void run('setReads', { way: readMode.id }).then(() => setPendingMode(null));
+        void runCommand('setReads', { way: readMode.id }).then(() => setPendingMode(null));
       }}
     >
       <ReadModePicker value={readMode.id} onChange={setPendingMode} />
-      <Button type="submit" className={styles.below} {...(readMode.id !== currentMode && { look: 'primary' })}>
+      <Button type="submit" className={styles.below} {...(readMode.id !== currentMode && { variant: 'primary' })}>
         {labels.use}
       </Button>
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </form>
   );
 }
 
 function ClientLinks({ id }: { readonly id: number }) {
-  const { network, size } = useStoreFields('network', 'size');
-  const { run, problem } = useCommand();
+  const { network, serverCount } = useStoreFields('network', 'serverCount');
+  const { runCommand, rejection } = useCommand();
   // The servers that this client can't reach.
   const { cutFrom = [] } = network.clients[id - 1] ?? {};
   return (
     <PanelSection title={labels.links(id)} note={labels.linksNote}>
       <div className={styles.row} role="group" aria-label={labels.links(id)}>
-        {range(1, size + 1).map((server) => (
+        {range(1, serverCount + 1).map((server) => (
           <Button
             key={server}
             aria-pressed={cutFrom.includes(server)}
-            onClick={() => void run('cutClient', toggleClientLinkArgs(network, id, server))}
+            onClick={() => void runCommand('cutClient', toggleClientLinkArgs(network, id, server))}
           >
             {sidePanelText.server(server)}
           </Button>
         ))}
       </div>
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </PanelSection>
   );
 }

@@ -24,7 +24,7 @@ const labels = {
   anyServer: 'Client’s choice',
   currentLeader: (id: number) => `S${id} (leader)`,
   staleLeader: (id: number) => `S${id} (stale leader)`,
-  leaderWhy:
+  presumedLeaderNote:
     'The client can’t see which server is the leader. It either guesses or relies on the last response that it received.',
   send: 'Send',
 } as const;
@@ -40,7 +40,7 @@ const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
 interface Props {
   /** Limits the form to writes or reads. If omitted, both are offered and reads use the current read mode. */
-  readonly only?: 'write' | 'read';
+  readonly operationFilter?: 'write' | 'read';
   readonly onSent?: () => void;
 }
 
@@ -48,7 +48,7 @@ interface Props {
  * A form that sends one client operation. It defaults to the selected client, and to the selected server or the leader.
  * If the command is rejected, the form keeps the input.
  */
-export function OperationForm({ only: operationFilter, onSent }: Props) {
+export function OperationForm({ operationFilter, onSent }: Props) {
   const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
   const leader = useStore(selectLeader);
   const [op, setOp] = useState<Op>(operationFilter === 'read' ? 'get' : 'set');
@@ -58,7 +58,7 @@ export function OperationForm({ only: operationFilter, onSent }: Props) {
   const [problem, setProblem] = useState('');
   const [problemId, noteId] = [useId(), useId()];
 
-  const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.reads } = overrides;
+  const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.defaultReadMode } = overrides;
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
   const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = overrides;
   // A target of 0 lets the client choose the server.
@@ -112,16 +112,16 @@ export function OperationForm({ only: operationFilter, onSent }: Props) {
         <IdSelect
           label={labels.client}
           value={client}
-          choices={clientChoices(Math.max(network.dials.clients, client - 1))}
+          choices={clientChoices(Math.max(network.settings.clients, client - 1))}
           onChange={(id) => setOverrides({ ...overrides, client: id })}
         />
-        <Button look="primary" type="submit">
+        <Button variant="primary" type="submit">
           {labels.send}
         </Button>
       </div>
       {clientGuesses && (
         <PanelNote size="small" id={noteId}>
-          {labels.leaderWhy}
+          {labels.presumedLeaderNote}
         </PanelNote>
       )}
       <div id={problemId}>

@@ -1,4 +1,4 @@
-import { formatSpan } from '../../../../narration/index.ts';
+import { formatDuration } from '../../../../narration/index.ts';
 import { type ClientOperationState, useStore } from '../../../store/index.ts';
 import { PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -18,7 +18,7 @@ const labels = {
 
 /** The recent client operations, newest first. An operation with the outcome "unknown" may still take effect. */
 export function OperationList() {
-  const operations = useStore((state) => state.clients);
+  const operations = useStore((state) => state.clientOperations);
   const hasSeveralClients = useStore(({ network }) => network.clients.length > 1);
   return (
     <PanelSection title={labels.recent}>
@@ -46,12 +46,12 @@ function describeProgress({
   attempts,
   invokedAt,
   returnedAt,
-  way: readMode,
+  readMode,
   result,
   remark,
 }: ClientOperationState): string {
   if (outcome === 'pending') return labels.sentTo(target, attempts);
-  const durationText = labels.took(formatSpan(returnedAt - invokedAt));
+  const durationText = labels.took(formatDuration(returnedAt - invokedAt));
   if (remark) return `${labels.remark[remark]} ${durationText}`;
   return readMode && outcome === 'done' ? `${labels.returned(result)} ${durationText}` : durationText;
 }

@@ -1,11 +1,11 @@
-import { pluralize, formatSpan } from '../../../../narration/index.ts';
+import { pluralize, formatDuration } from '../../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
 import { FieldRow, PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
   reads: 'pending reads',
-  waits: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['reads']>) => {
+  pendingReadsStatus: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['pendingReads']>) => {
     const awaitedText = {
       commit: 'an entry from the leader’s term to be committed',
       round: `a majority to acknowledge heartbeat round ${round}`,
@@ -15,26 +15,26 @@ const labels = {
     return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${awaitedText}`;
   },
   lease: 'lease',
-  left: (timeLeft: number) => {
+  leaseTimeLeft: (timeLeft: number) => {
     if (timeLeft === Infinity) return 'frozen while the server’s clock is stopped';
-    return timeLeft > 0 ? `expires in ${formatSpan(timeLeft)} of actual time` : 'expired';
+    return timeLeft > 0 ? `expires in ${formatDuration(timeLeft)} of actual time` : 'expired';
   },
   clock: 'clock',
   rate: (rate: number) => `runs at ${rate}% of normal speed`,
   sessions: 'Sessions',
   sessionsNote: 'The state machine stores each client’s latest sequence number and response.',
-  head: ['clientId', 'sequenceNum', 'response'],
+  columnHeaders: ['clientId', 'sequenceNum', 'response'],
   more: (count: number) => `${pluralize(count, 'older session is', 'older sessions are')} not shown.`,
 } as const;
 
 /** The read-related fields of a server's volatile state. Most servers have none. */
-export function ReadStateFields({ server: { reads, lease, clockRate } }: { readonly server: ServerState }) {
-  // `lease.ends` is the lease's expiry time. Without a lease, don't rerender as the clock advances.
+export function ReadStateFields({ server: { pendingReads, lease, clockRate } }: { readonly server: ServerState }) {
+  // Without a lease, don't rerender as the clock advances.
   const now = useStore(({ clock }) => (lease ? clock : 0));
   return (
     <>
-      {reads && <FieldRow name={labels.reads}>{labels.waits(reads)}</FieldRow>}
-      {lease && <FieldRow name={labels.lease}>{labels.left(lease.ends - now)}</FieldRow>}
+      {pendingReads && <FieldRow name={labels.reads}>{labels.pendingReadsStatus(pendingReads)}</FieldRow>}
+      {lease && <FieldRow name={labels.lease}>{labels.leaseTimeLeft(lease.endsAt - now)}</FieldRow>}
       {clockRate !== undefined && <FieldRow name={labels.clock}>{labels.rate(clockRate)}</FieldRow>}
     </>
   );
@@ -45,7 +45,7 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
   const { newest: newestSessions, count } = sessions;
   return (
     <PanelSection title={labels.sessions} note={labels.sessionsNote}>
-      <PanelTable head={labels.head}>
+      <PanelTable columnHeaders={labels.columnHeaders}>
         {newestSessions.map(({ clientId, client, sequenceNum, response }) => (
           <tr key={clientId}>
             <th scope="row">

@@ -14,7 +14,7 @@ import type { EventId } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions, type EventListState } from '../../../store/index.ts';
-import { MomentButton, TabScrollArea } from '../shared/parts.tsx';
+import { EventButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
 
 const labels = {
@@ -22,7 +22,7 @@ const labels = {
   times: (count: number) => `, ${count} times`,
 
   /** Labels for events that the user or the network caused, rather than a rule. */
-  by: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
+  causes: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
   /** What screen readers announce for each kind of marker. 'act' is a user action. */
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
 } as const;
@@ -32,16 +32,15 @@ const LOAD_MORE_THRESHOLD = 240;
 interface ListProps {
   readonly eventList: EventListState;
   /** The id of the selected event, or -1 for none. */
-  readonly selected: number;
+  readonly selectedEventId: number;
 }
 
 /** The list of events, as a grid with one tab stop. Left and Right move between an event and its rule button. */
-export function EventList({ eventList, selected: selectedEventId }: ListProps) {
+export function EventList({ eventList, selectedEventId }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
   const scrollArea = useRef<HTMLDivElement>(null);
   const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
-  // `matching` counts all events that pass the filter, including those that aren't loaded yet.
-  const hasOlder = eventList.rows.length < eventList.matching;
+  const hasOlder = eventList.rows.length < eventList.matchCount;
   const loadOlder = () => {
     const { scrollTop, scrollHeight, clientHeight } = scrollArea.current!;
     if (hasOlder && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD) actions.showOlderEvents();
@@ -50,7 +49,7 @@ export function EventList({ eventList, selected: selectedEventId }: ListProps) {
   useEffect(loadOlder, [hasOlder, oldestEventId]);
 
   const focusedIndex = lines.findIndex(({ row }) => row.id === focusedCell.row);
-  const selectedIndex = lines.findIndex(({ events }) => events.includes(selectedEventId));
+  const selectedIndex = lines.findIndex(({ eventIds }) => eventIds.includes(selectedEventId));
   const tabStopIndex = [focusedIndex, selectedIndex, 0].find((index) => index !== -1)!;
 
   const move = (event: KeyboardEvent<HTMLElement>) => {
@@ -80,8 +79,8 @@ export function EventList({ eventList, selected: selectedEventId }: ListProps) {
           <EventLine
             key={line.row.id}
             line={line}
-            selected={line.events.includes(selectedEventId)}
-            tabStop={index === tabStopIndex}
+            selected={line.eventIds.includes(selectedEventId)}
+            isTabStop={index === tabStopIndex}
             onFocus={setFocusedCell}
           />
         ))}
@@ -94,31 +93,31 @@ interface LineProps {
   readonly line: Line;
   readonly selected: boolean;
   /** Whether this line is the list's tab stop. */
-  readonly tabStop: boolean;
-  readonly onFocus: (place: { row: number; column: number }) => void;
+  readonly isTabStop: boolean;
+  readonly onFocus: (cell: { row: number; column: number }) => void;
 }
 
 /** Compares lines by content, because every new event rebuilds all `Line` objects although most don't change. */
 function areLinePropsEqual(a: LineProps, b: LineProps): boolean {
   return (
     a.line.row === b.line.row &&
-    a.line.events.length === b.line.events.length &&
+    a.line.eventIds.length === b.line.eventIds.length &&
     a.selected === b.selected &&
-    a.tabStop === b.tabStop
+    a.isTabStop === b.isTabStop
   );
 }
 
-const EventLine = memo(function EventLine({ line, selected, tabStop, onFocus }: LineProps) {
-  const { row, sentence, events } = line;
+const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }: LineProps) {
+  const { row, sentence, eventIds } = line;
   const rule = ruleText(sentence.rule);
   return (
     <div role="row" aria-selected={selected} className={styles.line}>
       <div role="gridcell" className={styles.eventCell}>
-        <MomentButton
-          clock={formatClock(row.at)}
+        <EventButton
+          timeText={formatClock(row.at)}
           mark={sentence.mark}
           className={styles.eventButton}
-          tabIndex={tabStop ? 0 : -1}
+          tabIndex={isTabStop ? 0 : -1}
           aria-current={selected || undefined}
           onFocus={() => onFocus({ row: row.id, column: 0 })}
           onClick={() => actions.seekEvent(row.id)}
@@ -126,7 +125,7 @@ const EventLine = memo(function EventLine({ line, selected, tabStop, onFocus }: 
           <span className="visually-hidden">{labels.mark[sentence.mark]}</span>
           <b>
             <NarrationText parts={sentence.headline} />
-            {events.length > 1 && labels.times(events.length)}
+            {eventIds.length > 1 && labels.times(eventIds.length)}
           </b>
           {sentence.reason.length > 0 && (
             <span className={styles.reason}>
@@ -138,7 +137,7 @@ const EventLine = memo(function EventLine({ line, selected, tabStop, onFocus }: 
               <SubscriptText text={rule.name} />
             </span>
           )}
-        </MomentButton>
+        </EventButton>
       </div>
       {sentence.rule !== '' && (
         <div role="gridcell" className={styles.chipCell}>
@@ -170,7 +169,7 @@ function openRule(event: EventId, rule: RuleId): void {
 }
 
 function causeLabel(rule: SentenceRule): string {
-  return rule in labels.by ? labels.by[rule as keyof typeof labels.by] : rule;
+  return rule in labels.causes ? labels.causes[rule as keyof typeof labels.causes] : rule;
 }
 
 /** One line of the list. Adjacent events with the same text share a line: "S7 sends heartbeats, 4 times". */
@@ -179,19 +178,19 @@ interface Line {
   readonly row: EventRow;
   readonly sentence: Sentence;
   /** The ids of all events in the line, newest first. */
-  readonly events: readonly number[];
+  readonly eventIds: readonly number[];
 }
 
 /** Merges adjacent events with the same server and text. Both the input and the result are ordered newest first. */
 export function groupRepeatedEvents(rows: readonly EventRow[]): readonly Line[] {
-  const lines: { row: EventRow; sentence: Sentence; events: number[] }[] = [];
+  const lines: { row: EventRow; sentence: Sentence; eventIds: number[] }[] = [];
   let previousText = '';
   for (const row of rows) {
     const sentence = sentenceOf(row);
     const text = `${row.server} ${plainText(sentence.headline)}`;
     const lastLine = lines.at(-1);
-    if (lastLine !== undefined && text === previousText) lastLine.events.push(row.id);
-    else lines.push({ row, sentence, events: [row.id] });
+    if (lastLine !== undefined && text === previousText) lastLine.eventIds.push(row.id);
+    else lines.push({ row, sentence, eventIds: [row.id] });
     previousText = text;
   }
   return lines;

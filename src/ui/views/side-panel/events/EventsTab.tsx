@@ -19,7 +19,7 @@ const labels = {
     faults: 'No faults in this run.',
     refused: 'Nothing has been rejected in this run.',
   },
-  noneAt: (id: number) => `S${id} has no matching events.`,
+  noneForServer: (id: number) => `S${id} has no matching events.`,
   showAll: 'Show all',
 } as const;
 
@@ -28,13 +28,12 @@ const labels = {
  * events.
  */
 export function EventsTab() {
-  // `eventList.waiting` counts the newer events that aren't listed yet.
   const eventList = useStore((state) => state.eventList);
   const selectedEventId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (
     <>
       <NextEvents />
-      <Filters feed={eventList} />
+      <Filters eventList={eventList} />
       <div
         className={styles.list}
         onPointerEnter={(event) => event.pointerType === 'mouse' && actions.freezeEventList(true)}
@@ -44,15 +43,15 @@ export function EventsTab() {
           if (!event.currentTarget.contains(event.relatedTarget)) actions.freezeEventList(false);
         }}
       >
-        {eventList.waiting > 0 && (
-          <Button className={styles.newer} onClick={actions.showWaitingEvents}>
-            {labels.newer(formatCount(eventList.waiting))}
+        {eventList.pendingRowCount > 0 && (
+          <Button className={styles.newer} onClick={actions.showPendingEvents}>
+            {labels.newer(formatCount(eventList.pendingRowCount))}
           </Button>
         )}
         {eventList.rows.length === 0 ? (
-          <EmptyState feed={eventList} />
+          <EmptyState eventList={eventList} />
         ) : (
-          <EventList eventList={eventList} selected={selectedEventId} />
+          <EventList eventList={eventList} selectedEventId={selectedEventId} />
         )}
       </div>
     </>
@@ -68,7 +67,7 @@ const selectServer = (state: State) =>
       ? state.selection.server
       : 0;
 
-function Filters({ feed: eventList }: { feed: EventListState }) {
+function Filters({ eventList }: { eventList: EventListState }) {
   const server = useStore(selectServer);
   const isFilteringByServer = eventList.server !== 0;
   return (
@@ -93,18 +92,18 @@ function Filters({ feed: eventList }: { feed: EventListState }) {
         </Button>
       )}
       <span className={styles.count}>
-        {labels.count(formatCount(eventList.matching), formatCount(eventList.total))}
+        {labels.count(formatCount(eventList.matchCount), formatCount(eventList.totalCount))}
       </span>
     </div>
   );
 }
 
-function EmptyState({ feed: eventList }: { feed: EventListState }) {
-  if (eventList.total === 0) return <p className={styles.empty}>{labels.nothing}</p>;
+function EmptyState({ eventList }: { eventList: EventListState }) {
+  if (eventList.totalCount === 0) return <p className={styles.empty}>{labels.nothing}</p>;
   const isFiltered = eventList.filter !== 'all' || eventList.server !== 0;
   return (
     <div className={styles.empty}>
-      <p>{eventList.server === 0 ? labels.none[eventList.filter] : labels.noneAt(eventList.server)}</p>
+      <p>{eventList.server === 0 ? labels.none[eventList.filter] : labels.noneForServer(eventList.server)}</p>
       {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{labels.showAll}</Button>}
     </div>
   );

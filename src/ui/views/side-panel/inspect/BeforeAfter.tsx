@@ -1,5 +1,5 @@
 import { TermBullet } from '../../../kit/glyphs/index.ts';
-import { formatSpan, formatUpTo, plural } from '../../../../narration/index.ts';
+import { formatDuration, formatEntryRange, plural } from '../../../../narration/index.ts';
 import type { EventDetail, ServerState } from '../../../store/index.ts';
 import { PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -24,9 +24,9 @@ const labels = {
   added: (first: number, last: number) => `${entryRange(first, last)} appended:`,
   removed: (first: number, last: number) => `${entryRange(first, last)} deleted:`,
   snapshot: 'Snapshot',
-  upTo: (last: number) => (last === 0 ? labels.none : formatUpTo(last)),
-  heard: 'Recently heard from',
-  transferee: 'Transfer target',
+  upTo: (last: number) => (last === 0 ? labels.none : formatEntryRange(last)),
+  recentlyHeardFrom: 'Recently heard from',
+  transferTarget: 'Transfer target',
   disk: 'On disk',
   onDisk: (term: number, last: number) => `term ${term}, last index ${last}`,
   next: (id: number) => `nextIndex[S${id}]`,
@@ -41,7 +41,7 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
   return (
     <PanelTable
       className={styles.changes}
-      head={[sidePanelText.server(detail.row.server), labels.before, labels.after]}
+      columnHeaders={[sidePanelText.server(detail.row.server), labels.before, labels.after]}
     >
       {rows.map(({ name, before, after, changed }) => (
         <tr key={name}>
@@ -63,8 +63,8 @@ const Value = ({ cell }: { cell: Cell }) =>
   typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={labels.termOf(cell.term)} />;
 
 /** Lists the terms of the entries that an event deleted and appended. */
-export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
-  // `logBefore` and `logAfter` list the terms of the entries from index `logFirst` on.
+export function LogChange({ detail: { firstLogIndex, logBefore, logAfter } }: { detail: EventDetail }) {
+  // `logBefore` and `logAfter` list the terms of the entries from `firstLogIndex` on.
   const firstDifference = logBefore.findIndex((term, i) => term !== logAfter[i]);
   const from = firstDifference === -1 ? logBefore.length : firstDifference;
   const [removedTerms, addedTerms] = [logBefore.slice(from), logAfter.slice(from)];
@@ -73,12 +73,12 @@ export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detai
     <p className={styles.logChange}>
       {removedTerms.length > 0 && (
         <span>
-          {labels.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removedTerms} />
+          {labels.removed(firstLogIndex + from, firstLogIndex + logBefore.length - 1)} <Terms terms={removedTerms} />
         </span>
       )}
       {addedTerms.length > 0 && (
         <span>
-          {labels.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={addedTerms} />
+          {labels.added(firstLogIndex + from, firstLogIndex + logAfter.length - 1)} <Terms terms={addedTerms} />
         </span>
       )}
     </p>
@@ -130,9 +130,10 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
     ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNone(leaderId)),
-    // `heard` lists the servers that have replied to a leader since its last quorum check, including the leader.
-    ...row(labels.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : labels.none)),
-    ...row(labels.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
+    ...row(labels.recentlyHeardFrom, ({ respondedServers }) =>
+      respondedServers ? sidePanelText.servers(respondedServers) : labels.none,
+    ),
+    ...row(labels.transferTarget, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
     ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),
     ...serverIds.flatMap((id) => [
       ...row(labels.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),
@@ -148,7 +149,7 @@ const indexAt = (indexes: readonly number[], id: number): string => String(index
 function timerRow(before: number, after: number): ChangeRow[] {
   const wasReset = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
   const wasStopped = Number.isFinite(before) && !Number.isFinite(after);
-  const text = (timeLeft: number) => (Number.isFinite(timeLeft) ? formatSpan(timeLeft) : labels.notRunning);
+  const text = (timeLeft: number) => (Number.isFinite(timeLeft) ? formatDuration(timeLeft) : labels.notRunning);
   return [
     {
       name: labels.timer,

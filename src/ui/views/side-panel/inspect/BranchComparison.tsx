@@ -17,7 +17,7 @@ import {
   type BranchComparisonResult,
   type BranchDifference,
 } from '../../../store/index.ts';
-import { LineButton, PanelNote, PanelTable, SelectionTitle } from '../shared/parts.tsx';
+import { TextButton, PanelNote, PanelTable, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './BranchComparison.module.css';
 
@@ -26,30 +26,31 @@ const labels = {
   count: (n: number) => pluralize(n, 'difference', 'differences'),
   branches: 'Branches being compared',
   number: (id: number) => `Branch ${id}`,
-  shown: (id: number) => `Branch ${id}, current branch`,
+  currentBranch: (id: number) => `Branch ${id}, current branch`,
   ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s, so the comparison uses its final state.`,
   continueBranch: 'Continue this branch',
   show: (id: number) => `Switch to branch ${id}`,
   swap: 'Swap',
   stop: 'Stop comparing',
-  atEnds: 'At the end of each branch',
-  alikeAtEnds: 'The final states have the same differences as above.',
-  sameAtEnds: 'The final states don’t differ.',
-  gone: 'The branches can’t be compared, because one of them no longer exists.',
+  finalDifferences: 'At the end of each branch',
+  sameDifferencesAtEnds: 'The final states have the same differences as above.',
+  noDifferencesAtEnds: 'The final states don’t differ.',
+  branchMissing: 'The branches can’t be compared, because one of them no longer exists.',
 } as const;
 
 /** Compares the current branch with another at the current time. The most significant differences come first. */
-export function BranchComparison({ other }: { other: number }) {
-  const comparison = useWorkerQuery(actions.fetchBranchComparison, other);
+export function BranchComparison({ otherBranchId }: { otherBranchId: number }) {
+  const comparison = useWorkerQuery(actions.fetchBranchComparison, otherBranchId);
   const branches = useStore((state) => state.branches);
   const currentBranch = useStore((state) => state.branch);
   // This happens briefly while the two branches are being swapped.
-  if (other === currentBranch) return null;
-  if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={currentBranch} />;
+  if (otherBranchId === currentBranch) return null;
+  if (comparison)
+    return <BranchDifferences comparison={comparison} branches={branches} currentBranchId={currentBranch} />;
   return comparison === null ? (
     <div className={styles.panel}>
-      <PanelNote>{labels.gone}</PanelNote>
-      <ComparisonActions other={other} />
+      <PanelNote>{labels.branchMissing}</PanelNote>
+      <ComparisonActions otherBranchId={otherBranchId} />
     </div>
   ) : null;
 }
@@ -57,17 +58,16 @@ export function BranchComparison({ other }: { other: number }) {
 interface Props {
   readonly comparison: BranchComparisonResult;
   readonly branches: readonly BranchInfo[];
-  readonly shown: number;
+  readonly currentBranchId: number;
 }
 
-export function BranchDifferences({ comparison, branches, shown: currentBranch }: Props) {
-  // `a` and `b` are branch ids. `aEndsAt` and `bEndsAt` are null unless that branch ends before the time `at`. `atEnds`
-  // lists the differences between the final states.
-  const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, divergesAt } = comparison;
+export function BranchDifferences({ comparison, branches, currentBranchId: currentBranch }: Props) {
+  // `a` and `b` are branch ids. `aEndsAt` and `bEndsAt` are null unless that branch ends before the time `at`.
+  const { a, b, at, aEndsAt, bEndsAt, differences, finalDifferences, divergesAt } = comparison;
   // The current branch goes in the second column.
   const bothBranches = [
-    { side: 'a', id: a, endsAt: aEndsAt },
-    { side: 'b', id: b, endsAt: bEndsAt },
+    { side: 'valueInA', id: a, endsAt: aEndsAt },
+    { side: 'valueInB', id: b, endsAt: bEndsAt },
   ] as const;
   const columns = a === currentBranch ? bothBranches.toReversed() : bothBranches;
   return (
@@ -87,14 +87,14 @@ export function BranchDifferences({ comparison, branches, shown: currentBranch }
       {differences.length === 0 ? (
         <div className={styles.none}>
           <p>{noDifferenceText(comparison)}</p>
-          <Button onClick={() => actions.seek(divergesAt)}>{sidePanelText.goThere}</Button>
+          <Button onClick={() => actions.seek(divergesAt)}>{sidePanelText.goToPoint}</Button>
         </div>
       ) : (
         <Differences
           title={labels.count(differences.length)}
           list={differences}
           columns={columns}
-          shown={currentBranch}
+          currentBranchId={currentBranch}
         />
       )}
       <PanelNote>{sameInBothText(comparison)}</PanelNote>
@@ -115,14 +115,19 @@ export function BranchDifferences({ comparison, branches, shown: currentBranch }
             </div>
           ),
       )}
-      <ComparisonActions other={a === currentBranch ? b : a} />
-      <h3>{labels.atEnds}</h3>
-      {areSameDifferences(atEnds, differences) ? (
-        <PanelNote>{labels.alikeAtEnds}</PanelNote>
-      ) : atEnds.length === 0 ? (
-        <PanelNote>{labels.sameAtEnds}</PanelNote>
+      <ComparisonActions otherBranchId={a === currentBranch ? b : a} />
+      <h3>{labels.finalDifferences}</h3>
+      {areSameDifferences(finalDifferences, differences) ? (
+        <PanelNote>{labels.sameDifferencesAtEnds}</PanelNote>
+      ) : finalDifferences.length === 0 ? (
+        <PanelNote>{labels.noDifferencesAtEnds}</PanelNote>
       ) : (
-        <Differences title={labels.count(atEnds.length)} list={atEnds} columns={columns} shown={currentBranch} />
+        <Differences
+          title={labels.count(finalDifferences.length)}
+          list={finalDifferences}
+          columns={columns}
+          currentBranchId={currentBranch}
+        />
       )}
     </div>
   );
@@ -141,21 +146,21 @@ const areSameDifferences = (list: readonly BranchDifference[], other: readonly B
     );
   });
 
-function ComparisonActions({ other }: { other: number }) {
+function ComparisonActions({ otherBranchId }: { otherBranchId: number }) {
   return (
     <div className={styles.actions}>
       <Button
         onClick={() => {
           // 0 ends the comparison.
-          actions.compareWith(0);
-          actions.showBranch(other);
+          actions.compareWithBranch(0);
+          actions.showBranch(otherBranchId);
         }}
       >
-        {labels.show(other)}
+        {labels.show(otherBranchId)}
       </Button>
       {/* Switching to the compared branch makes the store compare it with the previous branch. */}
-      <Button onClick={() => actions.showBranch(other)}>{labels.swap}</Button>
-      <Button onClick={() => actions.compareWith(0)}>{labels.stop}</Button>
+      <Button onClick={() => actions.showBranch(otherBranchId)}>{labels.swap}</Button>
+      <Button onClick={() => actions.compareWithBranch(0)}>{labels.stop}</Button>
     </div>
   );
 }
@@ -163,17 +168,20 @@ function ComparisonActions({ other }: { other: number }) {
 interface DifferencesProps {
   readonly title: string;
   readonly list: readonly BranchDifference[];
-  readonly columns: readonly { readonly side: 'a' | 'b'; readonly id: number }[];
-  readonly shown: number;
+  readonly columns: readonly { readonly side: 'valueInA' | 'valueInB'; readonly id: number }[];
+  readonly currentBranchId: number;
 }
 
 /** A table of differences with one column for each branch. Clicking a row about servers selects the first of them. */
-function Differences({ title, list, columns, shown: currentBranch }: DifferencesProps) {
+function Differences({ title, list, columns, currentBranchId: currentBranch }: DifferencesProps) {
   const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
   return (
     <PanelTable
       className={styles.table}
-      head={[title, ...columns.map(({ id }) => <BranchNumber key={id} id={id} isCurrent={id === currentBranch} />)]}
+      columnHeaders={[
+        title,
+        ...columns.map(({ id }) => <BranchNumber key={id} id={id} isCurrent={id === currentBranch} />),
+      ]}
     >
       {list.map((difference, i) => {
         const text = differenceText(difference);
@@ -182,11 +190,11 @@ function Differences({ title, list, columns, shown: currentBranch }: Differences
           <tr key={i} data-chosen={difference.servers.includes(selectedServer) || undefined}>
             <th scope="row">
               {server === undefined ? (
-                <NarrationText parts={text.what} />
+                <NarrationText parts={text.label} />
               ) : (
-                <LineButton onClick={() => actions.select({ kind: 'server', server })}>
-                  <NarrationText parts={text.what} />
-                </LineButton>
+                <TextButton onClick={() => actions.select({ kind: 'server', server })}>
+                  <NarrationText parts={text.label} />
+                </TextButton>
               )}
             </th>
             {columns.map(({ side }) => (
@@ -207,7 +215,7 @@ const BranchNumber = ({ id, isCurrent }: { id: number; isCurrent: boolean }) => 
     role="img"
     className={styles.number}
     data-shown={isCurrent || undefined}
-    aria-label={isCurrent ? labels.shown(id) : labels.number(id)}
+    aria-label={isCurrent ? labels.currentBranch(id) : labels.number(id)}
   >
     {id}
   </span>

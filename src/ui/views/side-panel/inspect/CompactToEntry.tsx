@@ -9,15 +9,17 @@ const labels = {
 
 /** A button that takes a snapshot up to the selected entry, which may be earlier than the server's lastApplied. */
 export function CompactToEntry({ server, index }: { readonly server: number; readonly index: number }) {
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const state = useStore(({ servers }) => servers[server]);
   const canCompact = state?.status === 'up' && state.snapshotIndex < index && index <= state.lastApplied;
   return (
     <>
       {canCompact && (
-        <Button onClick={() => void run('compact', { server, upTo: index })}>{labels.take(server, index)}</Button>
+        <Button onClick={() => void runCommand('compact', { server, upTo: index })}>
+          {labels.take(server, index)}
+        </Button>
       )}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </>
   );
 }

@@ -19,17 +19,17 @@ const labels = {
   title: (index: number) => `Entry ${index}`,
   term: 'term',
   command: 'command',
-  members: 'configuration',
+  configuration: 'configuration',
   noop: 'no-op, which a new leader appends at the start of its term',
   effect: 'effect',
-  repeats: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
-  registers: (index: number) => `opens a session with clientId ${index}`,
-  reads: 'none, because it only reads the state left by earlier entries',
+  duplicateEffect: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
+  registrationEffect: (index: number) => `opens a session with clientId ${index}`,
+  readEffect: 'none, because it only reads the state left by earlier entries',
   count: (ids: string, holderCount: number, total: number) => `${ids} (${holderCount} of ${total})`,
   stored: 'stored on',
   compacted: 'in a snapshot on',
-  known: 'within commitIndex on',
-  /** With a rule turned off, a commitIndex can cover an uncommitted entry. */
+  withinCommitIndex: 'within commitIndex on',
+  /** With a disabled rule, a commitIndex can cover an uncommitted entry. */
   treatedAsCommitted: 'treated as committed by',
   committed: 'This entry is committed, so every future leader must have it.',
   everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
@@ -55,17 +55,16 @@ const labels = {
 export function InspectEntry({ server, index, term }: { server: number; index: number; term: number }) {
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
-  const size = useStore((state) => state.size);
+  const serverCount = useStore((state) => state.serverCount);
   const leader = useStore((state) => leaderOf(state)?.id);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
   // `logs.rows` holds each server's positions in `logs.entries`, starting at index `logs.first`.
   const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
   const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
   const entry = logs.entries[position];
-  const holders = serversStoringEntry({ logs, servers, size }, position);
-  // `historyUnknown` marks an entry from the initial logs, and `doomed` marks one that will be overwritten.
-  const isFromInitialLogs = entry?.historyUnknown === true && !entry.doomed;
-  const diagnosis = useNotCommitted(index, term, isFromInitialLogs || holders.length === size);
+  const holders = serversStoringEntry({ logs, servers, serverCount }, position);
+  const isFromInitialLogs = entry?.isCommitStatusUnknown === true && !entry.willBeOverwritten;
+  const diagnosis = useNotCommittedDiagnosis(index, term, isFromInitialLogs || holders.length === serverCount);
   const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
@@ -76,23 +75,35 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
       <SelectionTitle
         glyph={<TermBullet term={term} size={34} />}
         title={labels.title(index)}
-        lead={
+        subtitle={
           isFromInitialLogs
             ? labels.safety[diagnosis?.safety ?? 'undecided']
             : labels[
-                entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? replicationStatus : 'open'
+                entry.committed
+                  ? 'committed'
+                  : entry.willBeOverwritten
+                    ? 'doomed'
+                    : entry.isOnMajority
+                      ? replicationStatus
+                      : 'open'
               ]
         }
       />
       <FieldList>
         <FieldRow name={labels.term}>{term}</FieldRow>
-        <FieldRow name={entry.kind === 'configuration' ? labels.members : labels.command}>
+        <FieldRow name={entry.kind === 'configuration' ? labels.configuration : labels.command}>
           {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
         {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
-        <FieldRow name={labels.stored}>{labels.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
+        <FieldRow name={labels.stored}>
+          {labels.count(sidePanelText.servers(holders), holders.length, serverCount)}
+        </FieldRow>
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
-        <FieldRow name={entry.committed || serversPastCommit.length === 0 ? labels.known : labels.treatedAsCommitted}>
+        <FieldRow
+          name={
+            entry.committed || serversPastCommit.length === 0 ? labels.withinCommitIndex : labels.treatedAsCommitted
+          }
+        >
           {sidePanelText.servers(serversPastCommit)}
         </FieldRow>
       </FieldList>
@@ -113,10 +124,10 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
 }
 
 /** Describes the effect of a duplicate, a session registration or a read. Returns '' for any other entry. */
-function effectOf({ index, command, repeats }: State['logs']['entries'][number]): string {
-  if (repeats !== undefined) return labels.repeats(repeats);
-  if (command === 'register') return labels.registers(index);
-  return command.startsWith('get ') ? labels.reads : '';
+function effectOf({ index, command, duplicateOfIndex }: State['logs']['entries'][number]): string {
+  if (duplicateOfIndex !== undefined) return labels.duplicateEffect(duplicateOfIndex);
+  if (command === 'register') return labels.registrationEffect(index);
+  return command.startsWith('get ') ? labels.readEffect : '';
 }
 
 /**
@@ -124,11 +135,11 @@ function effectOf({ index, command, repeats }: State['logs']['entries'][number])
  * an entry from the leader's own term (§5.4.2).
  */
 function CommitQuorum({ index, term }: { index: number; term: number }) {
-  const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
+  const state = useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   if (leader === undefined || entryAt(state.logs, leader.id, index)?.term !== term) return null;
-  // `unsafe` lists the rules that are turned off. With 'commitsByCount', a majority commits an entry from any term.
-  const canCommitDirectly = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
+  // With the commit rule disabled, a majority commits an entry from any term.
+  const canCommitDirectly = term === leader.currentTerm || state.disabledRules.includes('commitsByCount');
   return (
     <>
       {!canCommitDirectly && <PanelNote>{labels.needsCurrentTermEntry(leader.id, leader.currentTerm)}</PanelNote>}
@@ -143,7 +154,7 @@ function CommitQuorum({ index, term }: { index: number; term: number }) {
 type NotCommitted = Extract<Explanation['diagnosis'], { kind: 'notCommitted' }>;
 
 /** Asks the worker whether an entry can still be lost, because that also depends on the messages in flight. */
-function useNotCommitted(index: number, term: number, isNeeded: boolean): NotCommitted | null {
+function useNotCommittedDiagnosis(index: number, term: number, isNeeded: boolean): NotCommitted | null {
   const question = useMemo(
     () => (isNeeded ? ({ about: 'entry', server: 1, index, term } as const) : null),
     [index, term, isNeeded],

@@ -19,15 +19,15 @@ import styles from './InspectTab.module.css';
 
 const labels = {
   at: (clock: string, id: string) => `${clock} s, event ${id}`,
-  ahead: 'This event happens later in the run.',
+  isInFuture: 'This event happens later in the run.',
   also: 'Also in this event',
   causes: 'Causes',
   takeAction: 'Take an action here',
-  branches: 'An action at this point starts a new branch. The current branch is kept.',
-  continues: 'This is the latest event, so an action here continues the current branch.',
+  startsBranch: 'An action at this point starts a new branch. The current branch is kept.',
+  continuesBranch: 'This is the latest event, so an action here continues the current branch.',
   notCurrent: 'Go to this event to take an action. If the run has later events, your action starts a new branch.',
 } as const;
-const selectEvents = (state: State) => state.events;
+const selectEvents = (state: State) => state.eventCount;
 const selectClock = (state: State) => state.clock;
 
 /** Inspects an event: what it changed, its causes, its consequences and the actions available after it. */
@@ -36,7 +36,6 @@ export function InspectEvent({ id }: { id: EventId }) {
   const detail = useWorkerQuery(actions.fetchEventDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
   const explanation = useWorkerQuery(actions.fetchExplanation, question);
-  // Event ids start at 0, and `state.events` counts the events up to the current time.
   const isInFuture = id >= useStore(selectEvents);
   if (row) return <EventCard row={row} detail={detail ?? null} explanation={explanation ?? null} />;
   if (isInFuture) return <FutureEvent id={id} />;
@@ -58,14 +57,14 @@ export function EventCard({ row, detail, explanation }: CardProps) {
       <SelectionTitle
         glyph={<EventMarker mark={mainSentence.mark} />}
         title={<NarrationText parts={mainSentence.headline} />}
-        lead={labels.at(formatClock(row.at), formatCount(row.id + 1))}
+        subtitle={labels.at(formatClock(row.at), formatCount(row.id + 1))}
       />
       {mainSentence.reason.length > 0 && (
         <p>
-          <NarrationText parts={mainSentence.reason} bullets />
+          <NarrationText parts={mainSentence.reason} showsTermBullets />
         </p>
       )}
-      {explanation?.decision && <QuorumSection decision={explanation.decision} isSubsection isDone />}
+      {explanation?.decision && <QuorumSection decision={explanation.decision} isSubsection isReached />}
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
       {otherSentences.length > 0 && (
@@ -73,7 +72,8 @@ export function EventCard({ row, detail, explanation }: CardProps) {
           <ul className={styles.also}>
             {otherSentences.map((sentence, i) => (
               <li key={i}>
-                <NarrationText parts={sentence.headline} bullets />. <NarrationText parts={sentence.reason} bullets />
+                <NarrationText parts={sentence.headline} showsTermBullets />.{' '}
+                <NarrationText parts={sentence.reason} showsTermBullets />
               </li>
             ))}
           </ul>
@@ -88,7 +88,7 @@ export function EventCard({ row, detail, explanation }: CardProps) {
           <Consequences explanation={explanation} now={clock} currentEvent={row.id} onJump={actions.seekEvent} />
         </>
       )}
-      <ActionsAtEvent row={row} sent={explanation?.inFlight.map(({ message }) => message) ?? []} />
+      <ActionsAtEvent row={row} sentMessageIds={explanation?.inFlight.map(({ message }) => message) ?? []} />
     </>
   );
 }
@@ -97,9 +97,9 @@ export function EventCard({ row, detail, explanation }: CardProps) {
 function FutureEvent({ id }: { id: EventId }) {
   return (
     <>
-      <PanelNote size="body">{labels.ahead}</PanelNote>
+      <PanelNote size="body">{labels.isInFuture}</PanelNote>
       <div>
-        <Button onClick={() => actions.seekEvent(id)}>{sidePanelText.goThere}</Button>
+        <Button onClick={() => actions.seekEvent(id)}>{sidePanelText.goToPoint}</Button>
       </div>
     </>
   );
@@ -110,26 +110,26 @@ const MAX_MESSAGES = 4;
 const SENT_MESSAGE_COMMANDS = ['drop', 'delay', 'duplicate'];
 
 /** The actions that are available right after an event, for its server and for the messages that it sent. */
-function ActionsAtEvent({ row, sent: sentMessageIds }: { row: EventRow; sent: readonly number[] }) {
+function ActionsAtEvent({ row, sentMessageIds }: { row: EventRow; sentMessageIds: readonly number[] }) {
   const isCurrent = useStore(selectEvents) === row.id + 1;
-  const hasLaterEvents = useStore((state) => state.events < state.end.events);
+  const hasLaterEvents = useStore((state) => state.eventCount < state.recordedEnd.events);
   return (
     <section className={styles.takeAction} aria-label={labels.takeAction}>
       <h3>{labels.takeAction}</h3>
-      <p>{isCurrent ? (hasLaterEvents ? labels.branches : labels.continues) : labels.notCurrent}</p>
+      <p>{isCurrent ? (hasLaterEvents ? labels.startsBranch : labels.continuesBranch) : labels.notCurrent}</p>
       {isCurrent ? (
-        <AvailableActions server={row.server} sent={sentMessageIds} />
+        <AvailableActions server={row.server} sentMessageIds={sentMessageIds} />
       ) : (
-        <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
+        <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goToPoint}</Button>
       )}
     </section>
   );
 }
 
-function AvailableActions({ server: id, sent: sentMessageIds }: { server: number; sent: readonly number[] }) {
+function AvailableActions({ server: id, sentMessageIds }: { server: number; sentMessageIds: readonly number[] }) {
   const server = useStore((state) => state.servers)[id];
   const clock = useStore(selectClock);
-  const inFlight = useStore((state) => state.messages).filter((message) => sentMessageIds.includes(message.id));
+  const inFlight = useStore((state) => state.messagesInFlight).filter((message) => sentMessageIds.includes(message.id));
   return (
     <>
       {inFlight.slice(0, MAX_MESSAGES).map((message) => (

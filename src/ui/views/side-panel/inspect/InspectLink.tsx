@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import {
-  extraParameterOf,
+  findMissingParameter,
   findCommand,
   isDirectionCut,
   commandsForLink,
@@ -28,9 +28,9 @@ const labels = {
 export function InspectLink({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
-  // `dials` holds the run's settings. Times are in microseconds.
-  const { latency, jitter } = network.dials;
-  const { run, problem } = useCommand();
+  // Times are in microseconds.
+  const { latency, jitter } = network.settings;
+  const { runCommand, rejection } = useCommand();
   const [a, b] = from < to ? [from, to] : [to, from];
   const directions = [
     [a, b],
@@ -50,10 +50,10 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
   };
   return (
     <>
-      <SelectionTitle title={labels.title(a, b)} lead={labels.delay(latency / 1000, (latency + jitter) / 1000)} />
+      <SelectionTitle title={labels.title(a, b)} subtitle={labels.delay(latency / 1000, (latency + jitter) / 1000)} />
       <div className={styles.actions} role="group" aria-label={sidePanelText.actions}>
         {commands.map(({ command, args, label, help }) =>
-          extraParameterOf(findCommand(command)!, args) ? (
+          findMissingParameter(findCommand(command)!, args) ? (
             <Button
               key={label}
               title={help}
@@ -63,7 +63,7 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
               {label}…
             </Button>
           ) : (
-            <Button key={label} title={help} onClick={() => void run(command, args)}>
+            <Button key={label} title={help} onClick={() => void runCommand(command, args)}>
               {label}
             </Button>
           ),
@@ -79,7 +79,7 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
           />
         </div>
       )}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
       <PanelSection title={labels.directions}>
         <FieldList>
           {directions.map(([source, target]) => (

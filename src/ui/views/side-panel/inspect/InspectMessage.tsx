@@ -45,7 +45,7 @@ const labels = {
 } as const;
 
 export function InspectMessage({ id }: { id: number }) {
-  const select = useMemo(() => (state: State) => state.messages.find((message) => message.id === id), [id]);
+  const select = useMemo(() => (state: State) => state.messagesInFlight.find((message) => message.id === id), [id]);
   const message = useStore(select);
   return message === undefined ? <MissingSelection kind="message" /> : <Message message={message} />;
 }
@@ -56,9 +56,9 @@ function Message({ message }: { message: MessageInFlight }) {
   return (
     <>
       <SelectionTitle
-        glyph={<MessageGlyph kind={kind} term={term} count={count} size={34} />}
+        glyph={<MessageGlyph kind={kind} term={term} entryCount={count} size={34} />}
         title={labels.title(id)}
-        lead={messageAccessibleName(message, clock)}
+        subtitle={messageAccessibleName(message, clock)}
       />
       <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
       <PanelSection title={labels.rpcName[kind]}>

@@ -6,7 +6,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import {
   formatClock,
-  formatSpan,
+  formatDuration,
   configurationKnownTo,
   plural,
   quorumOf,
@@ -59,11 +59,11 @@ const labels = {
   roleLabel: 'role',
   votesLabel: 'votes',
   preVotesLabel: 'pre-votes',
-  heard: 'recently heard from',
+  recentlyHeardFrom: 'recently heard from',
   groups: { all: '', old: ' in C_old', new: ' in C_new' },
-  heardOf: (ids: readonly number[], groups: readonly VoteCount[]) =>
+  recentlyHeardServers: (ids: readonly number[], groups: readonly VoteCount[]) =>
     `${sidePanelText.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
-  transferee: 'transfer target',
+  transferTarget: 'transfer target',
   stickiness: 'heard from leader',
   hearsLeader: {
     yes: 'recently, so it won’t support another server',
@@ -83,13 +83,13 @@ const labels = {
   leaderHasNone: 'not used by a leader',
   timerLeft: (timeLeft: string, duration: string) => `${timeLeft} left of ${duration}`,
   /** What a leader does when its timer expires. */
-  thenChecks: 'then it checks its quorum',
-  thenGivesUp: 'then it aborts the leadership transfer',
+  thenChecksQuorum: 'then it checks its quorum',
+  thenAbortsTransfer: 'then it aborts the leadership transfer',
   noTimer: 'not running',
   inbox: 'queued',
   inboxCount: (count: number) => `${count} ${plural(count, 'message', 'messages')}`,
-  diskSame: 'All persistent state is on disk, so a crash now would lose none of it.',
-  diskLoses: 'If the server crashed now, it would restart with the older state below.',
+  allStateOnDisk: 'All persistent state is on disk, so a crash now would lose none of it.',
+  crashWouldLoseState: 'If the server crashed now, it would restart with the older state below.',
   writing: (count: number) => `${count} ${plural(count, 'disk write is', 'disk writes are')} in progress`,
 } as const;
 
@@ -108,12 +108,12 @@ export function InspectServer({ id }: { id: number }) {
 
 function Server({ server }: { server: ServerState }) {
   const before = usePreviousState(server);
-  // `since` is when the status last changed. A stalled server is paused, but its clock keeps running.
-  const { id, status, role, currentTerm, since } = server;
+  // A stalled server is paused, but its clock keeps running.
+  const { id, status, role, currentTerm, statusChangedAt } = server;
   const name =
     status === 'up'
       ? sidePanelText.role[role]
-      : labels.since(labels.status[server.stalled ? 'stalled' : status], formatClock(since));
+      : labels.since(labels.status[server.isPausedWithClockRunning ? 'stalled' : status], formatClock(statusChangedAt));
   return (
     <>
       <SelectionTitle
@@ -126,18 +126,18 @@ function Server({ server }: { server: ServerState }) {
       <ViewAsButton id={id} />
       <PendingQuorum server={server} />
       <ServerConfiguration server={server} />
-      <PersistentState server={server} before={before} />
+      <PersistentState server={server} previousServer={before} />
       <StoredSnapshotSection server={server} />
-      <VolatileState server={server} before={before} />
+      <VolatileState server={server} previousServer={before} />
       {server.nextIndex.length > 0 && (
         <PanelSection title={labels.leader} note={labels.leaderNote}>
-          <LeaderStateTable server={server} before={before} />
+          <LeaderStateTable server={server} previousServer={before} />
           <OutgoingSnapshotsSection server={server} />
         </PanelSection>
       )}
       <Disk server={server} />
       <PanelSection title={labels.store}>
-        <StateMachineTable server={server} before={before} />
+        <StateMachineTable server={server} previousServer={before} />
       </PanelSection>
       <SessionTable server={server} />
       <ManualOperations />
@@ -147,7 +147,7 @@ function Server({ server }: { server: ServerState }) {
 
 /** Shows the quorum that a leader needs for its next commit, or that a candidate needs to win. */
 function PendingQuorum({ server }: { server: ServerState }) {
-  const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
+  const state = useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
   if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
   const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
   return <QuorumSection decision={decision} isSubsection />;
@@ -155,15 +155,15 @@ function PendingQuorum({ server }: { server: ServerState }) {
 
 function Actions({ server }: { server: ServerState }) {
   const { id } = server;
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const extraActions = [
-    { label: labels.isolate, help: labels.isolateHelp, onClick: () => void run('partition', { sides: [[id]] }) },
+    { label: labels.isolate, help: labels.isolateHelp, onClick: () => void runCommand('partition', { sides: [[id]] }) },
     { label: labels.writeHere, help: labels.writeHereHelp, onClick: () => actions.openDialog('write') },
     { label: labels.readHere, help: labels.readHereHelp, onClick: () => actions.openDialog('read') },
     {
       label: labels.canWin,
       help: labels.canWinHelp,
-      onClick: () => actions.openModelChecker({ question: { kind: 'wins', server: id } }),
+      onClick: () => actions.openModelChecker({ question: { kind: 'winsElection', server: id } }),
     },
   ];
   return (
@@ -174,7 +174,7 @@ function Actions({ server }: { server: ServerState }) {
         args={{ server: id }}
         extraActions={extraActions}
       />
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </div>
   );
 }
@@ -182,12 +182,12 @@ function Actions({ server }: { server: ServerState }) {
 /** One field of the server's state, highlighted if the last event changed it. */
 function Value({
   server,
-  before,
+  previousServer,
   name,
   getValue,
 }: ServerWithPrevious & { name: string; getValue: (server: ServerState) => string | number }) {
   return (
-    <FieldRow name={name} changed={getValue(server) !== getValue(before)}>
+    <FieldRow name={name} changed={getValue(server) !== getValue(previousServer)}>
       {getValue(server)}
     </FieldRow>
   );
@@ -209,14 +209,13 @@ function VolatileState(states: ServerWithPrevious) {
   const members = useStore(
     useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
   );
-  // The rules that are turned off, which can change the quorum size.
-  const unsafe = useStore((state) => state.unsafe);
+  const disabledRules = useStore((state) => state.disabledRules);
   const hasStickiness = useStore(({ network }) => preventsDisruptiveServers(network.options));
   const groups = (agreedIds: readonly number[]): readonly VoteCount[] =>
     quorumRows(members, agreedIds).map((row) => ({
       name: labels.groups[row.group],
-      voteCount: row.agreed.length,
-      needed: quorumOf({ size: row.members.length, unsafe }),
+      voteCount: row.agreeingServers.length,
+      needed: quorumOf({ serverCount: row.members.length, disabledRules }),
     }));
   // `votes` is indexed by server id, and 1 means granted.
   const votesOf = ({ votes }: ServerState) =>
@@ -240,21 +239,29 @@ function VolatileState(states: ServerWithPrevious) {
             getValue={({ leaderId }) => sidePanelText.serverOrNone(leaderId)}
             {...states}
           />
-          {server.heard && (
-            <Value name={labels.heard} getValue={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...states} />
+          {server.respondedServers && (
+            <Value
+              name={labels.recentlyHeardFrom}
+              getValue={({ respondedServers }) => labels.recentlyHeardServers(respondedServers ?? [], groups([]))}
+              {...states}
+            />
           )}
-          {server.transferee && <FieldRow name={labels.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
+          {server.transferee && (
+            <FieldRow name={labels.transferTarget}>{sidePanelText.server(server.transferee)}</FieldRow>
+          )}
           {hasStickiness && server.role === 'follower' && !isDown && (
             <Value
               name={labels.stickiness}
-              getValue={({ hearsLeader }) => labels.hearsLeader[hearsLeader ? 'yes' : 'no']}
+              getValue={({ hasRecentLeaderContact }) => labels.hearsLeader[hasRecentLeaderContact ? 'yes' : 'no']}
               {...states}
             />
           )}
           <IncomingSnapshotSection server={server} />
           {!isDown && <TimerField server={server} />}
           <ReadStateFields server={server} />
-          {server.inbox > 0 && <FieldRow name={labels.inbox}>{labels.inboxCount(server.inbox)}</FieldRow>}
+          {server.queuedInputCount > 0 && (
+            <FieldRow name={labels.inbox}>{labels.inboxCount(server.queuedInputCount)}</FieldRow>
+          )}
         </FieldList>
       </div>
     </PanelSection>
@@ -266,7 +273,10 @@ function TimerField({ server }: { server: ServerState }) {
   return (
     <FieldRow name={labels.timer}>
       {timer !== null
-        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.duration)), ...timerPurpose(server)].join(', ')
+        ? [
+            labels.timerLeft(formatDuration(timer.timeLeft), formatDuration(timer.duration)),
+            ...timerPurpose(server),
+          ].join(', ')
         : server.role === 'leader'
           ? labels.leaderHasNone
           : labels.noTimer}
@@ -274,10 +284,10 @@ function TimerField({ server }: { server: ServerState }) {
   );
 }
 
-function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
-  // `transferee` is set during a leadership transfer, and `heard` is set on a leader with CheckQuorum.
-  if (transferee !== undefined) return [labels.thenGivesUp];
-  return heard ? [labels.thenChecks] : [];
+function timerPurpose({ transferee, respondedServers }: ServerState): readonly string[] {
+  // `transferee` is set during a leadership transfer, and only CheckQuorum tracks `respondedServers`.
+  if (transferee !== undefined) return [labels.thenAbortsTransfer];
+  return respondedServers ? [labels.thenChecksQuorum] : [];
 }
 
 /**
@@ -285,14 +295,14 @@ function timerPurpose({ transferee, heard }: ServerState): readonly string[] {
  * value updates with the displayed clock: a few times a second during playback, and immediately after a step.
  * `live.timers` holds two numbers per server, starting with S1: the time the timer was set, and its deadline.
  */
-function useTimer(server: number): { readonly left: number; readonly duration: number } | null {
+function useTimer(server: number): { readonly timeLeft: number; readonly duration: number } | null {
   const clock = useStore((state) => state.clock);
   const servers = useStore((state) => state.servers);
-  const [timer, setTimer] = useState({ left: Number.NaN, duration: Number.NaN });
+  const [timer, setTimer] = useState({ timeLeft: Number.NaN, duration: Number.NaN });
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
       const [setAt = Number.NaN, deadline = Number.NaN] = live.timers.slice(2 * (server - 1), 2 * server);
-      setTimer({ left: Math.max(0, deadline - live.playhead), duration: deadline - setAt });
+      setTimer({ timeLeft: Math.max(0, deadline - live.playhead), duration: deadline - setAt });
     });
     return () => cancelAnimationFrame(frame);
   }, [clock, servers, server]);
@@ -301,14 +311,14 @@ function useTimer(server: number): { readonly left: number; readonly duration: n
 
 /** Shows the state that the server would recover if it crashed now. */
 function Disk({ server }: { server: ServerState }) {
-  const { durable, currentTerm, votedFor, lastIndex, writesUnderWay } = server;
-  // `durable` is the state on disk. `sameTo` is the last index up to which its log matches the log in memory.
-  const isLogOnDisk = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
+  const { durable, currentTerm, votedFor, lastIndex, pendingWriteCount } = server;
+  const isLogOnDisk = durable.lastIndex === lastIndex && durable.lastIndexMatchingMemory === lastIndex;
   const isAllOnDisk = durable.currentTerm === currentTerm && durable.votedFor === votedFor && isLogOnDisk;
   return (
     <PanelSection title={labels.disk}>
       <PanelNote>
-        {isAllOnDisk ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && ` ${labels.writing(writesUnderWay)}.`}
+        {isAllOnDisk ? labels.allStateOnDisk : labels.crashWouldLoseState}{' '}
+        {pendingWriteCount > 0 && ` ${labels.writing(pendingWriteCount)}.`}
       </PanelNote>
       {!isAllOnDisk && (
         <FieldList>
@@ -322,7 +332,7 @@ function Disk({ server }: { server: ServerState }) {
 }
 
 const fetchLastEventDetail = (): Promise<EventDetail | null> => {
-  const last = useStore.getState().events - 1;
+  const last = useStore.getState().eventCount - 1;
   return last < 0 ? Promise.resolve(null) : actions.fetchEventDetail(last);
 };
 
@@ -331,7 +341,7 @@ const fetchLastEventDetail = (): Promise<EventDetail | null> => {
  * here. Returns the current state during playback, or if the last event didn't involve this server.
  */
 function usePreviousState(server: ServerState): ServerState {
-  const last = useStore((state) => state.events - 1);
+  const last = useStore((state) => state.eventCount - 1);
   const playing = useStore((state) => state.playing);
   const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : 'last');
   return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;

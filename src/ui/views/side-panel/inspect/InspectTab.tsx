@@ -9,7 +9,7 @@ import { ManualOperations } from '../clients/ManualOperations.tsx';
 import { InspectClient } from '../clients/InspectClient.tsx';
 import { MembershipSection } from '../membership/MembershipSection.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { MissingSelection, LineButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import { MissingSelection, TextButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectEntry } from './InspectEntry.tsx';
@@ -31,12 +31,12 @@ const labels = {
 /** The Inspect tab: the state and actions of the selection, below the branch comparison if one is open. */
 export function InspectTab() {
   const selection = useStore((state) => state.selection);
-  const size = useStore((state) => state.size);
+  const size = useStore((state) => state.serverCount);
   // 0 if no comparison is open.
   const comparedBranch = useStore((state) => state.comparedBranch);
   return (
     <TabScrollArea className={styles.scroll}>
-      {comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
+      {comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
       {!(comparedBranch !== 0 && selection.kind === 'none') && <SelectionDetails selection={selection} size={size} />}
     </TabScrollArea>
   );
@@ -76,7 +76,9 @@ const MAX_LISTED = 20;
 function ClusterOverview() {
   const servers = useStore((state) => state.servers).slice(1);
   const playing = useStore((state) => state.playing);
-  const decision = nextDecision(useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe'));
+  const decision = nextDecision(
+    useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
+  );
   return (
     <>
       {decision && <QuorumSection decision={decision} />}
@@ -100,14 +102,13 @@ function ClusterOverview() {
 
 /** Replaces the message list during playback, when the list would change too fast to pick from. */
 function MessageCount() {
-  // `messagesLeftOut` counts the messages in flight that the worker didn't send to the page.
-  const count = useStore((state) => state.messages.length + state.messagesLeftOut);
+  const count = useStore((state) => state.messagesInFlight.length + state.omittedMessageCount);
   return <PanelNote>{count === 0 ? labels.noMessages : labels.pauseToChoose(count)}</PanelNote>;
 }
 
 function MessageList() {
-  const messages = useStore((state) => state.messages);
-  const omittedCount = useStore((state) => state.messagesLeftOut);
+  const messages = useStore((state) => state.messagesInFlight);
+  const omittedCount = useStore((state) => state.omittedMessageCount);
   const clock = useStore((state) => state.clock);
   if (messages.length === 0) return <PanelNote>{labels.noMessages}</PanelNote>;
   const messagesByArrival = sort(messages, ({ deliverAt }) => deliverAt);
@@ -117,10 +118,10 @@ function MessageList() {
       <ul className={styles.messages}>
         {messagesByArrival.slice(0, MAX_LISTED).map((message) => (
           <li key={message.id}>
-            <LineButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
-              <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={24} />
+            <TextButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
+              <MessageGlyph kind={message.kind} term={message.term} entryCount={message.count} size={24} />
               {messageAccessibleName(message, clock)}
-            </LineButton>
+            </TextButton>
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { lastHeardText } from '../../../../narration/index.ts';
 import { actions, useStore, type ServerKnowledge } from '../../../store/index.ts';
-import { LineButton, PanelSection } from '../shared/parts.tsx';
+import { TextButton, PanelSection } from '../shared/parts.tsx';
 import styles from './InspectTab.module.css';
 
 const labels = {
@@ -15,11 +15,11 @@ const labels = {
 
 /** Toggles viewing the cluster as one server, which dims everything that the server can't know. */
 export function ViewAsButton({ id }: { id: number }) {
-  const isActive = useStore((state) => state.viewAs) === id;
+  const isActive = useStore((state) => state.viewAsServer) === id;
   return (
     <>
       <div>
-        <Button aria-pressed={isActive} title={labels.help} onClick={() => actions.setViewAs(isActive ? 0 : id)}>
+        <Button aria-pressed={isActive} title={labels.help} onClick={() => actions.setViewAsServer(isActive ? 0 : id)}>
           {labels.viewAs(id)}
         </Button>
       </div>
@@ -43,11 +43,11 @@ export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
         {knowledge.others.map((lastContact) => (
           <li key={lastContact.server}>
             {lastContact.event < 0 ? (
-              <NarrationText parts={lastHeardText(lastContact, clock)} bullets />
+              <NarrationText parts={lastHeardText(lastContact, clock)} showsTermBullets />
             ) : (
-              <LineButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>
-                <NarrationText parts={lastHeardText(lastContact, clock)} bullets />
-              </LineButton>
+              <TextButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>
+                <NarrationText parts={lastHeardText(lastContact, clock)} showsTermBullets />
+              </TextButton>
             )}
           </li>
         ))}

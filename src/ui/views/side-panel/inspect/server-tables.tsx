@@ -14,18 +14,19 @@ const labels = {
 /** A server's current state, and its state before the last event. */
 export interface ServerWithPrevious {
   readonly server: ServerState;
-  readonly before: ServerState;
+  readonly previousServer: ServerState;
 }
 
 /** The leader's nextIndex and matchIndex for every server. Its own matchIndex is the last entry on its disk. */
-export function LeaderStateTable({ server, before }: ServerWithPrevious) {
+export function LeaderStateTable({ server, previousServer }: ServerWithPrevious) {
   const serverIds = server.nextIndex.map((_, id) => id).slice(1);
   return (
-    <PanelTable className={styles.table} head={[labels.follower, 'nextIndex', 'matchIndex']}>
+    <PanelTable className={styles.table} columnHeaders={[labels.follower, 'nextIndex', 'matchIndex']}>
       {serverIds.map((id) => {
         const changed =
-          before.nextIndex.length > 0 &&
-          (before.nextIndex[id] !== server.nextIndex[id] || before.matchIndex[id] !== server.matchIndex[id]);
+          previousServer.nextIndex.length > 0 &&
+          (previousServer.nextIndex[id] !== server.nextIndex[id] ||
+            previousServer.matchIndex[id] !== server.matchIndex[id]);
         return (
           <tr key={id} data-changed={changed || undefined}>
             <th scope="row">{sidePanelText.server(id)}</th>
@@ -42,11 +43,11 @@ export function LeaderStateTable({ server, before }: ServerWithPrevious) {
 }
 
 /** The keys and values in a server's state machine. */
-export function StateMachineTable({ server, before }: ServerWithPrevious) {
+export function StateMachineTable({ server, previousServer }: ServerWithPrevious) {
   if (server.store.length === 0) return <PanelNote>{labels.storeEmpty}</PanelNote>;
-  const previousValues = new Map(before.store);
+  const previousValues = new Map(previousServer.store);
   return (
-    <PanelTable className={styles.table} head={[labels.key, labels.value]}>
+    <PanelTable className={styles.table} columnHeaders={[labels.key, labels.value]}>
       {server.store.map(([key, value]) => {
         const changed = previousValues.get(key) !== value;
         return (

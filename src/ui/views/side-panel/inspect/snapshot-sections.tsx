@@ -1,5 +1,5 @@
 import { findIncomingSnapshot } from '../../../components/incoming-snapshot.ts';
-import { configurationText, formatUpTo } from '../../../../narration/index.ts';
+import { configurationText, formatEntryRange } from '../../../../narration/index.ts';
 import { useStore, type ServerState } from '../../../store/index.ts';
 import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -12,10 +12,10 @@ const labels = {
   keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
   receiving: 'receiving',
   chunksReceived: (lastIncludedIndex: number, from: number, receivedCount: number, total: number) =>
-    `snapshot ${formatUpTo(lastIncludedIndex)} from ${sidePanelText.server(from)}, chunks received: ${receivedCount} of ${total}`,
+    `snapshot ${formatEntryRange(lastIncludedIndex)} from ${sidePanelText.server(from)}, chunks received: ${receivedCount} of ${total}`,
   sending: (to: number) => `sending to ${sidePanelText.server(to)}`,
   currentChunk: (lastIncludedIndex: number, chunk: number, total: number) =>
-    `snapshot ${formatUpTo(lastIncludedIndex)}, chunk ${chunk} of ${total}`,
+    `snapshot ${formatEntryRange(lastIncludedIndex)}, chunk ${chunk} of ${total}`,
 } as const;
 
 interface Props {
@@ -30,7 +30,7 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
         <FieldList>
           <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
           <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
-          <FieldRow name={labels.members}>{configurationText(snapshot.members)}</FieldRow>
+          <FieldRow name={labels.members}>{configurationText(snapshot.configuration)}</FieldRow>
           <FieldRow name={labels.contents}>{labels.keys(snapshot.keys)}</FieldRow>
         </FieldList>
       </PanelSection>
@@ -43,7 +43,7 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
   const incomingSnapshot = findIncomingSnapshot({ servers }, id);
   if (incomingSnapshot === null) return null;
-  const { last: lastIncludedIndex, from, receivedChunks, totalChunks } = incomingSnapshot;
+  const { lastIncludedIndex, from, receivedChunks, totalChunks } = incomingSnapshot;
   return (
     <FieldRow name={labels.receiving}>
       {labels.chunksReceived(lastIncludedIndex, from, receivedChunks, totalChunks)}
@@ -52,10 +52,10 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
 }
 
 /** The snapshots that a leader is sending, each with its current chunk. */
-export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
-  sending && (
+export const OutgoingSnapshotsSection = ({ server: { outgoingSnapshots } }: Props) =>
+  outgoingSnapshots && (
     <FieldList>
-      {sending.map(({ to, last: lastIncludedIndex, part: chunk, of: total }) => (
+      {outgoingSnapshots.map(({ to, last: lastIncludedIndex, chunkNumber: chunk, chunkCount: total }) => (
         <FieldRow key={to} name={labels.sending(to)}>
           {labels.currentChunk(lastIncludedIndex, chunk, total)}
         </FieldRow>

@@ -14,17 +14,17 @@ const SINGLE_SERVER_PHASES = ['old', 'new'] as const;
 
 /** The phases of the current membership change, with the quorum that each phase needs. */
 export function ConfigurationSteps() {
-  // Null if no change is in progress. `step.now` is the current phase.
-  const step = useStore((state) => state.members.step);
+  // Null if no change is in progress.
+  const step = useStore((state) => state.membership.step);
   if (step === null) return null;
   return (
     <ol className={styles.steps} aria-label={labels.steps}>
       {(step.isJoint ? JOINT_PHASES : SINGLE_SERVER_PHASES).map((phase, i) => (
-        <li key={phase} aria-current={phase === step.now ? 'step' : undefined}>
+        <li key={phase} aria-current={phase === step.decidingConfiguration ? 'step' : undefined}>
           <b>
             {i + 1} <SubscriptText text={labels.names[phase]} />
           </b>
-          <span>{phase === step.now ? labels.now : labels.quorum[phase]}</span>
+          <span>{phase === step.decidingConfiguration ? labels.now : labels.quorum[phase]}</span>
         </li>
       ))}
     </ol>

@@ -34,15 +34,15 @@ export const MembershipSection = () => (
 /** "Add a server" stays available during a change, because the leader queues it. The other actions are disabled. */
 function MembershipActions() {
   // `step` is the phase of the change in progress, or null if there is none.
-  const { now: configuration, step } = useStore((state) => state.members);
+  const { current: configuration, step } = useStore((state) => state.membership);
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);
   const isMajorityUp = useStore(hasMajority);
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const [isChoosing, setIsChoosing] = useState(false);
   const isBlocked = !hasLeader || step !== null;
   return (
     <div className={styles.commands} role="group" aria-label={labels.actions}>
-      <Button unavailable={!hasLeader} onClick={() => void run('addServer', {})}>
+      <Button unavailable={!hasLeader} onClick={() => void runCommand('addServer', {})}>
         {labels.add}
       </Button>
       <Button
@@ -52,7 +52,7 @@ function MembershipActions() {
       >
         {labels.remove}…
       </Button>
-      <Button unavailable={isBlocked} onClick={() => actions.openDialog('members')}>
+      <Button unavailable={isBlocked} onClick={() => actions.openDialog('membershipChange')}>
         {labels.change}…
       </Button>
       {isChoosing && !isBlocked && (
@@ -61,13 +61,13 @@ function MembershipActions() {
           servers={[...configuration.voters, ...configuration.learners]}
           onChoose={(server) => {
             setIsChoosing(false);
-            void run('removeServer', { server });
+            void runCommand('removeServer', { server });
           }}
         />
       )}
       {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
       {isMajorityUp && isBlocked && <PanelNote>{hasLeader ? labels.oneAtATime : labels.noLeader}</PanelNote>}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </div>
   );
 }

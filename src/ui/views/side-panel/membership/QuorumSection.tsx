@@ -16,10 +16,10 @@ const labels = {
       `Servers that voted for ${sidePanelText.server(server)} in term ${term}`,
   },
   majority: 'A quorum is a majority of the voters.',
-  both: 'A quorum needs separate majorities of C_old and C_new.',
+  jointMajorities: 'A quorum needs separate majorities of C_old and C_new.',
 
   groups: { all: '', old: 'C_old', new: 'C_new' },
-  has: (agreedCount: number, total: number, verbPhrase: string) =>
+  agreedSoFar: (agreedCount: number, total: number, verbPhrase: string) =>
     `${agreedCount} of the ${total} servers ${verbPhrase},`,
   notEnough: (needed: number, group: string, verbPhrase: string) =>
     `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${verbPhrase}.`,
@@ -28,14 +28,14 @@ const labels = {
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
   /** Sentence fragments: what the servers have done, what more of them must do, and the outcome. */
   acknowledge: (index: number) => ({
-    they: `have acknowledged entry ${index}`,
-    must: 'acknowledge it',
-    done: `Entry ${index} is committed`,
+    agreedPhrase: `have acknowledged entry ${index}`,
+    requiredPhrase: 'acknowledge it',
+    outcomePhrase: `Entry ${index} is committed`,
   }),
   vote: (server: number) => ({
-    they: `have voted for ${sidePanelText.server(server)}`,
-    must: 'vote for it',
-    done: `${sidePanelText.server(server)} is elected`,
+    agreedPhrase: `have voted for ${sidePanelText.server(server)}`,
+    requiredPhrase: 'vote for it',
+    outcomePhrase: `${sidePanelText.server(server)} is elected`,
   }),
 } as const;
 
@@ -44,20 +44,20 @@ interface Props {
   /** Whether to render as a subsection. Otherwise, the title is the heading of the whole panel. */
   readonly isSubsection?: boolean;
   /** Whether the quorum has already been reached. */
-  readonly isDone?: boolean;
+  readonly isReached?: boolean;
 }
 
 /** Shows the quorum that a commit or an election needs, and which servers have agreed. */
-export function QuorumSection({ decision, isSubsection = false, isDone = false }: Props) {
-  const { kind, server, term, index, configuration, agreed } = decision;
-  const titles = isDone ? labels.agreed : labels;
+export function QuorumSection({ decision, isSubsection = false, isReached = false }: Props) {
+  const { kind, server, term, index, configuration, agreeingServers } = decision;
+  const titles = isReached ? labels.agreed : labels;
   const title = kind === 'commit' ? titles.entry(index) : titles.election(server, term);
   // `outgoing` holds the voters of C_old during joint consensus, and is empty otherwise.
   const isJoint = configuration.outgoing.length > 0;
-  const lead = isJoint ? labels.both : labels.majority;
+  const lead = isJoint ? labels.jointMajorities : labels.majority;
   const grid = (
     <>
-      <QuorumGrid label={title} rows={quorumGridRows(configuration, agreed, term)} />
+      <QuorumGrid label={title} rows={quorumGridRows(configuration, agreeingServers, term)} />
       {isJoint && <JointQuorumNote {...decision} />}
     </>
   );
@@ -70,31 +70,28 @@ export function QuorumSection({ decision, isSubsection = false, isDone = false }
   }
   return (
     <>
-      <SelectionTitle title={title} lead={lead} />
+      <SelectionTitle title={title} subtitle={lead} />
       {grid}
     </>
   );
 }
 
 /** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (JC-1). */
-function JointQuorumNote({ kind, server, index, configuration, agreed }: PendingDecision) {
-  const rows = quorumRows(configuration, agreed);
-  const groupsWithoutMajority = rows.filter((row) => row.agreed.length < row.needed);
+function JointQuorumNote({ kind, server, index, configuration, agreeingServers }: PendingDecision) {
+  const rows = quorumRows(configuration, agreeingServers);
+  const groupsWithoutMajority = rows.filter((row) => row.agreeingServers.length < row.quorumSize);
   if (groupsWithoutMajority.length === 0) return null;
   const allMembers = new Set(rows.flatMap(({ members }) => members));
-  const agreedCount = [...allMembers].filter((id) => agreed.includes(id)).length;
-  const {
-    they: agreedPhrase,
-    must: requiredPhrase,
-    done: outcomePhrase,
-  } = kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
+  const agreedCount = [...allMembers].filter((id) => agreeingServers.includes(id)).length;
+  const { agreedPhrase, requiredPhrase, outcomePhrase } =
+    kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
   const [lackingGroup] = groupsWithoutMajority;
   return (
     <RuleCard rule="JC-1">
       <SubscriptText
         text={
           groupsWithoutMajority.length === 1 && agreedCount * 2 > allMembers.size
-            ? `${labels.has(agreedCount, allMembers.size, agreedPhrase)} ${labels.notEnough(lackingGroup!.needed, labels.groups[lackingGroup!.group], requiredPhrase)}`
+            ? `${labels.agreedSoFar(agreedCount, allMembers.size, agreedPhrase)} ${labels.notEnough(lackingGroup!.quorumSize, labels.groups[lackingGroup!.group], requiredPhrase)}`
             : labels.needsEach(outcomePhrase, rows.map(requirementText), requiredPhrase)
         }
       />
@@ -102,4 +99,4 @@ function JointQuorumNote({ kind, server, index, configuration, agreed }: Pending
   );
 }
 
-const requirementText = ({ needed, group }: QuorumRow): string => labels.ofGroup(needed, labels.groups[group]);
+const requirementText = ({ quorumSize, group }: QuorumRow): string => labels.ofGroup(quorumSize, labels.groups[group]);

@@ -6,7 +6,7 @@ import { scrollFormIntoView, useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './membership.module.css';
-import panel from '../shared/parts.module.css';
+import panelStyles from '../shared/parts.module.css';
 
 const labels = {
   disrupts: (id: number) =>
@@ -23,23 +23,23 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
   const ids = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
   const options = useStore((state) => state.network.options);
   const { checkQuorum, stickiness } = options;
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const isProtected = preventsDisruptiveServers(options);
   const enableProtection = async () => {
-    if (!checkQuorum) await run('setOption', { option: 'checkQuorum', state: 'on' });
-    if (!stickiness) await run('setOption', { option: 'stickiness', state: 'on' });
+    if (!checkQuorum) await runCommand('setOption', { option: 'checkQuorum', state: 'on' });
+    if (!stickiness) await runCommand('setOption', { option: 'stickiness', state: 'on' });
   };
   return ids.map((id) => (
     <div key={id} className={styles.unaware}>
       <p ref={scrollFormIntoView}>{isProtected ? labels.isHarmless(id, stickiness) : labels.disrupts(id)}</p>
-      <div className={panel.commands}>
-        <Button onClick={() => void run('crash', { server: id })}>{labels.shutDown(id)}</Button>
+      <div className={panelStyles.commands}>
+        <Button onClick={() => void runCommand('crash', { server: id })}>{labels.shutDown(id)}</Button>
         {!isProtected && (
           <Button title={labels.ignoreHelp} onClick={() => void enableProtection()}>
             {labels.ignore}
           </Button>
         )}
-        <RejectionMessage text={problem} />
+        <RejectionMessage text={rejection} />
       </div>
     </div>
   ));

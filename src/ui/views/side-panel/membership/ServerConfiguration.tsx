@@ -31,11 +31,11 @@ const labels = {
  * Renders nothing if the membership has never changed.
  */
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
-  const members = useStore((state) => state.members);
+  const members = useStore((state) => state.membership);
   const hasChanged = useStore(selectHasMembershipChanged);
-  // `members.known` lists the configurations in use, and `configurationByServer` holds positions in that list.
+  // `configurationByServer` holds positions in `configurationsInUse`.
   const ownPosition = members.configurationByServer[server.id] ?? -1;
-  const ownConfiguration = members.known[ownPosition];
+  const ownConfiguration = members.configurationsInUse[ownPosition];
   if (!hasChanged || ownConfiguration === undefined) return null;
   const { index, configuration } = ownConfiguration;
   const isNew = configuration.voters.length === 0;
@@ -56,7 +56,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
         <FieldRow name={labels.status}>{labels.statuses[membershipStatus(server, isNew)]}</FieldRow>
       </FieldList>
       <div className={styles.commands}>
-        {(server.standing === 'learner' || server.standing === 'none') && (
+        {(server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none') && (
           <WhyButton about="voter" server={server.id} />
         )}
         {otherConfigurationLines.length > 0 && <WhyButton about="members" server={server.id} />}
@@ -71,9 +71,9 @@ function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'membe
 }
 
 /** Returns the server's membership status in the newest leader's configuration. */
-function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.statuses {
-  // `standing` is undefined for a voter, and 'none' for a server that is not a member.
-  if (standing !== 'none') return standing ?? 'voter';
+function membershipStatus({ role, nonVoterStatus }: ServerState, isNew: boolean): keyof typeof labels.statuses {
+  // The status is undefined for a voter, and 'none' for a server that is not a member.
+  if (nonVoterStatus !== 'none') return nonVoterStatus ?? 'voter';
   if (role === 'leader') return 'leads';
   return isNew ? 'new' : 'removed';
 }
@@ -82,7 +82,7 @@ function membershipStatus({ role, standing }: ServerState, isNew: boolean): keyo
  * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: S1–3".
  */
 function otherConfigurations(
-  { configurationByServer, known: knownConfigurations }: State['members'],
+  { configurationByServer, configurationsInUse: knownConfigurations }: State['membership'],
   ownPosition: number,
 ): readonly string[] {
   const ownText = configurationText(knownConfigurations[ownPosition]!.configuration);

@@ -13,7 +13,7 @@ export const CATCH_UP_QUERY: FiringsQuery = { rule: 'MC-7', verdict: 'both', bef
 export interface CatchUpRoundSummary {
   readonly number: number;
   /** The leader's last index when the round started. The round ends when the new voters have that entry. */
-  readonly upTo: number;
+  readonly targetIndex: number;
   /** The duration of the round, or NaN while it is in progress. */
   readonly duration: Micros;
 }
@@ -31,7 +31,7 @@ export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
   for (const row of rows) {
     const facts = factsOf(row);
     if (startsRound(facts)) {
-      rounds.unshift({ number: facts['round']!, upTo: facts['upTo']!, duration: roundEndedAt - row.at });
+      rounds.unshift({ number: facts['round']!, targetIndex: facts['upTo']!, duration: roundEndedAt - row.at });
       if (facts['round'] === 1) break;
     }
     roundEndedAt = row.at;
@@ -43,8 +43,8 @@ export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
 
 type Facts = Readonly<Record<string, number>>;
 /** Returns the values that the rule reported with a rejection, such as the round number. */
-const factsOf = ({ fired }: EventRow): Facts => {
-  const firing = fired.find(({ rule }) => rule === CATCH_UP_QUERY.rule)!;
+const factsOf = ({ firedRules }: EventRow): Facts => {
+  const firing = firedRules.find(({ rule }) => rule === CATCH_UP_QUERY.rule)!;
   return firing.verdict === 'refused' ? (firing.facts as Facts) : {};
 };
 

@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';
-import { scene, makeServer } from '../../../testing/scene.ts';
+import { sampleState, makeServer } from '../../../testing/scene.ts';
 import { renderView, textOf } from '../../../testing/render-view.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import type { ServerState, State } from '../../../store/index.ts';
@@ -19,24 +19,24 @@ const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(re
 const oldConfiguration = { voters: [1, 2, 3], outgoing: [], learners: [] };
 // During joint consensus, `voters` is C_new and `outgoing` is C_old.
 const jointConfiguration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-const jointMembership: State['members'] = {
-  // `now` is the current configuration. `configurationByServer` maps each server id to an index in `known`.
-  now: jointConfiguration,
+const jointMembership: State['membership'] = {
+  // `configurationByServer` maps each server id to an index in `configurationsInUse`.
+  current: jointConfiguration,
   configurationByServer: [-1, 1, 1, 1, 0, 0],
-  known: [
+  configurationsInUse: [
     { index: 0, configuration: oldConfiguration },
     { index: 5, configuration: jointConfiguration },
   ],
   change: null,
   // The phase of the change. 'both' is C_old,new.
-  step: { now: 'both', isJoint: true },
+  step: { decidingConfiguration: 'both', isJoint: true },
 };
 const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], nextIndex: [0, 6, 6, 6, 5, 5] });
 
 describe('the quorum section', () => {
   test('explains that a majority of all servers is not enough during joint consensus (JC-1)', () => {
     const sectionText = readText(
-      <QuorumSection decision={pendingCommit({ members: jointMembership, size: 5 }, leader, 5)} />,
+      <QuorumSection decision={pendingCommit({ membership: jointMembership, serverCount: 5 }, leader, 5)} />,
     );
     expect(sectionText).toMatch(
       /^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./,
@@ -50,8 +50,8 @@ describe('the quorum section', () => {
     const leaderWithBothMajorities = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
     const sectionText = readText(
       <QuorumSection
-        decision={pendingCommit({ members: jointMembership, size: 5 }, leaderWithBothMajorities, 5)}
-        isDone
+        decision={pendingCommit({ membership: jointMembership, serverCount: 5 }, leaderWithBothMajorities, 5)}
+        isReached
       />,
     );
     expect(sectionText).toContain('Servers that acknowledged entry 5');
@@ -60,10 +60,10 @@ describe('the quorum section', () => {
 });
 
 describe('the membership section', () => {
-  const connectedNetwork = { ...scene.network, cuts: [] };
+  const connectedNetwork = { ...sampleState.network, cuts: [] };
   const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
   test('marks the current phase, and explains why some buttons are disabled', () => {
-    const view = renderView(<MembershipSection />, { members: jointMembership, network: connectedNetwork });
+    const view = renderView(<MembershipSection />, { membership: jointMembership, network: connectedNetwork });
     expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 C old,new current/);
     expect(
       screen.getAllByRole('button').filter((button) => button.getAttribute('aria-disabled') === 'true'),
@@ -73,26 +73,30 @@ describe('the membership section', () => {
   test('shows two phases for a single-server change', () => {
     expect(
       readText(<MembershipSection />, {
-        members: { ...jointMembership, now: oldConfiguration, step: { now: 'old', isJoint: false } },
+        membership: {
+          ...jointMembership,
+          current: oldConfiguration,
+          step: { decidingConfiguration: 'old', isJoint: false },
+        },
       }),
     ).toContain('1 C old current 2 C new new majority');
   });
   test('shows the requested configurations and what they are waiting for', () => {
-    const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
+    const catchUp = { servers: [4, 5], round: 2, targetIndex: 7 };
     const pendingChange = {
       leader: 1,
-      wanted: [jointConfiguration, oldConfiguration],
+      requestedConfigurations: [jointConfiguration, oldConfiguration],
       catchUp,
       waitsFor: 'MC-7',
     } as const;
-    expect(readText(<MembershipSection />, { members: { ...jointMembership, change: pendingChange } })).toContain(
+    expect(readText(<MembershipSection />, { membership: { ...jointMembership, change: pendingChange } })).toContain(
       "Requested configuration: S1–3 and S3–5, then S1–3. The change is on hold until S4 and S5 have caught up with the leader's log.",
     );
   });
   test('explains that a change needs a leader', () => {
     expect(
       readText(<MembershipSection />, {
-        members: { ...jointMembership, step: null },
+        membership: { ...jointMembership, step: null },
         servers: followers,
         network: connectedNetwork,
       }),
@@ -102,7 +106,7 @@ describe('the membership section', () => {
     const servers = followers.map((server) => (server.id > 1 ? makeServer(server.id, { status: 'down' }) : server));
     expect(
       readText(<MembershipSection />, {
-        members: { ...jointMembership, step: null },
+        membership: { ...jointMembership, step: null },
         servers,
         network: connectedNetwork,
       }),
@@ -114,8 +118,18 @@ describe('catch-up rounds (MC-7)', () => {
   // The verdict is `acted` once the new server has caught up, and `refused` while it hasn't. `upTo` is the round's last
   // index.
   const row = (at: number, verdict: 'acted' | 'refused', facts: Record<string, number>): EventRow => ({
-    ...{ id: at, at, kind: 'deliver', server: 1, cause: 0, previous: 0, message: 0, marks: 0, happenings: [] },
-    fired: [{ rule: 'MC-7', verdict, facts }],
+    ...{
+      id: at,
+      at,
+      kind: 'deliver',
+      server: 1,
+      cause: 0,
+      previousEventAtServer: 0,
+      message: 0,
+      marks: 0,
+      outcomes: [],
+    },
+    firedRules: [{ rule: 'MC-7', verdict, facts }],
   });
   const firings = [
     row(90_000, 'refused', { round: 2, upTo: 9 }),
@@ -132,7 +146,7 @@ describe('catch-up rounds (MC-7)', () => {
   });
   test('end when the new server has caught up or the leader aborts the change', () => {
     const completedCatchUp = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...firings]);
-    expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, upTo: 9, duration: 5_000 });
+    expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, targetIndex: 9, duration: 5_000 });
     expect(completedCatchUp.abortEvent).toBeNull();
     const abortedCatchUp = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...firings]);
     expect(abortedCatchUp.rounds.at(-1)!.duration).toBe(9_000);
@@ -143,14 +157,16 @@ describe('catch-up rounds (MC-7)', () => {
 describe('a server’s configuration section', () => {
   test('shows its configuration, the entry that set it, and the other servers’ configurations', () => {
     const configurationOf = (server: ServerState) =>
-      readText(<ServerConfiguration server={server} />, { members: jointMembership });
+      readText(<ServerConfiguration server={server} />, { membership: jointMembership });
     const sectionText = configurationOf(makeServer(4));
     expect(sectionText).toContain('this server uses S1–3 other servers use S1, S2 and S3: S1–3 and S3–5');
-    expect(configurationOf(makeServer(2, { standing: 'outgoing' }))).toMatch(
+    expect(configurationOf(makeServer(2, { nonVoterStatus: 'outgoing' }))).toMatch(
       /S1–3 and S3–5, from entry 5 .*only in C old , counted until C new takes effect/,
     );
-    expect(configurationOf(makeServer(6, { standing: 'learner' }))).toBe('');
-    expect(configurationOf(makeServer(4, { standing: 'learner' }))).toMatch(/Why doesn’t S4 count toward a majority\?/);
+    expect(configurationOf(makeServer(6, { nonVoterStatus: 'learner' }))).toBe('');
+    expect(configurationOf(makeServer(4, { nonVoterStatus: 'learner' }))).toMatch(
+      /Why doesn’t S4 count toward a majority\?/,
+    );
   });
   test('is hidden if the membership has never changed', () => {
     expect(readText(<ServerConfiguration server={makeServer(4)} />)).toBe('');
@@ -158,33 +174,38 @@ describe('a server’s configuration section', () => {
 });
 
 test('warns that a removed server can disrupt the cluster, unless leader stickiness or PreVote is on (MC-12, CQ-3)', () => {
-  const known = [
+  const configurationsInUse = [
     { index: 0, configuration: oldConfiguration },
     { index: 5, configuration: { ...oldConfiguration, voters: [1, 2] } },
   ];
-  const members = {
-    now: known[1]!.configuration,
-    known,
+  const membership = {
+    current: configurationsInUse[1]!.configuration,
+    configurationsInUse,
     configurationByServer: [-1, 1, 1, 0],
     change: null,
     step: null,
   };
-  const servers = [undefined!, leader, makeServer(2), makeServer(3, { standing: 'none' })];
-  expect(readText(<RemovedServerNotice />, { members, servers, size: 3 })).toMatch(
+  const servers = [undefined!, leader, makeServer(2), makeServer(3, { nonVoterStatus: 'none' })];
+  expect(readText(<RemovedServerNotice />, { membership, servers, serverCount: 3 })).toMatch(
     /^S3 doesn’t know that it was removed .* depose the leader .* Shut down S3 Make other servers ignore it$/,
   );
-  const options = { ...scene.network.options, checkQuorum: true, stickiness: true };
+  const options = { ...sampleState.network.options, checkQuorum: true, stickiness: true };
   expect(
-    readText(<RemovedServerNotice />, { members, servers, size: 3, network: { ...scene.network, options } }),
+    readText(<RemovedServerNotice />, {
+      membership,
+      servers,
+      serverCount: 3,
+      network: { ...sampleState.network, options },
+    }),
   ).toMatch(/servers ignore its requests .* Shut down S3$/);
   // With PreVote, servers that still hear from their leader deny the removed server's pre-vote.
   expect(
     readText(<RemovedServerNotice />, {
-      members,
+      membership,
       servers,
-      size: 3,
-      network: { ...scene.network, options: { ...scene.network.options, preVote: true } },
+      serverCount: 3,
+      network: { ...sampleState.network, options: { ...sampleState.network.options, preVote: true } },
     }),
   ).toMatch(/servers reject its requests .* Shut down S3$/);
-  expect(readText(<RemovedServerNotice server={2} />, { members, servers, size: 3 })).toBe('');
+  expect(readText(<RemovedServerNotice server={2} />, { membership, servers, serverCount: 3 })).toBe('');
 });

@@ -7,12 +7,12 @@ import { plural } from '../../../../narration/index.ts';
 import { actions, type NetworkState, type Selection, useStore } from '../../../store/index.ts';
 import { IdSelect } from '../clients/form-fields.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
-import { LineButton, RejectionMessage, PanelNote } from '../shared/parts.tsx';
+import { TextButton, RejectionMessage, PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './NetworkTab.module.css';
 
 const labels = {
-  allOpen: 'All links are working.',
+  allLinksWorking: 'All links are working.',
   link: (a: number, b: number) => `S${a} and S${b}`,
   both: 'cut in both directions',
   oneWay: (from: number, to: number) => `cut from S${from} to S${to}`,
@@ -32,37 +32,37 @@ type Cuts = NetworkState['cuts'];
 
 interface Fault {
   readonly name: string;
-  readonly state: string;
+  readonly description: string;
   readonly selection: Selection;
-  readonly heal: CommandCall;
+  readonly healCommand: CommandCall;
 }
 
 const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Fault[] => [
   ...cutLinks(cuts).map(([a, b]): Fault => ({
     name: labels.link(a, b),
-    state: describeCut(cuts, a, b),
+    description: describeCut(cuts, a, b),
     selection: { kind: 'link', from: a, to: b },
-    heal: ['healLink', { a, b }],
+    healCommand: ['healLink', { a, b }],
   })),
   ...degradedLinks.map((link): Fault => {
     const { from, to } = link;
     return {
       name: labels.direction(from, to),
-      state: describeDegradation(link),
+      description: describeDegradation(link),
       selection: { kind: 'link', from, to },
-      heal: ['healOneWay', { from, to }],
+      healCommand: ['healOneWay', { from, to }],
     };
   }),
   ...clients.flatMap(({ cutFrom }, i): Fault[] => {
     // `cutFrom` lists the servers that the client can't reach. Setting an empty list heals its links.
     if (!cutFrom) return [];
-    const [client, state] = [i + 1, labels.cutFrom(sidePanelText.servers(cutFrom))];
+    const [client, description] = [i + 1, labels.cutFrom(sidePanelText.servers(cutFrom))];
     return [
       {
         name: sidePanelText.client(client),
-        state,
+        description,
         selection: { kind: 'client', client },
-        heal: ['cutClient', { client, servers: [] }],
+        healCommand: ['cutClient', { client, servers: [] }],
       },
     ];
   }),
@@ -71,24 +71,24 @@ const faultsOf = ({ cuts, degradedLinks, clients }: NetworkState): readonly Faul
 /** Lists the faulty links, each with a button that heals it. */
 export function FaultyLinks() {
   const faults = faultsOf(useStore((state) => state.network));
-  const { run, problem } = useCommand();
-  if (faults.length === 0) return <PanelNote size="small">{labels.allOpen}</PanelNote>;
+  const { runCommand, rejection } = useCommand();
+  if (faults.length === 0) return <PanelNote size="small">{labels.allLinksWorking}</PanelNote>;
   return (
     <>
-      <Button onClick={() => void run('healAll', {})}>{labels.healAll}</Button>
+      <Button onClick={() => void runCommand('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
-        {faults.slice(0, MAX_LISTED).map(({ name, state, selection, heal }) => (
+        {faults.slice(0, MAX_LISTED).map(({ name, description, selection, healCommand }) => (
           <li key={name}>
-            <LineButton onClick={() => actions.select(selection)}>{name}</LineButton>
-            <span>{state}</span>
-            <Button aria-label={labels.heal(name)} onClick={() => void run(heal[0], heal[1])}>
+            <TextButton onClick={() => actions.select(selection)}>{name}</TextButton>
+            <span>{description}</span>
+            <Button aria-label={labels.heal(name)} onClick={() => void runCommand(healCommand[0], healCommand[1])}>
               {labels.healShort}
             </Button>
           </li>
         ))}
       </ul>
       {faults.length > MAX_LISTED && <PanelNote size="small">{labels.more(faults.length - MAX_LISTED)}</PanelNote>}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </>
   );
 }

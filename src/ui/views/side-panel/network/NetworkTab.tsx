@@ -6,7 +6,7 @@ import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage, TabScrollArea, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-import { SettingRow, settingVerdicts } from '../shared/SettingRow.tsx';
+import { SettingRow, settingEffectNotes } from '../shared/SettingRow.tsx';
 import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
 import styles from './NetworkTab.module.css';
 
@@ -16,12 +16,12 @@ const labels = {
   partition: 'Partition',
   partitionNote: 'Choose a side for each server.',
   sideOf: (id: number) => `Side for S${id}`,
-  cutSides: 'Apply partition',
-  oneSide: 'A partition needs at least two sides. Move a server to another side.',
+  applyPartition: 'Apply partition',
+  needsTwoSides: 'A partition needs at least two sides. Move a server to another side.',
   run: 'Run',
   size: 'Servers',
   sizeNote: 'Changing the number of servers here starts a new run.',
-  startSize: (size: number) => `Start a new run with ${size} ${size === 1 ? 'server' : 'servers'}`,
+  startRunWithSize: (size: number) => `Start a new run with ${size} ${size === 1 ? 'server' : 'servers'}`,
   seed: 'Seed',
   sameSeed: 'Rerun with the same seed',
   newSeed: 'New seed',
@@ -30,22 +30,22 @@ const selectSeed = (state: State) => state.run?.seed ?? 0;
 
 /** The Network tab: network and timing settings, link faults, partitions, and controls for starting a new run. */
 export function NetworkTab() {
-  const settings = useStore((state) => state.network.dials);
-  const size = useStore((state) => state.size);
+  const settings = useStore((state) => state.network.settings);
+  const size = useStore((state) => state.serverCount);
   const seed = useStore(selectSeed);
-  const notes = settingVerdicts(settings);
+  const notes = settingEffectNotes(settings);
   return (
     <TabScrollArea className={styles.panel}>
       <PanelSection title={labels.settings}>
         {catalog.settings
           // Settings with a scope are client settings.
-          .filter(({ of: settingScope }) => !settingScope)
+          .filter(({ scope: settingScope }) => !settingScope)
           .map((setting) => (
             <SettingRow
               key={setting.id}
               setting={setting}
               value={settings[setting.id]}
-              verdict={notes[setting.id] ?? ''}
+              effectNote={notes[setting.id] ?? ''}
             />
           ))}
         <ClientSettingsLink />
@@ -74,15 +74,15 @@ function PartitionForm({ size }: { size: number }) {
   const sides = useStore((state) => state.network.sides);
   const [letters, setLetters] = useState<readonly string[]>(() => ids(size).map((id) => letterOf(sides, id)));
   const [formError, setFormError] = useState('');
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const choices = LETTERS.slice(0, size).map((value) => ({ value, label: value }));
 
   const applyPartition = () => {
     const groups = LETTERS.map((letter) => ids(size).filter((id) => letters[id - 1] === letter)).filter(
       (side) => side.length > 0,
     );
-    setFormError(groups.length < 2 ? labels.oneSide : '');
-    if (groups.length > 1) void run('partition', { sides: groups });
+    setFormError(groups.length < 2 ? labels.needsTwoSides : '');
+    if (groups.length > 1) void runCommand('partition', { sides: groups });
   };
   return (
     <div className={styles.partition}>
@@ -99,8 +99,8 @@ function PartitionForm({ size }: { size: number }) {
           </li>
         ))}
       </ul>
-      <Button onClick={applyPartition}>{labels.cutSides}</Button>
-      <RejectionMessage text={formError || problem} />
+      <Button onClick={applyPartition}>{labels.applyPartition}</Button>
+      <RejectionMessage text={formError || rejection} />
     </div>
   );
 }
@@ -122,16 +122,16 @@ function RunForm({ size }: { size: number }) {
     <div className={styles.run}>
       <ToggleGroup label={labels.size} choices={SIZES} value={selectedSize} onChange={setSelectedSize} />
       {selectedSize !== String(size) && (
-        <Button look="primary" onClick={() => actions.newRun({ servers: Number(selectedSize) })}>
-          {labels.startSize(Number(selectedSize))}
+        <Button variant="primary" onClick={() => actions.newRun({ servers: Number(selectedSize) })}>
+          {labels.startRunWithSize(Number(selectedSize))}
         </Button>
       )}
       <p>
         {labels.seed} <code>{seed}</code>
       </p>
       <div className={styles.row}>
-        <Button onClick={actions.sameSeedAgain}>{labels.sameSeed}</Button>
-        <Button onClick={actions.newSeed}>{labels.newSeed}</Button>
+        <Button onClick={actions.restartWithSameSeed}>{labels.sameSeed}</Button>
+        <Button onClick={actions.restartWithNewSeed}>{labels.newSeed}</Button>
       </div>
     </div>
   );

@@ -4,7 +4,7 @@ import { Button } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
 import { choiceText, choiceAccessibleName, plainText } from '../../../../narration/index.ts';
 import { actions, type NextEventChoice, type MessageInFlight, type Selection } from '../../../store/index.ts';
-import { LineButton } from '../shared/parts.tsx';
+import { TextButton } from '../shared/parts.tsx';
 import { isChoiceSelected, choiceKey, selectionForChoice, type TimerCommandName } from './choice-groups.ts';
 import styles from './NextEvents.module.css';
 
@@ -24,22 +24,25 @@ interface Props {
   readonly message: MessageInFlight | undefined;
   readonly selected: boolean;
   /** Whether this row is the list's tab stop. */
-  readonly tabStop: boolean;
-  readonly onAction: (action: NextEventChoice['acts'][number]) => void;
+  readonly isTabStop: boolean;
+  readonly onAction: (action: NextEventChoice['commands'][number]) => void;
 }
 
 /** One possible next event, with its outcome and its actions. Focusing the row also selects it in the cluster view. */
-export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Props) {
-  // `text.then` describes the outcome, and `text.verbs` has a button label for each action.
+export function ChoiceRow({ choice, message, selected, isTabStop, onAction }: Props) {
   const text = choiceText(choice, message);
-  // `acts` lists the commands for this choice, with the default first.
-  const [primaryAction] = choice.acts;
+  // The default command comes first.
+  const [primaryAction] = choice.commands;
   const select = () => {
     if (!selected) actions.select(selectionForChoice(choice));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const action =
-      event.key === 'Enter' ? primaryAction : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
+      event.key === 'Enter'
+        ? primaryAction
+        : event.key.toLowerCase() === 'x'
+          ? choice.commands.find(isDrop)
+          : undefined;
     if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
@@ -47,12 +50,12 @@ export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Prop
   };
   return (
     <li className={styles.row} data-chosen={selected || undefined}>
-      <LineButton
+      <TextButton
         className={styles.summary}
         data-row
-        tabIndex={tabStop ? 0 : -1}
+        tabIndex={isTabStop ? 0 : -1}
         aria-current={selected || undefined}
-        aria-label={`${plainText(text.title)}. ${plainText(text.then)}`}
+        aria-label={`${plainText(text.title)}. ${plainText(text.result)}`}
         onFocus={select}
         onClick={select}
         onKeyDown={onKeyDown}
@@ -63,40 +66,43 @@ export function ChoiceRow({ choice, message, selected, tabStop, onAction }: Prop
             <NarrationText parts={text.title} />
           </b>
           <span className={styles.outcome}>
-            <NarrationText parts={text.then} />
+            <NarrationText parts={text.result} />
           </span>
         </span>
-      </LineButton>
-      {choice.acts.map((choiceAction, i) => (
+      </TextButton>
+      {choice.commands.map((choiceAction, i) => (
         <Button
           key={choiceAction.name}
           className={styles.verb}
-          look={selected && i === 0 ? 'primary' : 'plain'}
-          aria-label={choiceAccessibleName(choice, text, text.verbs[i]!)}
+          variant={selected && i === 0 ? 'primary' : 'plain'}
+          aria-label={choiceAccessibleName(choice, text, text.buttonLabels[i]!)}
           tabIndex={selected ? 0 : -1}
           onClick={() => onAction(choiceAction)}
         >
-          {text.verbs[i]}
+          {text.buttonLabels[i]}
         </Button>
       ))}
     </li>
   );
 }
 
-const isDrop = ({ name }: NextEventChoice['acts'][number]) => name === 'drop';
+const isDrop = ({ name }: NextEventChoice['commands'][number]) => name === 'drop';
 
-function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message: MessageInFlight | undefined }) {
-  // `share` is the fraction of the timer that remains, and 'write' is a pending disk write.
-  if (what.kind === 'timer') return <TimerRing share={what.share} />;
-  if (what.kind === 'write') return <DiskWriteIcon />;
-  return message ? <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={30} /> : <span />;
+function Glyph({ choice: { subject }, message }: { choice: NextEventChoice; message: MessageInFlight | undefined }) {
+  if (subject.kind === 'timer') return <TimerRing fractionLeft={subject.fractionRemaining} />;
+  if (subject.kind === 'write') return <DiskWriteIcon />;
+  return message ? (
+    <MessageGlyph kind={message.kind} term={message.term} entryCount={message.count} size={30} />
+  ) : (
+    <span />
+  );
 }
 
 interface TimerChoiceRowProps {
   readonly commandName: TimerCommandName;
   readonly choices: readonly NextEventChoice[];
   readonly selection: Selection;
-  readonly onAction: (choice: NextEventChoice, action: NextEventChoice['acts'][number]) => void;
+  readonly onAction: (choice: NextEventChoice, action: NextEventChoice['commands'][number]) => void;
 }
 
 /** A compact row of buttons for many timers of one kind. It shows the outcome for the selected timer. */
@@ -110,25 +116,25 @@ export function TimerChoiceRow({ commandName, choices, selection, onAction }: Ti
       <div role="group" aria-label={labels.timers[commandName]}>
         {choices.map((choice) => {
           const text = choiceText(choice);
-          const [action] = choice.acts;
-          if (choice.what.kind !== 'timer' || action === undefined) return null;
+          const [action] = choice.commands;
+          if (choice.subject.kind !== 'timer' || action === undefined) return null;
           return (
             <Button
               key={choiceKey(choice)}
               data-row
               className={styles.verb}
-              aria-label={choiceAccessibleName(choice, text, text.verbs[0]!)}
+              aria-label={choiceAccessibleName(choice, text, text.buttonLabels[0]!)}
               onFocus={() => actions.select(selectionForChoice(choice))}
               onClick={() => onAction(choice, action)}
             >
-              <TimerRing share={choice.what.share} />
-              {labels.verb(text.verbs[0]!, choice.what.server)}
+              <TimerRing fractionLeft={choice.subject.fractionRemaining} />
+              {labels.verb(text.buttonLabels[0]!, choice.subject.server)}
             </Button>
           );
         })}
       </div>
       <span className={styles.outcome}>
-        <NarrationText parts={choiceText(selected).then} />
+        <NarrationText parts={choiceText(selected).result} />
       </span>
     </li>
   );
@@ -138,7 +144,7 @@ const RADIUS = 9;
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 
 /** A ring that shows the fraction of a timer that remains, starting at twelve o'clock. */
-const TimerRing = ({ share: fractionLeft }: { share: number }) => (
+const TimerRing = ({ fractionLeft }: { fractionLeft: number }) => (
   <svg className={styles.ring} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
     <circle r={RADIUS} className={styles.spent} />
     <circle r={RADIUS} transform="rotate(-90)" strokeDasharray={`${fractionLeft * CIRCUMFERENCE} ${CIRCUMFERENCE}`} />

@@ -5,7 +5,7 @@ import { Button, moveRovingFocus } from '../../../kit/controls/index.ts';
 import { pluralize } from '../../../../narration/index.ts';
 import { actions, useStore, type NextEventChoice, type State } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
-import { LineButton, RejectionMessage } from '../shared/parts.tsx';
+import { TextButton, RejectionMessage } from '../shared/parts.tsx';
 import { ChoiceRow, TimerChoiceRow } from './ChoiceRow.tsx';
 import { groupChoices, isChoiceSelected, choiceKey } from './choice-groups.ts';
 import styles from './NextEvents.module.css';
@@ -14,14 +14,15 @@ const labels = {
   title: 'What can happen next',
   count: (n: number) => pluralize(n, 'choice', 'choices'),
   playing: 'Pause to choose the next event.',
-  empty: 'No server is running. Restart or resume a server to continue.',
-  quiet: 'No messages are in flight and no timers are running.',
+  allServersDown: 'No server is running. Restart or resume a server to continue.',
+  nothingPending: 'No messages are in flight and no timers are running.',
   groups: { message: 'Messages', write: 'Disk', timer: 'Timers' },
   more: (n: number) => `Show ${n} more`,
   random: 'Random event',
-  keys: 'Select an event with the arrow keys. Press Enter to activate its first button, or X to drop a message.',
+  keyboardHint:
+    'Select an event with the arrow keys. Press Enter to activate its first button, or X to drop a message.',
 } as const;
-const selectManual = (state: State) => state.manual;
+const selectManual = (state: State) => state.isManualClock;
 
 /** Lists the events that can happen next while the run is paused. It is collapsible unless the manual clock is on. */
 export function NextEvents() {
@@ -47,9 +48,9 @@ export function NextEvents() {
           {manual ? (
             labels.title
           ) : (
-            <LineButton aria-expanded={isOpen} onClick={toggle}>
+            <TextButton aria-expanded={isOpen} onClick={toggle}>
               {labels.title}
-            </LineButton>
+            </TextButton>
           )}
         </h2>
         {isOpen && choices && !playing && <span>{labels.count(choices.length)}</span>}
@@ -69,13 +70,13 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
    * The index of the row that was last activated while focused, or -1. The row that takes its place gets the focus.
    */
   const activatedRow = useRef(-1);
-  const messages = useStore((state) => state.messages);
+  const messages = useStore((state) => state.messagesInFlight);
   const selection = useStore((state) => state.selection);
   const allDown = useStore((state) => state.servers.slice(1).every(({ status }) => status === 'down'));
   // With the manual clock, the playback controls already have a "Random event" button.
   const manual = useStore(selectManual);
   const [messageLimit, setMessageLimit] = useState(INITIAL_MESSAGE_LIMIT);
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   useEffect(() => {
     if (activatedRow.current === -1) return;
     const rows = rowsOf(listElement.current);
@@ -83,30 +84,29 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
     activatedRow.current = -1;
   }, [choices]);
 
-  if (choices.length === 0) return <p className={styles.empty}>{allDown ? labels.empty : labels.quiet}</p>;
+  if (choices.length === 0)
+    return <p className={styles.empty}>{allDown ? labels.allServersDown : labels.nothingPending}</p>;
 
-  // `acts` lists the commands that a choice offers, such as deliver and drop.
-  const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
+  const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['commands'][number]) => {
     const focusedElement = document.activeElement;
     activatedRow.current = rowsOf(listElement.current).findIndex(
       (row) => row.closest('li') === focusedElement?.closest('li'),
     );
-    void run(name, args);
+    void runCommand(name, args);
   };
   const { writes, timers, timerGroups, ...groups } = groupChoices(choices);
   const listedMessages = groups.messages.slice(0, messageLimit);
   const listedChoices = [...listedMessages, ...writes, ...timers];
   const tabStopChoice = listedChoices.find((choice) => isChoiceSelected(choice, selection)) ?? listedChoices[0];
   const renderRow = (choice: NextEventChoice) => {
-    // `what` is the message, disk write or timer that the choice is about.
-    const { what } = choice;
+    const { subject } = choice;
     return (
       <ChoiceRow
         key={choiceKey(choice)}
         choice={choice}
-        message={what.kind === 'message' ? messages.find(({ id }) => id === what.message) : undefined}
+        message={subject.kind === 'message' ? messages.find(({ id }) => id === subject.message) : undefined}
         selected={isChoiceSelected(choice, selection)}
-        tabStop={choice === tabStopChoice}
+        isTabStop={choice === tabStopChoice}
         onAction={(action) => perform(choice, action)}
       />
     );
@@ -117,7 +117,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
       className={styles.list}
       onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}
     >
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
       <Group title={labels.groups.message} hasItems={listedMessages.length > 0}>
         {listedMessages.map(renderRow)}
       </Group>
@@ -137,7 +137,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
       </Group>
       <footer className={styles.foot}>
         {!manual && <Button onClick={actions.takeRandomEvent}>{labels.random}</Button>}
-        <span>{labels.keys}</span>
+        <span>{labels.keyboardHint}</span>
       </footer>
     </div>
   );

@@ -3,10 +3,9 @@ import type { TimerKind } from '../../../../raft/core/types.ts';
 import type { NextEventChoice } from '../../../store/index.ts';
 import { groupChoices, isChoiceSelected, choiceKey, selectionForChoice } from './choice-groups.ts';
 
-const choice = (what: NextEventChoice['what']): NextEventChoice => ({
-  what,
-  // The commands that the choice offers.
-  acts: [],
+const choice = (subject: NextEventChoice['subject']): NextEventChoice => ({
+  subject,
+  commands: [],
   preview: {} as NextEventChoice['preview'],
   dueAt: Infinity,
 });
@@ -15,9 +14,8 @@ const timer = (
   timer: TimerKind = 'election',
   name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election' ? 'timeout' : timer,
 ): NextEventChoice => ({
-  // `share` is the fraction of the timeout that is left.
-  ...choice({ kind: 'timer', server, timer, share: 0.5 }),
-  acts: [{ name, args: { server } }],
+  ...choice({ kind: 'timer', server, timer, fractionRemaining: 0.5 }),
+  commands: [{ name, args: { server } }],
 });
 const message = choice({ kind: 'message', message: 7 });
 const write = choice({ kind: 'write', server: 2, lastIndex: 4 });

@@ -23,11 +23,10 @@ const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as con
 export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {
-  // `what` is the message, disk write or timer that a choice is about. `acts` lists its commands, default first.
-  const ofKind = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
+  const ofKind = (kind: NextEventChoice['subject']['kind']) => choices.filter(({ subject }) => subject.kind === kind);
   const byCommand = TIMER_COMMANDS.map((commandName) => ({
     commandName,
-    choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === commandName),
+    choices: choices.filter(({ subject, commands }) => subject.kind === 'timer' && commands[0]?.name === commandName),
   }));
   return {
     messages: ofKind('message'),
@@ -38,22 +37,24 @@ export function groupChoices(choices: readonly NextEventChoice[]): Groups {
 }
 
 /** Returns a React key that is stable for as long as the choice is available. */
-export function choiceKey({ what }: NextEventChoice): string {
-  switch (what.kind) {
+export function choiceKey({ subject }: NextEventChoice): string {
+  switch (subject.kind) {
     case 'message':
-      return `m${what.message}`;
+      return `m${subject.message}`;
     case 'write':
-      return `w${what.server} ${what.lastIndex}`;
+      return `w${subject.server} ${subject.lastIndex}`;
     case 'timer':
-      return `t${what.server} ${what.timer}`;
+      return `t${subject.server} ${subject.timer}`;
   }
 }
 
 /** Returns the message or server to select in the cluster view for a choice. */
-export const selectionForChoice = ({ what }: NextEventChoice): Selection =>
-  what.kind === 'message' ? { kind: 'message', message: what.message } : { kind: 'server', server: what.server };
+export const selectionForChoice = ({ subject }: NextEventChoice): Selection =>
+  subject.kind === 'message'
+    ? { kind: 'message', message: subject.message }
+    : { kind: 'server', server: subject.server };
 
-export const isChoiceSelected = ({ what }: NextEventChoice, selection: Selection): boolean =>
-  what.kind === 'message'
-    ? selection.kind === 'message' && selection.message === what.message
-    : selection.kind === 'server' && selection.server === what.server;
+export const isChoiceSelected = ({ subject }: NextEventChoice, selection: Selection): boolean =>
+  subject.kind === 'message'
+    ? selection.kind === 'message' && selection.message === subject.message
+    : selection.kind === 'server' && selection.server === subject.server;

@@ -4,7 +4,7 @@ import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { SaveAsScenario } from '../../../components/sharing/SaveAsScenario.tsx';
 import { goToStoryStep, useScenarioStory } from '../../../hooks/use-scenario-story.ts';
-import { LineButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import { TextButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
 import styles from './NotesTab.module.css';
 import { StepForm } from './StepForm.tsx';
 import { NoteField } from './NoteField.tsx';
@@ -15,15 +15,15 @@ import { notesText } from './text.ts';
  */
 export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
-  const events = useStore((state) => state.events);
+  const events = useStore((state) => state.eventCount);
   const clock = formatClock(useStore((state) => state.clock));
   const { steps, stepIndex: currentStepIndex } = useScenarioStory();
   return (
     <TabScrollArea className={styles.notes}>
       <PanelSection title={notesText.title} note={notesText.at(clock)}>
         <div className={styles.row}>
-          <Button onClick={() => void actions.addStoryStep('question')}>{notesText.questionHere}</Button>
-          <Button onClick={() => void actions.addStoryStep('note')}>{notesText.noteHere}</Button>
+          <Button onClick={() => void actions.addStoryStep('question')}>{notesText.addQuestion}</Button>
+          <Button onClick={() => void actions.addStoryStep('note')}>{notesText.addNote}</Button>
         </div>
         {steps.length === 0 && <PanelNote size="body">{notesText.none}</PanelNote>}
       </PanelSection>
@@ -33,7 +33,7 @@ export function NotesTab() {
           const isOpen = i <= currentStepIndex && step.moment.events === events;
           return (
             <li key={step.index} className={cx(isOpen && styles.open)}>
-              <LineButton
+              <TextButton
                 className={styles.step}
                 aria-current={isOpen ? 'step' : undefined}
                 onClick={() => goToStoryStep(step)}
@@ -41,7 +41,7 @@ export function NotesTab() {
                 <time>{formatClock(step.moment.now)}</time>
                 <b>{step.question ? notesText.question : notesText.note}</b>
                 {!isOpen && <span>{step.question?.text || step.note}</span>}
-              </LineButton>
+              </TextButton>
               {isOpen && <StepForm step={step} stepIndex={i} />}
             </li>
           );
@@ -56,7 +56,7 @@ export function NotesTab() {
             onChange={actions.setScenarioTitle}
           />
           <div className={styles.row}>
-            <Button onClick={actions.present}>{notesText.present}</Button>
+            <Button onClick={actions.startPresentation}>{notesText.present}</Button>
             <SaveAsScenario />
           </div>
         </PanelSection>

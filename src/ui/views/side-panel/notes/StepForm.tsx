@@ -55,40 +55,40 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
                 <label className={styles.right}>
                   <input
                     type="checkbox"
-                    aria-label={notesText.isRight(i)}
+                    aria-label={notesText.correctCheckboxLabel(i)}
                     checked={answer.right}
                     onChange={() => updateAnswer(i, { right: !answer.right })}
                   />
-                  {notesText.right}
+                  {notesText.correct}
                 </label>
               </NoteField>
               {answer.right && (
                 <NoteField
-                  label={notesText.because}
+                  label={notesText.explanation}
                   value={answer.because}
-                  maxLength={STORY_LIMITS.because}
+                  maxLength={STORY_LIMITS.explanation}
                   onChange={(explanation) => updateAnswer(i, { because: explanation })}
                 />
               )}
             </div>
           ))}
-          {question.answers.length < STORY_LIMITS.answers && (
+          {question.answers.length < STORY_LIMITS.answerCount && (
             <div>
               <Button
                 onClick={() =>
                   updateQuestion({ answers: [...question.answers, { text: '', right: false, because: '' }] })
                 }
               >
-                {notesText.moreAnswers}
+                {notesText.addAnswer}
               </Button>
             </div>
           )}
           {noteField}
-          <StudentLink missing={whyQuestionIncomplete(question)} />
+          <StudentLink incompleteReason={whyQuestionIncomplete(question)} />
         </>
       )}
       <div>
-        <Button look="quiet" onClick={() => actions.removeStoryStep(stepIndex)}>
+        <Button variant="quiet" onClick={() => actions.removeStoryStep(stepIndex)}>
           {question ? notesText.removeQuestion : notesText.removeNote}
         </Button>
       </div>
@@ -97,29 +97,28 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
 }
 
 /** A link to the question for students. It omits the correct answer and the rest of the run. */
-function StudentLink({ missing: incompleteReason }: { readonly missing: string }) {
+function StudentLink({ incompleteReason }: { readonly incompleteReason: string }) {
   const field = useRef<HTMLInputElement>(null);
-  const { copied, copy } = useCopy(field);
-  // `link.local` is set if the link works only on this computer.
+  const { copyStatus, copy } = useCopy(field);
   const { link } = useShareLink('question');
-  const text = link?.link ?? '';
+  const text = link?.url ?? '';
   return (
     <div className={styles.field}>
       <b>{notesText.link}</b>
       {incompleteReason === '' && (
         <div className={styles.line}>
           <input ref={field} readOnly value={text} aria-label={notesText.link} />
-          <Button look="primary" unavailable={text === ''} onClick={() => void copy(text)}>
-            {copied === 'yes' ? notesText.copied : notesText.copyLink}
+          <Button variant="primary" unavailable={text === ''} onClick={() => void copy(text)}>
+            {copyStatus === 'copied' ? notesText.copied : notesText.copyLink}
           </Button>
         </div>
       )}
       <PanelNote size="small" role="status">
-        {incompleteReason || (link?.local ? notesText.local : notesText.linkNote)}
+        {incompleteReason || (link?.isLocal ? notesText.localLinkWarning : notesText.linkNote)}
       </PanelNote>
       {incompleteReason === '' && text !== '' && (
         <a href={text} target="_blank" rel="noopener">
-          {notesText.tryIt}
+          {notesText.previewAsStudent}
         </a>
       )}
     </div>

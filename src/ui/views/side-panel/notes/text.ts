@@ -2,8 +2,8 @@
 export const notesText = {
   title: 'Notes and questions',
   at: (clock: string) => `at ${clock} s`,
-  noteHere: 'Add a note',
-  questionHere: 'Add a question',
+  addNote: 'Add a note',
+  addQuestion: 'Add a question',
   none: 'Pause the run, then add a question or a note at that point. You can present the run to your class, or send students a link that doesn’t contain the answers.',
   note: 'Note',
   question: 'Question',
@@ -12,10 +12,10 @@ export const notesText = {
   questionLabel: 'Your question',
   introduction: 'Introduction (optional)',
   answer: (i: number) => `Answer ${i + 1}`,
-  right: 'Correct',
-  isRight: (i: number) => `Correct: answer ${i + 1}`,
-  because: 'Explanation',
-  moreAnswers: 'Add an answer',
+  correct: 'Correct',
+  correctCheckboxLabel: (i: number) => `Correct: answer ${i + 1}`,
+  explanation: 'Explanation',
+  addAnswer: 'Add an answer',
   removeNote: 'Delete note',
   removeQuestion: 'Delete question',
 
@@ -24,8 +24,8 @@ export const notesText = {
   copied: 'Copied',
   linkNote:
     'The link doesn’t contain the correct answer or the rest of the run. Students’ answers stay on their own devices.',
-  local: 'This link works only on your computer. In Share, set a URL that your students can reach.',
-  tryIt: 'Preview as a student',
+  localLinkWarning: 'This link works only on your computer. In Share, set a URL that your students can reach.',
+  previewAsStudent: 'Preview as a student',
 
   thisRun: 'This run',
   name: 'Title',

@@ -1,16 +1,18 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { scene } from '../../../testing/scene.ts';
+import { sampleState } from '../../../testing/scene.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { catalog, type State } from '../../../store/index.ts';
 import { ProtocolOptions } from './ProtocolOptions.tsx';
 
 const [paper, etcd] = catalog.presets;
 const renderOptions = (options: Partial<State['network']['options']>): HTMLElement =>
-  renderView(<ProtocolOptions />, { network: { ...scene.network, options: { ...scene.network.options, ...options } } });
+  renderView(<ProtocolOptions />, {
+    network: { ...sampleState.network, options: { ...sampleState.network.options, ...options } },
+  });
 
 test('shows each server option as a switch with its rule and help text', () => {
-  renderOptions(paper!.switches);
+  renderOptions(paper!.optionValues);
   const options = catalog.options.filter(({ group }) => group !== 'clients');
   for (const { label, rule, help } of options) {
     const row = within(screen.getByRole('switch', { name: label }).closest('li')!);
@@ -23,7 +25,7 @@ test.each([
   [1, 'etcd', 'lets a removed leader keep replicating'],
   [2, 'hashicorp/raft', 'this preset needs one rejection per missing entry'],
 ])('preset %i says that it only sets options, and lists how %s differs', (position, name, difference) => {
-  const view = renderOptions(catalog.presets[position]!.switches);
+  const view = renderOptions(catalog.presets[position]!.optionValues);
   for (const text of ['sets only the options below', `How this preset differs from ${name}`, difference]) {
     expect(view).toHaveTextContent(text);
   }
@@ -32,9 +34,9 @@ test.each([
 test('offers “Custom” only if no preset matches the options', () => {
   const offersCustom = (options: Parameters<typeof renderOptions>[0]) =>
     within(renderOptions(options)).queryByRole('radio', { name: 'Custom' }) !== null;
-  expect(offersCustom(etcd!.switches)).toBe(false);
-  expect(offersCustom({ ...paper!.switches, noop: false })).toBe(false);
-  expect(offersCustom({ ...etcd!.switches, noop: false })).toBe(true);
+  expect(offersCustom(etcd!.optionValues)).toBe(false);
+  expect(offersCustom({ ...paper!.optionValues, noop: false })).toBe(false);
+  expect(offersCustom({ ...etcd!.optionValues, noop: false })).toBe(true);
 });
 
 test.each([
@@ -45,12 +47,12 @@ test.each([
   [{}, false],
 ])('with the options %j, shows the warning about a stuck cluster: %s', (enabledOptions, showsWarning) => {
   expect(
-    renderOptions({ ...paper!.switches, ...enabledOptions }).textContent.includes('the cluster can get stuck'),
+    renderOptions({ ...paper!.optionValues, ...enabledOptions }).textContent.includes('the cluster can get stuck'),
   ).toBe(showsWarning);
 });
 
 test('puts the warning below the related switches, so that they do not move', () => {
-  renderOptions({ ...paper!.switches, preVote: true });
+  renderOptions({ ...paper!.optionValues, preVote: true });
   const order = ['PreVote', 'CheckQuorum', 'Leader stickiness', /the cluster can get stuck/, 'No-op entry'];
   const elements = [...document.querySelectorAll('*')];
   const positions = order.map((text) => elements.indexOf(screen.getByText(text)));

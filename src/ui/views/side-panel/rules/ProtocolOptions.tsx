@@ -27,7 +27,7 @@ const optionsIn = (group: OptionDefinition['group']) => catalog.options.filter((
 /** The protocol options beyond Figure 2, which can be set with a preset or individually. */
 export function ProtocolOptions() {
   const switches = useStore((state) => state.network.options);
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   const preset = presetOf(switches);
   const choices = catalog.presets.map(({ id, label }) => ({ value: id, label }));
   return (
@@ -36,7 +36,7 @@ export function ProtocolOptions() {
         label={labels.presets}
         choices={preset ? choices : [...choices, { value: CUSTOM, label: labels.custom }]}
         value={preset?.id ?? CUSTOM}
-        onChange={(id) => id !== CUSTOM && void run('setPreset', { preset: id })}
+        onChange={(id) => id !== CUSTOM && void runCommand('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
         <PanelNote size="small">{preset?.help ?? labels.customHelp}</PanelNote>
@@ -50,7 +50,7 @@ export function ProtocolOptions() {
         </div>
       )}
       <OptionSwitches options={optionsIn('log')} />
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
       <PanelNote size="small">{labels.undo}</PanelNote>
       <ClientSettingsLink />
     </section>

@@ -6,7 +6,7 @@ import { Button, moveRovingFocus, ToggleGroup } from '../../../kit/controls/inde
 import { ruleSentence, formatClock, plainText, type RuleRow } from '../../../../narration/index.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
-import { MomentButton, PanelNote } from '../shared/parts.tsx';
+import { EventButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RulesTab.module.css';
 
 const labels = {
@@ -62,8 +62,8 @@ export function RuleFirings({
     [byConstruction, id, verdict, limit],
   );
   const fetchedRows = useWorkerQuery(actions.fetchRuleFirings, query);
-  // `epoch` changes when another run or branch is shown.
-  const rows = useRetainedFirings(fetchedRows, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
+  // The retained rows are dropped when another run or branch is shown.
+  const rows = useRetainedFirings(fetchedRows, `${useStore((state) => state.historyVersion)} ${id} ${verdict}`);
 
   // Another view may have opened the tab at this rule, so scroll to it.
   useEffect(() => {
@@ -92,21 +92,21 @@ export function RuleFirings({
       )}
       <ul ref={list} aria-label={labels.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
         {rows?.map((row) => {
-          const firings = row.fired.filter((firing) => firing.rule === id);
+          const firings = row.firedRules.filter((firing) => firing.rule === id);
           const shownFiring = firings.find((firing) => firing.verdict === verdict) ?? firings[0];
           if (shownFiring === undefined) return null;
           const sentence = ruleSentence(shownFiring, row);
           return (
             <li key={row.id}>
-              <MomentButton
-                clock={formatClock(row.at)}
+              <EventButton
+                timeText={formatClock(row.at)}
                 mark={shownFiring.verdict === 'refused' ? 'hollow' : 'solid'}
                 aria-current={row.id === selectedEvent || undefined}
                 aria-label={`${formatClock(row.at)} s: ${plainText(sentence)}`}
                 onClick={() => actions.seekEvent(row.id)}
               >
                 <NarrationText parts={sentence} />
-              </MomentButton>
+              </EventButton>
             </li>
           );
         })}

@@ -5,12 +5,12 @@ import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
-import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
+import { waysToDisableRule, type DisabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type RuleCount } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
-import { LineButton, RejectionMessage } from '../shared/parts.tsx';
+import { TextButton, RejectionMessage } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { RuleFirings } from './RuleFirings.tsx';
 import styles from './RulesTab.module.css';
@@ -18,18 +18,22 @@ import styles from './RulesTab.module.css';
 const labels = {
   count: (allowedCount: number, rejectedCount: number) =>
     rejectedCount === 0 ? String(allowedCount) : `${allowedCount} of ${allowedCount + rejectedCount}`,
-  countName: (allowedCount: number, rejectedCount: number) =>
+  spokenCount: (allowedCount: number, rejectedCount: number) =>
     rejectedCount === 0
       ? `fired ${pluralize(allowedCount, 'time', 'times')}`
       : `allowed ${pluralize(allowedCount, 'time', 'times')}, rejected ${pluralize(rejectedCount, 'time', 'times')}`,
-  byConstruction: 'not counted',
+  notCounted: 'not counted',
   dash: '–',
   /** What screen readers announce for a highlighted rule. */
-  lit: { acted: 'fired in this event', refused: 'caused a rejection in this event', off: 'not enforced in this event' },
-  litAt: (clock: string) => ` at ${clock}: `,
+  highlightAnnouncements: {
+    acted: 'fired in this event',
+    refused: 'caused a rejection in this event',
+    off: 'not enforced in this event',
+  },
+  firedAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
-  offLine: (shortName: string) => `The ${shortName} is turned off. `,
-  needed: (shortName: string) => `Is the ${shortName} needed?`,
+  disabledRuleNotice: (shortName: string) => `The ${shortName} is turned off. `,
+  isRuleNeeded: (shortName: string) => `Is the ${shortName} needed?`,
   menu: (rule: string) => `Turn ${rule} on or off`,
   turnOff: (shortName: string) => `Turn off the ${shortName}`,
   turnOn: (shortName: string) => `Turn on the ${shortName}`,
@@ -39,15 +43,14 @@ interface Props {
   readonly rule: RuleRow;
   readonly count: RuleCount | undefined;
   /** The rule's firings in the current event. */
-  readonly fired: EventRow['fired'];
-  readonly row: EventRow | null;
-  readonly open: boolean;
-  /** All rules that are turned off. A mutant is a variant of Raft with one condition of a rule removed. */
-  readonly unsafe: readonly MutantId[];
+  readonly firings: EventRow['firedRules'];
+  readonly highlightedEvent: EventRow | null;
+  readonly isOpen: boolean;
+  readonly disabledRules: readonly MutantId[];
 }
 
 /** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
-export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsafe }: Props) {
+export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
   // `line` is the rule's statement. `byConstruction` is set for a rule that no event reports, so it has no count.
   const { id, name, line, byConstruction } = rule;
   const verdict = firings.some(({ verdict }) => verdict === 'refused')
@@ -56,11 +59,16 @@ export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsaf
       ? 'acted'
       : undefined;
   const { acted: allowedCount = 0, refused: rejectedCount = 0 } = count ?? {};
-  const mutants = mutantsOfRule(id);
-  const disabledMutants = mutants.filter((mutant) => unsafe.includes(mutant.id));
+  const switchableRules = waysToDisableRule(id);
+  const disabledSwitchableRules = switchableRules.filter((mutant) => disabledRules.includes(mutant.id));
   return (
-    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={disabledMutants.length > 0 || undefined}>
-      <LineButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
+    <li
+      className={styles.rule}
+      data-lit={verdict}
+      data-rule={id}
+      data-off={disabledSwitchableRules.length > 0 || undefined}
+    >
+      <TextButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
           <span className={styles.name}>
             <b>
@@ -70,42 +78,46 @@ export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsaf
           </span>{' '}
           <SubscriptText text={line} />
           {verdict && (
-            <span className="visually-hidden">{` (${labels.lit[firings.some(({ off }) => off) ? 'off' : verdict]})`}</span>
+            <span className="visually-hidden">{` (${labels.highlightAnnouncements[firings.some(({ isViolated }) => isViolated) ? 'off' : verdict]})`}</span>
           )}
         </span>
         <span className={styles.count}>
-          {disabledMutants.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          {disabledSwitchableRules.length > 0 && <b className={styles.off}>{labels.off}</b>}
           <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
           <span className="visually-hidden">
-            {byConstruction ? labels.byConstruction : labels.countName(allowedCount, rejectedCount)}
+            {byConstruction ? labels.notCounted : labels.spokenCount(allowedCount, rejectedCount)}
           </span>
         </span>
-      </LineButton>
-      {mutants.length > 0 && <RuleSwitch rule={id} mutants={mutants} unsafe={unsafe} />}
-      {mutants.map(({ id: mutant, short: shortName }) => (
-        <LineButton
+      </TextButton>
+      {switchableRules.length > 0 && (
+        <RuleSwitch rule={id} switchableRules={switchableRules} disabledRules={disabledRules} />
+      )}
+      {switchableRules.map(({ id: mutant, requirementName: shortName }) => (
+        <TextButton
           key={mutant}
           className={styles.needed}
-          aria-label={`${labels.needed(shortName)} ${ruleLabel(id)}`}
+          aria-label={`${labels.isRuleNeeded(shortName)} ${ruleLabel(id)}`}
           onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: mutant } })}
         >
-          <SubscriptText text={labels.needed(shortName)} />
-        </LineButton>
+          <SubscriptText text={labels.isRuleNeeded(shortName)} />
+        </TextButton>
       ))}
-      {disabledMutants.map(({ id: mutant, short: shortName, help }) => (
+      {disabledSwitchableRules.map(({ id: mutant, requirementName: shortName, help }) => (
         <p key={mutant} className={styles.live}>
           <b>
-            <SubscriptText text={labels.offLine(shortName)} />
+            <SubscriptText text={labels.disabledRuleNotice(shortName)} />
           </b>
           <SubscriptText text={help} />
         </p>
       ))}
-      {row &&
+      {highlightedEvent &&
         firings.map((firing, i) => (
           <p key={i} className={styles.live}>
-            {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
-            {labels.litAt(formatClock(row.at))}
-            <NarrationText parts={ruleSentence(firing, row)} bullets />
+            {highlightedEvent.server !== 0 && (
+              <b className={styles.token}>{sidePanelText.server(highlightedEvent.server)}</b>
+            )}
+            {labels.firedAt(formatClock(highlightedEvent.at))}
+            <NarrationText parts={ruleSentence(firing, highlightedEvent)} showsTermBullets />
           </p>
         ))}
       {isOpen && <RuleFirings rule={rule} hasRejections={rejectedCount > 0} />}
@@ -115,19 +127,19 @@ export function RuleLine({ rule, count, fired: firings, row, open: isOpen, unsaf
 
 interface SwitchProps {
   readonly rule: RuleRow['id'];
-  readonly mutants: readonly BrokenRuleText[];
+  readonly switchableRules: readonly DisabledRuleText[];
   /** All rules that are turned off. */
-  readonly unsafe: readonly MutantId[];
+  readonly disabledRules: readonly MutantId[];
 }
 
 /** A menu that turns each of a rule's conditions off or on. */
-function RuleSwitch({ rule, mutants, unsafe }: SwitchProps) {
-  const { run, problem } = useCommand();
+function RuleSwitch({ rule, switchableRules, disabledRules }: SwitchProps) {
+  const { runCommand, rejection } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
-  const isOff = (id: string) => unsafe.some((disabledId) => disabledId === id);
+  const isOff = (id: string) => disabledRules.some((disabledId) => disabledId === id);
   return (
     <>
-      <LineButton
+      <TextButton
         className={styles.more}
         aria-label={labels.menu(ruleLabel(rule))}
         aria-haspopup="menu"
@@ -137,21 +149,21 @@ function RuleSwitch({ rule, mutants, unsafe }: SwitchProps) {
           setMenuPosition({ x: left, y: bottom });
         }}
       >
-        <icons.Down />
-      </LineButton>
-      <RejectionMessage text={problem} />
+        <icons.ChevronDown />
+      </TextButton>
+      <RejectionMessage text={rejection} />
       {menuPosition && (
         <LazyMenu
           label={ruleLabel(rule)}
-          items={mutants.map(({ id, short: shortName }) => {
+          items={switchableRules.map(({ id, requirementName: shortName }) => {
             const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
-          at={menuPosition}
+          position={menuPosition}
           onChoose={(id) => {
             setMenuPosition(null);
-            void run('setRule', {
-              rule: mutants.find((mutant) => mutant.id === id)!.id,
+            void runCommand('setRule', {
+              rule: switchableRules.find((mutant) => mutant.id === id)!.id,
               state: isOff(id) ? 'on' : 'off',
             });
           }}

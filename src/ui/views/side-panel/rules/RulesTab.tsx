@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button, icons } from '../../../kit/controls/index.ts';
-import { formatClock, rulesByBox, type RuleRow } from '../../../../narration/index.ts';
+import { formatClock, ruleGroups, type RuleRow } from '../../../../narration/index.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 
 import type { EventRow } from '../../../../history/describe/types.ts';
@@ -16,27 +16,26 @@ const labels = {
   options: 'Options',
   fired: 'The numbers show how often each rule has fired in this run.',
   none: 'No rule has fired yet.',
-  which: 'Filter rules',
+  filterLabel: 'Filter rules',
   all: 'All',
   at: (clock: string) => `At ${clock} s`,
-  noneNow: 'This event did not trigger any rules.',
+  noRulesInEvent: 'This event did not trigger any rules.',
 } as const;
-const FIGURE_2_BOXES = rulesByBox();
+const FIGURE_2_BOXES = ruleGroups();
 
 /**
  * The Rules tab: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
  */
 export function RulesTab() {
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
-  const row = useHighlightedEvent();
+  const highlightedEvent = useHighlightedEvent();
   const openRuleId = useStore((state) => state.selectedRule);
-  // The rules that are turned off.
-  const unsafe = useStore((state) => state.unsafe);
+  const disabledRules = useStore((state) => state.disabledRules);
   const [onlyFired, setOnlyFired] = useState(false);
   const areOptionsExpanded = useStore((state) => state.optionsExpanded);
   // Increases with each request to show the options, so that the tab scrolls to them even if they are expanded.
-  const optionsRequests = useStore((state) => state.optionsRequests);
-  const panel = useScrollToHighlight(row, openRuleId !== '' || areOptionsExpanded);
+  const optionsRequests = useStore((state) => state.showOptionsRequestCount);
+  const panel = useScrollToHighlight(highlightedEvent, openRuleId !== '' || areOptionsExpanded);
   useEffect(() => {
     if (areOptionsExpanded) panel.current?.scrollTo({ top: 0 });
   }, [panel, areOptionsExpanded, optionsRequests]);
@@ -45,29 +44,35 @@ export function RulesTab() {
       <div className={styles.head}>
         <Button aria-expanded={areOptionsExpanded} onClick={() => actions.setOptionsExpanded(!areOptionsExpanded)}>
           {labels.options}
-          <icons.Down />
+          <icons.ChevronDown />
         </Button>
-        <div role="group" aria-label={labels.which}>
+        <div role="group" aria-label={labels.filterLabel}>
           <Button aria-pressed={!onlyFired} onClick={() => setOnlyFired(false)}>
             {labels.all}
           </Button>
-          {row && (
+          {highlightedEvent && (
             <Button aria-pressed={onlyFired} onClick={() => setOnlyFired(true)}>
-              {labels.at(formatClock(row.at))}
+              {labels.at(formatClock(highlightedEvent.at))}
             </Button>
           )}
         </div>
       </div>
       {areOptionsExpanded && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
-      <RuleBoxes counts={counts} row={row} onlyFired={onlyFired} open={openRuleId} unsafe={unsafe} />
+      <RuleBoxes
+        counts={counts}
+        highlightedEvent={highlightedEvent}
+        onlyFired={onlyFired}
+        openRuleId={openRuleId}
+        disabledRules={disabledRules}
+      />
     </TabScrollArea>
   );
 }
 
 const fetchLatestEvent = (): Promise<EventRow | null> => {
-  const { events } = useStore.getState();
-  return events === 0 ? Promise.resolve(null) : actions.fetchEvent(events - 1);
+  const { eventCount } = useStore.getState();
+  return eventCount === 0 ? Promise.resolve(null) : actions.fetchEvent(eventCount - 1);
 };
 
 /** Returns the event whose rules are highlighted: the selected event, or otherwise the latest one. */
@@ -93,23 +98,23 @@ function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
 interface BoxesProps {
   readonly counts: readonly RuleCount[];
   /** The event whose rules are highlighted. */
-  readonly row: EventRow | null;
+  readonly highlightedEvent: EventRow | null;
   /** Whether to list only the rules that fired in that event. */
   readonly onlyFired: boolean;
-  readonly open: string;
-  readonly unsafe: readonly MutantId[];
+  readonly openRuleId: string;
+  readonly disabledRules: readonly MutantId[];
 }
 
-export function RuleBoxes({ counts, row, onlyFired, open: openRuleId, unsafe }: BoxesProps) {
+export function RuleBoxes({ counts, highlightedEvent, onlyFired, openRuleId, disabledRules }: BoxesProps) {
   const countByRule = new Map(counts.map((count) => [count.rule, count]));
-  const firingsOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
+  const firingsOf = (rule: RuleRow) => highlightedEvent?.firedRules.filter((fired) => fired.rule === rule.id) ?? [];
   const boxes = FIGURE_2_BOXES.map(({ box, title, rules }) => ({
     box,
     title,
     sections: sectionsOf(rules),
     rules: onlyFired ? rules.filter((rule) => firingsOf(rule).length > 0) : rules,
   })).filter(({ rules }) => rules.length > 0);
-  if (boxes.length === 0) return <p className={styles.none}>{labels.noneNow}</p>;
+  if (boxes.length === 0) return <p className={styles.none}>{labels.noRulesInEvent}</p>;
   return boxes.map(({ box, title, sections, rules }) => (
     <section key={box} className={styles.box}>
       <h3>
@@ -121,10 +126,10 @@ export function RuleBoxes({ counts, row, onlyFired, open: openRuleId, unsafe }: 
             key={rule.id}
             rule={rule}
             count={countByRule.get(rule.id)}
-            fired={firingsOf(rule)}
-            row={row}
-            open={openRuleId === rule.id}
-            unsafe={unsafe}
+            firings={firingsOf(rule)}
+            highlightedEvent={highlightedEvent}
+            isOpen={openRuleId === rule.id}
+            disabledRules={disabledRules}
           />
         ))}
       </ul>

@@ -10,11 +10,11 @@ const labels = {
   grid: 'The quorum behind each decision',
   groups: { all: '', old: 'C_old ', new: 'C_new ' },
   group: (row: QuorumRow) => `in ${labels.groups[row.group]}{${serversText(row.members)}}`,
-  count: ({ agreed, members }: QuorumRow) => `${agreed.length} of ${members.length}`,
+  count: ({ agreeingServers, members }: QuorumRow) => `${agreeingServers.length} of ${members.length}`,
   isMajority: 'majority',
   noMajority: 'no majority',
   row: (number: number, name: string, row: QuorumRow) =>
-    `${number} ${name}: ${serversText(row.agreed)}, ${labels.count(row)} ${labels.group(row)}.`,
+    `${number} ${name}: ${serversText(row.agreeingServers)}, ${labels.count(row)} ${labels.group(row)}.`,
   inBoth: 'In both',
   none: 'none',
   disjoint: 'No server is in both quorums.',
@@ -24,20 +24,20 @@ const labels = {
 /** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
 export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
-  const { title, decisions, both: sharedServers } = disjointQuorumsText(conflict);
+  const { title, decisions, overlappingServers: sharedServers } = disjointQuorumsText(conflict);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
     groups.map((row, groupIndex): QuorumGridRow => {
-      const isMajority = row.agreed.length >= row.needed;
+      const isMajority = row.agreeingServers.length >= row.quorumSize;
       const linkProps = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
       return {
         name: groupIndex === 0 && <Name number={i + 1} name={name} />,
         note: labels.group(row),
         members: row.members,
-        agreed: row.agreed,
-        count: labels.count(row),
-        verdict: isMajority ? labels.isMajority : labels.noMajority,
+        agreedServers: row.agreeingServers,
+        countText: labels.count(row),
+        countCaption: isMajority ? labels.isMajority : labels.noMajority,
         ...(!isMajority && { tone: 'danger' }),
-        sentence: labels.row(i + 1, name, row),
+        accessibleDescription: labels.row(i + 1, name, row),
         term: decision.term,
         ...(groupIndex === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
       };
@@ -45,8 +45,11 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
   );
   return (
     <section className={styles.conflict}>
-      <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(conflict.violation)} bullets />} />
-      <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: overlapRow(conflict) })} />
+      <SelectionTitle
+        title={title}
+        subtitle={<NarrationText parts={violationHeadline(conflict.violation)} showsTermBullets />}
+      />
+      <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { overlapRow: overlapRow(conflict) })} />
       {sharedServers.length > 0 && (
         <PanelNote size="lead">
           {sharedServers.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.overlapping}
@@ -69,11 +72,11 @@ function overlapRow({ overlap, violation }: QuorumConflict): QuorumGridRow {
     name: labels.inBoth,
     note: '',
     members: [],
-    agreed: servers,
-    count: isDisjoint ? labels.none : serversText(servers),
-    verdict: '',
+    agreedServers: servers,
+    countText: isDisjoint ? labels.none : serversText(servers),
+    countCaption: '',
     ...(isDisjoint && { tone: 'danger' }),
-    sentence: isDisjoint ? labels.disjoint : `${labels.inBoth}: ${serversText(servers)}.`,
+    accessibleDescription: isDisjoint ? labels.disjoint : `${labels.inBoth}: ${serversText(servers)}.`,
     term: violation.term,
   };
 }

@@ -4,39 +4,41 @@ import { useLogsPlacement } from '../../../hooks/use-screen.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { focusPassively } from '../../../kit/focus/passive-focus.ts';
-import { barSentence } from '../../../../narration/linearizability/operation-text.ts';
+import { operationSentence } from '../../../../narration/linearizability/operation-text.ts';
 import { formatCount } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { LineButton, PanelNote, SelectionTitle } from '../shared/parts.tsx';
+import { TextButton, PanelNote, SelectionTitle } from '../shared/parts.tsx';
 import { explainOperation, LinearizabilityViolation, CompareReadModesButton } from './LinearizabilityViolation.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
   checking: 'Checking linearizability…',
   undecided: 'Linearizability is undecided',
-  tooHard: (key: string) =>
+  stepLimitReached: (key: string) =>
     `The checker reached its step limit on key ${key} before finding either a valid order or a violation.`,
   noResponses: 'No client responses yet',
   linearizable: 'The client history is linearizable',
   linearizableNote: 'A single server that executes one operation at a time could have returned the same responses.',
   order: 'Linearization order',
-  waiting: 'Pending operations',
-  ahead: 'Skip ahead to the violation',
+  pendingOperations: 'Pending operations',
+  skipToViolation: 'Skip ahead to the violation',
   checkRange: 'Check a time range…',
 } as const;
 
 /** Shows whether the client history up to the current time is linearizable. */
 export function LinearizabilitySection() {
-  const verdict = useStore((state) => state.verdict);
+  const verdict = useStore((state) => state.clientVerdict);
   const standaloneLogs = useLogsPlacement();
   // When the logs are next to the timeline, the legend is already shown below them.
-  const hasLegend = useStore((state) => state.dock === 'timeline') && !standaloneLogs;
+  const hasLegend = useStore((state) => state.historyView === 'timeline') && !standaloneLogs;
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
       {verdict.kind === 'checking' && <PanelNote size="lead">{labels.checking}</PanelNote>}
       {verdict.kind === 'linearizable' && <LinearizationOrder />}
-      {verdict.kind === 'undecided' && <SelectionTitle title={labels.undecided} lead={labels.tooHard(verdict.key)} />}
+      {verdict.kind === 'undecided' && (
+        <SelectionTitle title={labels.undecided} subtitle={labels.stepLimitReached(verdict.key)} />
+      )}
       {verdict.kind === 'notLinearizable' && <LinearizabilityViolation conflict={verdict.conflict} />}
       {/* A linearizable history needs no range check, because each of its time ranges is linearizable too. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
@@ -63,34 +65,36 @@ function LinearizationOrder() {
   // This query has no arguments. Any value but null enables it.
   const order = useWorkerQuery(actions.fetchLinearization, true);
   if (!order) return null;
-  const { last: latestOperations, length: operationCount, waiting: pendingOperations, nextViolation } = order;
+  const { lastOperations: latestOperations, length: operationCount, pendingOperations, nextViolation } = order;
   return (
     <section>
       {operationCount === 0 ? (
         <SelectionTitle title={labels.noResponses} />
       ) : (
-        <SelectionTitle title={labels.linearizable} lead={labels.linearizableNote} />
+        <SelectionTitle title={labels.linearizable} subtitle={labels.linearizableNote} />
       )}
       <ol className={styles.order} aria-label={labels.order}>
         {latestOperations.map((bar, i) => (
           <li key={bar.id}>
-            <LineButton onClick={() => explainOperation(bar)}>
-              <span>{formatCount(operationCount - latestOperations.length + i + 1)}.</span> {barSentence(bar)}
-            </LineButton>
+            <TextButton onClick={() => explainOperation(bar)}>
+              <span>{formatCount(operationCount - latestOperations.length + i + 1)}.</span> {operationSentence(bar)}
+            </TextButton>
           </li>
         ))}
       </ol>
-      <ul className={styles.order} aria-label={labels.waiting}>
+      <ul className={styles.order} aria-label={labels.pendingOperations}>
         {pendingOperations.map((bar) => (
           <li key={bar.id}>
-            <LineButton onClick={() => explainOperation(bar)}>
-              <span aria-hidden="true">…</span> {barSentence(bar)}
-            </LineButton>
+            <TextButton onClick={() => explainOperation(bar)}>
+              <span aria-hidden="true">…</span> {operationSentence(bar)}
+            </TextButton>
           </li>
         ))}
       </ul>
       <div className={styles.actions}>
-        {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{labels.ahead}</Button>}
+        {nextViolation !== null && (
+          <Button onClick={() => actions.seekEvent(nextViolation)}>{labels.skipToViolation}</Button>
+        )}
         {[...latestOperations, ...pendingOperations].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>
     </section>

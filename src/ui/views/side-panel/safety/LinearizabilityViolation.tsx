@@ -1,5 +1,9 @@
 import { Button } from '../../../kit/controls/index.ts';
-import { barSentence, barTimes, conflictSign } from '../../../../narration/linearizability/operation-text.ts';
+import {
+  operationSentence,
+  operationTimesText,
+  conflictMarker,
+} from '../../../../narration/linearizability/operation-text.ts';
 import {
   conflictCauseText,
   conflictCauseTitle,
@@ -7,7 +11,7 @@ import {
   whyNotLinearizable,
 } from '../../../../narration/linearizability/conflict-reasons.ts';
 import { formatClock } from '../../../../narration/index.ts';
-import { switchName } from '../../../../narration/navigation/undo-text.ts';
+import { whatIfChangeName } from '../../../../narration/navigation/undo-text.ts';
 import type {
   LinearizabilityConflict,
   OperationBar,
@@ -23,7 +27,7 @@ const labels = {
   operations: 'Operations that cannot be linearized',
   why: (times: string) => `This operation ran ${times}. Click for an explanation.`,
   goThere: 'Go to this event',
-  replay: (fix: WhatIfSwitch) => `Replay with ${fix === 'sessions' ? fix : switchName(fix)}`,
+  replay: (fix: WhatIfSwitch) => `Replay with ${fix === 'sessions' ? fix : whatIfChangeName(fix)}`,
   compareBoth: 'Compare both runs',
   compareReadModes: 'Compare read modes',
 } as const;
@@ -37,7 +41,7 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
       <ol className={styles.pair} aria-label={labels.operations}>
         {operations.map((bar, i) => (
           <li key={bar.id}>
-            <OperationCard bar={bar} sign={conflictSign(i + 1, operations.length)} />
+            <OperationCard bar={bar} badgeText={conflictMarker(i + 1, operations.length)} />
           </li>
         ))}
       </ol>
@@ -50,17 +54,17 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
 
 export const explainOperation = ({ id }: OperationBar): void => actions.askWhy({ about: 'operation', operation: id });
 
-function OperationCard({ bar, sign }: { readonly bar: OperationBar; readonly sign: string }) {
+function OperationCard({ bar, badgeText }: { readonly bar: OperationBar; readonly badgeText: string }) {
   return (
     <button
       type="button"
       className={styles.card}
-      title={labels.why(barTimes(bar))}
+      title={labels.why(operationTimesText(bar))}
       onClick={() => explainOperation(bar)}
     >
-      <span className={styles.number}>{sign}</span>
+      <span className={styles.number}>{badgeText}</span>
       <span className={styles.text}>
-        <b>{barSentence(bar)}</b>
+        <b>{operationSentence(bar)}</b>
       </span>
       <span className={styles.clock}>{formatClock(bar.to)}</span>
     </button>
@@ -85,17 +89,17 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 }
 
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
-  // The rule, option or read mode that the replay turns on. Passing `true` to `replayWith` also compares the runs.
+  // The rule, option or read mode that the replay turns on. Passing `true` with it also compares the runs.
   const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.actions}>
-      <Button look="primary" onClick={() => actions.replayWith(fix)}>
+      <Button variant="primary" onClick={() => actions.startWhatIfReplay(fix)}>
         {labels.replay(fix)}
       </Button>
       {fix === 'readIndex' ? (
         <CompareReadModesButton />
       ) : (
-        <Button onClick={() => actions.replayWith(fix, true)}>{labels.compareBoth}</Button>
+        <Button onClick={() => actions.startWhatIfReplay(fix, true)}>{labels.compareBoth}</Button>
       )}
     </div>
   );

@@ -6,10 +6,10 @@ import styles from './SafetyStrip.module.css';
 
 const labels = {
   properties: 'Safety properties',
-  tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is violated'}`,
+  propertyStatus: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is violated'}`,
   holds: 'Safety holds',
-  broken: (name = 'Safety') => `${name} violated`,
-  checkedAt: (events: number) => `${formatCount(events)} ${plural(events, 'event', 'events')} checked`,
+  violated: (name = 'Safety') => `${name} violated`,
+  eventsChecked: (events: number) => `${formatCount(events)} ${plural(events, 'event', 'events')} checked`,
   showMe: 'Show me',
   linearizability: (text: string) => `Linearizability ${text}`,
   notLinearizable: 'Not linearizable',
@@ -18,7 +18,7 @@ const labels = {
 
 const PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
 
-export const LINEARIZABILITY = {
+export const LINEARIZABILITY_STATUS = {
   checking: { holds: null, text: 'is being checked' },
   undecided: { holds: null, text: 'is undecided' },
   linearizable: { holds: true, text: 'holds' },
@@ -33,17 +33,17 @@ export const LINEARIZABILITY = {
 export function SafetyStrip() {
   const violations = useStore((state) => state.violations);
   const violatedChecks = new Set(violations.map(({ check }) => check));
-  const verdict = useStore((state) => state.verdict);
-  const linearizability = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
-  const isBroken = useStore(selectHasViolation);
+  const verdict = useStore((state) => state.clientVerdict);
+  const linearizability = verdict.kind !== 'unchecked' && LINEARIZABILITY_STATUS[verdict.kind];
+  const hasViolation = useStore(selectHasViolation);
   const mainCheckId = mainViolation(violations)?.check;
   const violatedEarlyCheck = catalog.checks.find(({ id }) => id === mainCheckId && isEarlyCheck(id));
   return (
-    <section className={styles.strip} aria-label={labels.properties} data-broken={isBroken}>
+    <section className={styles.strip} aria-label={labels.properties} data-broken={hasViolation}>
       <ul className={styles.ticks}>
         {PROPERTIES.map(({ id, label }) => (
-          <li key={id} title={labels.tick(label, !violatedChecks.has(id))}>
-            <CheckMark holds={!violatedChecks.has(id)} label={labels.tick(label, !violatedChecks.has(id))} />
+          <li key={id} title={labels.propertyStatus(label, !violatedChecks.has(id))}>
+            <CheckMark holds={!violatedChecks.has(id)} label={labels.propertyStatus(label, !violatedChecks.has(id))} />
           </li>
         ))}
         {linearizability && (
@@ -53,13 +53,13 @@ export function SafetyStrip() {
         )}
       </ul>
       <b>
-        {!isBroken
+        {!hasViolation
           ? labels.holds
           : violatedChecks.size > 0
-            ? labels.broken(violatedEarlyCheck?.label)
+            ? labels.violated(violatedEarlyCheck?.label)
             : labels.notLinearizable}
       </b>
-      {!isBroken ? (
+      {!hasViolation ? (
         <CheckedEventCount />
       ) : (
         <Button className={styles.show} onClick={showFirstViolation}>
@@ -71,8 +71,8 @@ export function SafetyStrip() {
 }
 
 function CheckedEventCount() {
-  const text = useStore(({ verdict, events }) =>
-    verdict.kind === 'undecided' ? labels.undecided : labels.checkedAt(events),
+  const text = useStore(({ clientVerdict, eventCount }) =>
+    clientVerdict.kind === 'undecided' ? labels.undecided : labels.eventsChecked(eventCount),
   );
   return <span className={styles.checked}>{text}</span>;
 }

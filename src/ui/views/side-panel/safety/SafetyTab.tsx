@@ -13,14 +13,14 @@ import {
   sentenceOf,
   violationHeadline,
 } from '../../../../narration/index.ts';
-import { brokenRuleText } from '../../../../narration/rules/broken-rule-text.ts';
+import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { EventId, Violation } from '../../../../sim/state/types.ts';
 import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
 import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
 import { ConflictingDecisions } from './ConflictingDecisions.tsx';
 import { LinearizabilitySection } from './LinearizabilitySection.tsx';
-import { LINEARIZABILITY, CheckMark } from './SafetyStrip.tsx';
+import { LINEARIZABILITY_STATUS, CheckMark } from './SafetyStrip.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
@@ -29,9 +29,9 @@ const labels = {
   ok: 'holds',
   times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
-  nextPair: (n: number, total: number) => `Next violation (${n} of ${total})`,
+  nextViolation: (n: number, total: number) => `Next violation (${n} of ${total})`,
   violates: (property: string) => `This violates ${property}.`,
-  early:
+  earlyCheckNote:
     'This check is not one of the five properties in Figure 3. The check can fail even when all five properties still hold.',
   pair: 'The two conflicting events',
   single: 'The event that caused the violation',
@@ -47,8 +47,7 @@ const labels = {
 /** The Safety tab: the status of each property and, after a violation, the two events that conflict. */
 export function SafetyTab() {
   const violations = useStore((state) => state.violations);
-  // The rules that are turned off.
-  const unsafe = useStore((state) => state.unsafe);
+  const disabledRules = useStore((state) => state.disabledRules);
   // Used as a key, so that switching branches scrolls back to the verdict at the top.
   const branch = useStore((state) => state.branch);
   return (
@@ -61,8 +60,8 @@ export function SafetyTab() {
         </>
       ) : (
         <Conflicts violations={violations}>
-          {unsafe.map((id) => (
-            <RuleOffCard key={id} id={id} />
+          {disabledRules.map((id) => (
+            <DisabledRuleCard key={id} id={id} />
           ))}
         </Conflicts>
       )}
@@ -79,7 +78,7 @@ export function SafetyTab() {
                 <p>
                   <SubscriptText text={labels.statement(statement, section)} />
                 </p>
-                {isEarlyCheck(id) && <p>{labels.early}</p>}
+                {isEarlyCheck(id) && <p>{labels.earlyCheckNote}</p>}
               </div>
             </li>
           );
@@ -91,9 +90,9 @@ export function SafetyTab() {
 }
 
 function Linearizability() {
-  const kind = useStore((state) => state.verdict.kind);
+  const kind = useStore((state) => state.clientVerdict.kind);
   if (kind === 'unchecked') return null;
-  const { holds, text } = LINEARIZABILITY[kind];
+  const { holds, text } = LINEARIZABILITY_STATUS[kind];
   return (
     <li>
       <CheckMark holds={holds} />
@@ -106,7 +105,7 @@ function Linearizability() {
 }
 
 function AllHold() {
-  return <PanelNote size="lead">{labels.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
+  return <PanelNote size="lead">{labels.allHold(formatCount(useStore((state) => state.eventCount)))}</PanelNote>;
 }
 
 /** Shows one violation at a time, with a button that goes to the next. */
@@ -119,7 +118,7 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
       {children}
       {violations.length > 1 && (
         <Button onClick={() => setPosition((shownIndex + 1) % violations.length)}>
-          {labels.nextPair(shownIndex + 1, violations.length)}
+          {labels.nextViolation(shownIndex + 1, violations.length)}
         </Button>
       )}
     </>
@@ -128,7 +127,7 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
 
 /** Shows the quorums behind a violation if they are known, and otherwise the conflicting events as numbered cards. */
 function Conflict({ violation }: { violation: Violation }) {
-  const { check, against: conflictingEvent, event, index } = violation;
+  const { check, conflictingEvent, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
   const conflicts = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
   const conflict = conflicts.find(
@@ -142,7 +141,7 @@ function Conflict({ violation }: { violation: Violation }) {
     <section>
       <SelectionTitle
         title={<NarrationText parts={violationHeadline(violation)} />}
-        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.violates(property.label)}
+        subtitle={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.violates(property.label)}
       />
       <ol className={styles.pair} aria-label={events.length === 2 ? labels.pair : labels.single}>
         {events.map((id, i) => (
@@ -171,7 +170,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
         <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event + 1))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
-            <NarrationText parts={sentence.reason} bullets />
+            <NarrationText parts={sentence.reason} showsTermBullets />
           </span>
         )}
       </span>
@@ -184,10 +183,9 @@ function Card({ event, number }: { event: EventId; number: number }) {
  * Removes the violation from an event's description, so that its card describes the cause instead of repeating the
  * title.
  */
-function withoutViolation<Row extends { readonly happenings: readonly { readonly what: string }[] }>(row: Row): Row {
-  // `happenings` lists what happened in the event, and `what` is the kind of each item.
-  const causes = row.happenings.filter(({ what }) => what !== 'violates');
-  return causes.length === 0 ? row : { ...row, happenings: causes };
+function withoutViolation<Row extends { readonly outcomes: readonly { readonly what: string }[] }>(row: Row): Row {
+  const causes = row.outcomes.filter(({ what }) => what !== 'violates');
+  return causes.length === 0 ? row : { ...row, outcomes: causes };
 }
 
 /** Returns the existing branch that replays the run with the rule on, if there is one. */
@@ -197,11 +195,11 @@ const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo |
       firstCommand?.name === 'setRule' && firstCommand.args['rule'] === rule && firstCommand.args['state'] === 'on',
   );
 
-/** Describes a rule that is turned off, and offers to replay the run with it on. */
-function RuleOffCard({ id }: { id: MutantId }) {
+/** Describes a disabled rule, and offers to replay the run with the rule enabled. */
+function DisabledRuleCard({ id }: { id: MutantId }) {
   const branches = useStore((state) => state.branches);
-  const { rule, short: shortName, help } = brokenRuleText(id);
-  // Without such a branch, `replayWith` creates one. Passing `true` also compares the two runs.
+  const { rule, requirementName: shortName, help } = disabledRuleText(id);
+  // Without such a branch, the replay creates one. Passing `true` also compares the two runs.
   const replayBranch = replayOf(branches, id);
   return (
     <section>
@@ -213,12 +211,16 @@ function RuleOffCard({ id }: { id: MutantId }) {
       </RuleCard>
       <div className={styles.actions}>
         <Button
-          look="primary"
-          onClick={() => (replayBranch ? actions.showBranch(replayBranch.id) : actions.replayWith(id))}
+          variant="primary"
+          onClick={() => (replayBranch ? actions.showBranch(replayBranch.id) : actions.startWhatIfReplay(id))}
         >
           {labels.replay}
         </Button>
-        <Button onClick={() => (replayBranch ? actions.compareWith(replayBranch.id) : actions.replayWith(id, true))}>
+        <Button
+          onClick={() =>
+            replayBranch ? actions.compareWithBranch(replayBranch.id) : actions.startWhatIfReplay(id, true)
+          }
+        >
           {labels.compareBoth}
         </Button>
       </div>

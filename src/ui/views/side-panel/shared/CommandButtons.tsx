@@ -3,7 +3,7 @@ import { type ComponentProps, useState } from 'react';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import type { CommandFunction } from '../../../../sim/index.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
-import { extraParameterOf, sortByLabelLength } from '../../../components/commands/available-commands.ts';
+import { findMissingParameter, sortByLabelLength } from '../../../components/commands/available-commands.ts';
 import { Button, NumberField } from '../../../kit/controls/index.ts';
 import { unsafeVariants } from '../../../../narration/rules/unsafe-variants.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
@@ -31,14 +31,14 @@ const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 
 /** A button for each command. If a command needs a number or a second server, its button opens a small form. */
 export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_ACTIONS }: Props) {
-  const { run, problem } = useCommand();
-  const size = useStore((state) => state.size);
+  const { runCommand, rejection } = useCommand();
+  const size = useStore((state) => state.serverCount);
   const [openCommandId, setOpenCommandId] = useState('');
   const openCommand = commands.find(({ id }) => id === openCommandId);
   // The parameter that the user must still provide, if any.
-  const param = openCommand && extraParameterOf(openCommand, args);
+  const param = openCommand && findMissingParameter(openCommand, args);
   const send = (command: CatalogCommand, extraArgs: CommandArgs) =>
-    run(command.id, { ...argsFor(command, args), ...extraArgs });
+    runCommand(command.id, { ...argsFor(command, args), ...extraArgs });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
       {sortByLabelLength([...commands, ...extraActions]).map((item) =>
@@ -50,20 +50,20 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
           <Button
             key={item.id}
             title={item.help}
-            aria-expanded={extraParameterOf(item, args) ? openCommandId === item.id : undefined}
+            aria-expanded={findMissingParameter(item, args) ? openCommandId === item.id : undefined}
             onClick={() => {
-              if (extraParameterOf(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
+              if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
               else void send(item, {});
             }}
           >
             {item.label}
-            {extraParameterOf(item, args) && '…'}
+            {findMissingParameter(item, args) && '…'}
           </Button>
         ),
       )}
       {commands.flatMap(({ id }) =>
         unsafeVariants(id, args).map((variant) => (
-          <Button key={variant.label} onClick={() => void run(id, variant.args)}>
+          <Button key={variant.label} onClick={() => void runCommand(id, variant.args)}>
             {variant.label}
           </Button>
         )),
@@ -91,7 +91,7 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
       {openCommand && param?.type === 'integer' && (
         <FaultAmountForm key={openCommand.id} command={openCommand} args={args} onDone={() => setOpenCommandId('')} />
       )}
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </div>
   );
 }
@@ -166,11 +166,11 @@ function DurationForm(props: {
 
 /** Returns a function that runs commands, and the last command's error message ('' if it succeeded). */
 export function useCommand() {
-  const [problem, setProblem] = useState('');
-  const run: CommandFunction<Promise<string>> = async (name, args) => {
+  const [rejection, setRejection] = useState('');
+  const runCommand: CommandFunction<Promise<string>> = async (name, args) => {
     const error = await actions.command(name, args);
-    setProblem(error);
+    setRejection(error);
     return error;
   };
-  return { run, problem };
+  return { runCommand, rejection };
 }

@@ -15,7 +15,7 @@ const labels = {
 /** A switch for each option, with a link to the option's rule. */
 export function OptionSwitches({ options }: { readonly options: readonly OptionDefinition[] }) {
   const switches = useStore((state) => state.network.options);
-  const { run, problem } = useCommand();
+  const { runCommand, rejection } = useCommand();
   return (
     <>
       <ul className={styles.switches}>
@@ -24,11 +24,11 @@ export function OptionSwitches({ options }: { readonly options: readonly OptionD
             key={id}
             {...option}
             on={switches[id]}
-            onChange={(on) => void run('setOption', { option: id, state: on ? 'on' : 'off' })}
+            onChange={(on) => void runCommand('setOption', { option: id, state: on ? 'on' : 'off' })}
           />
         ))}
       </ul>
-      <RejectionMessage text={problem} />
+      <RejectionMessage text={rejection} />
     </>
   );
 }

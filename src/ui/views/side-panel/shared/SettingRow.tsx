@@ -2,7 +2,7 @@ import { memo, useEffect, useRef, useState } from 'react';
 import type { SettingId, Settings } from '../../../../sim/settings/settings.ts';
 import { NumberField, Slider } from '../../../kit/controls/index.ts';
 import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
-import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
+import { formatPerMille, formatDuration } from '../../../../narration/index.ts';
 import type { SettingDefinition } from '../../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
@@ -13,7 +13,7 @@ const labels = {
   outOfRange: (name: string, min: number, max: number, unit: string) =>
     `${name} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
   notWhole: (name: string, min: number, max: number) => `${name} must be a whole number from ${min} to ${max}.`,
-  verdict: {
+  effectNotes: {
     stable: (roundTrip: string, timeout: string) =>
       `A round trip takes at most ${roundTrip} and the minimum election timeout is ${timeout}, so candidates have enough time to collect votes.`,
     tight: (roundTrip: string, timeout: string) =>
@@ -22,7 +22,7 @@ const labels = {
       `A round trip takes at least ${roundTrip} and the maximum election timeout is ${timeout}, so candidates time out before any vote arrives.`,
     heartbeats: (interval: string, timeout: string) =>
       `Heartbeats can arrive ${interval} apart and the minimum election timeout is ${timeout}, so even a healthy leader can be deposed.`,
-    noSpread: 'All election timeouts are equal, so followers may time out together and split the vote repeatedly.',
+    equalTimeouts: 'All election timeouts are equal, so followers may time out together and split the vote repeatedly.',
     loss: (share: string) => `About ${share} of all messages are lost.`,
     allLost: 'Every message is lost, so no server can receive another server’s vote.',
   },
@@ -33,13 +33,13 @@ interface Props {
   /** The value in stored units, such as microseconds. */
   readonly value: number;
   /** A note on how the current settings affect the run, or '' for none. */
-  readonly verdict: string;
+  readonly effectNote: string;
   /** The client that the setting applies to, or 0 for all clients. */
   readonly client?: number;
 }
 
 /** A setting as a slider and a number field. Dragging the slider issues a single command on release. */
-export const SettingRow = memo(function SettingRow({ setting, value, verdict, client = 0 }: Props) {
+export const SettingRow = memo(function SettingRow({ setting, value, effectNote, client = 0 }: Props) {
   const [draggedValue, setDraggedValue] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   const displayedValue = (draggedValue ?? value) / storedPerDisplayed(setting);
@@ -54,8 +54,8 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
 
   const save = async (newValue: number): Promise<string> => {
     if (newValue === value) return '';
-    // `setting.of` is the setting's scope. `setClientDial` overrides a setting for one client.
-    return client === 0 || setting.of !== 'eachClient'
+    // `setClientDial` overrides a setting for one client.
+    return client === 0 || setting.scope !== 'eachClient'
       ? actions.changeSetting(setting.id, newValue)
       : actions.command('setClientDial', { client, dial: setting.id, value: newValue });
   };
@@ -93,7 +93,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
         min={0}
         max={SLIDER_STEPS}
         step={1}
-        text={`${displayedValue} ${unitOf(setting)}`}
+        valueText={`${displayedValue} ${unitOf(setting)}`}
         onChange={(position) => setDraggedValue(valueAfterSliderMove(setting, draggedValue ?? value, position))}
         valueEditor={
           <NumberField
@@ -106,7 +106,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
         }
       />
       <PanelNote size="small">{setting.description}</PanelNote>
-      {verdict && <p className={styles.verdict}>{verdict}</p>}
+      {effectNote && <p className={styles.verdict}>{effectNote}</p>}
       <RejectionMessage text={problem} />
     </div>
   );
@@ -114,14 +114,14 @@ export const SettingRow = memo(function SettingRow({ setting, value, verdict, cl
 
 /** The suffix of each unit, and the number of stored units per displayed unit. For example, 1% is stored as 10. */
 const UNITS = {
-  ms: { shown: 'ms', size: 1000 },
-  perMille: { shown: '%', size: 10 },
-  perSecond: { shown: 'per second', size: 1 },
-  count: { shown: '', size: 1 },
-  entries: { shown: 'entries', size: 1 },
+  ms: { suffix: 'ms', size: 1000 },
+  perMille: { suffix: '%', size: 10 },
+  perSecond: { suffix: 'per second', size: 1 },
+  count: { suffix: '', size: 1 },
+  entries: { suffix: 'entries', size: 1 },
 } as const satisfies Record<SettingDefinition['unit'], object>;
 const storedPerDisplayed = ({ unit }: SettingDefinition): number => UNITS[unit].size;
-const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].shown;
+const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].suffix;
 
 /** Elections count as reliable if this many round trips fit in the minimum election timeout. */
 const MIN_ROUND_TRIPS = 5;
@@ -129,34 +129,35 @@ const MIN_ROUND_TRIPS = 5;
 /**
  * Returns notes on how the settings affect the run, by setting. Raft needs broadcastTime << electionTimeout (§5.6).
  */
-export function settingVerdicts(settings: Settings): Readonly<Partial<Record<SettingId, string>>> {
-  const notes: Partial<Record<SettingId, string>> = { jitter: roundTripVerdict(settings) };
-  const { verdict } = labels;
+export function settingEffectNotes(settings: Settings): Readonly<Partial<Record<SettingId, string>>> {
+  const notes: Partial<Record<SettingId, string>> = { jitter: roundTripNote(settings) };
+  const { effectNotes } = labels;
   const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = settings;
   // `loss` is in thousandths.
-  if (loss > 0) notes.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
-  if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) notes.electionTimeoutMax = verdict.noSpread;
+  if (loss > 0) notes.loss = loss === 1000 ? effectNotes.allLost : effectNotes.loss(formatPerMille(loss));
+  if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0)
+    notes.electionTimeoutMax = effectNotes.equalTimeouts;
   // Latency delays every heartbeat equally, so it doesn't widen the gap between them.
   const longestGap = heartbeatInterval + timerJitter + jitter;
   if (longestGap >= electionTimeoutMin)
-    notes.heartbeatInterval = verdict.heartbeats(formatSpan(longestGap), formatSpan(electionTimeoutMin));
+    notes.heartbeatInterval = effectNotes.heartbeats(formatDuration(longestGap), formatDuration(electionTimeoutMin));
   return notes;
 }
 
 /**
  * A round trip includes two disk writes, because the candidate and the voter each persist their vote before sending.
  */
-function roundTripVerdict(settings: Settings): string {
+function roundTripNote(settings: Settings): string {
   const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = settings;
-  const { verdict } = labels;
+  const { effectNotes } = labels;
   const shortestRoundTrip = 2 * (latency + diskLatency);
   const longestTimeout = electionTimeoutMax + timerJitter;
   if (shortestRoundTrip >= longestTimeout)
-    return verdict.hopeless(formatSpan(shortestRoundTrip), formatSpan(longestTimeout));
+    return effectNotes.hopeless(formatDuration(shortestRoundTrip), formatDuration(longestTimeout));
   const longestRoundTrip = shortestRoundTrip + 2 * jitter;
-  const roundTrip = formatSpan(longestRoundTrip);
-  const timeout = formatSpan(electionTimeoutMin);
+  const roundTrip = formatDuration(longestRoundTrip);
+  const timeout = formatDuration(electionTimeoutMin);
   return longestRoundTrip * MIN_ROUND_TRIPS <= electionTimeoutMin
-    ? verdict.stable(roundTrip, timeout)
-    : verdict.tight(roundTrip, timeout);
+    ? effectNotes.stable(roundTrip, timeout)
+    : effectNotes.tight(roundTrip, timeout);
 }

@@ -6,7 +6,7 @@ import styles from './parts.module.css';
 type Suggestion = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
 
 const GENERAL_SUGGESTIONS: readonly Suggestion[] = [
-  ['Can a committed entry be lost?', { kind: 'committedLost' }],
+  ['Can a committed entry be lost?', { kind: 'committedEntryLost' }],
   ['What could happen next?', 'next'],
 ];
 const entryLostSuggestion = ({ index, term }: { readonly index: number; readonly term: number }): Suggestion => [
@@ -18,7 +18,7 @@ const entryLostSuggestion = ({ index, term }: { readonly index: number; readonly
 function suggestionsFor(selection: Selection, explanation?: Explanation): readonly Suggestion[] {
   if (selection.kind === 'entry') return [entryLostSuggestion(selection)];
   if (selection.kind === 'server')
-    return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
+    return [[`Can S${selection.server} win an election?`, { kind: 'winsElection', server: selection.server }]];
   if (explanation?.diagnosis?.kind === 'notCommitted') return [entryLostSuggestion(explanation.diagnosis)];
   // `server: 0` accepts any server as the leader.
   if (explanation?.diagnosis?.kind === 'noLeader')
@@ -26,8 +26,8 @@ function suggestionsFor(selection: Selection, explanation?: Explanation): readon
       ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],
     ];
   return (
-    explanation?.event?.happenings
-      .flatMap((happening) => (happening.what === 'mustNotCommit' ? [entryLostSuggestion(happening)] : []))
+    explanation?.event?.outcomes
+      .flatMap((outcome) => (outcome.what === 'cannotCommitOlderTerm' ? [entryLostSuggestion(outcome)] : []))
       .slice(0, 1) ?? []
   );
 }

@@ -47,13 +47,21 @@ export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
 );
 
 /** A heading with an optional icon and an optional sentence below it. */
-export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; title: ReactNode; lead?: ReactNode }) {
+export function SelectionTitle({
+  glyph,
+  title,
+  subtitle,
+}: {
+  glyph?: ReactNode;
+  title: ReactNode;
+  subtitle?: ReactNode;
+}) {
   return (
     <header className={styles.title}>
       {glyph}
       <div>
         <h2>{withSubscripts(title)}</h2>
-        {lead && <PanelNote size="lead">{lead}</PanelNote>}
+        {subtitle && <PanelNote size="lead">{subtitle}</PanelNote>}
       </div>
     </header>
   );
@@ -102,15 +110,15 @@ export const PanelNote = ({ size, children, ...props }: PanelNoteProps) => (
 );
 
 interface TableProps extends ComponentProps<'table'> {
-  readonly head: readonly ReactNode[];
+  readonly columnHeaders: readonly ReactNode[];
 }
 
 /** A table with the given column headers. */
-export const PanelTable = ({ head, className, children }: TableProps) => (
+export const PanelTable = ({ columnHeaders, className, children }: TableProps) => (
   <table className={cx(styles.table, className)}>
     <thead>
       <tr>
-        {head.map((cell, i) => (
+        {columnHeaders.map((cell, i) => (
           <th key={i} scope="col">
             {cell}
           </th>
@@ -122,20 +130,20 @@ export const PanelTable = ({ head, className, children }: TableProps) => (
 );
 
 /** A button that looks like plain text. */
-export const LineButton = ({ className, ...props }: ComponentProps<'button'>) => (
+export const TextButton = ({ className, ...props }: ComponentProps<'button'>) => (
   <button type="button" className={cx(styles.lineButton, className)} {...props} />
 );
 
-interface MomentProps extends ComponentProps<'button'> {
-  readonly clock: string;
+interface EventButtonProps extends ComponentProps<'button'> {
+  readonly timeText: string;
   readonly mark: SentenceMark;
 }
 
 /** A button that shows an event's time, marker and description. */
-export const MomentButton = ({ clock, mark, className, children, ...props }: MomentProps) => (
-  <LineButton className={cx(styles.moment, className)} {...props}>
-    <span>{clock}</span>
+export const EventButton = ({ timeText, mark, className, children, ...props }: EventButtonProps) => (
+  <TextButton className={cx(styles.moment, className)} {...props}>
+    <span>{timeText}</span>
     <EventMarker mark={mark} />
     <span>{children}</span>
-  </LineButton>
+  </TextButton>
 );

@@ -12,5 +12,5 @@ export const sidePanelText = {
   changed: 'changed',
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
   actions: 'Actions',
-  goThere: 'Go to this point',
+  goToPoint: 'Go to this point',
 } as const;

@@ -1,5 +1,5 @@
 /** Sample worker query results that match the shared test scene. */
-import type { Happening } from '../../../../history/describe/happening.ts';
+import type { EventOutcome } from '../../../../history/describe/outcome.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { MS } from '../../../../sim/util/time.ts';
 import type {
@@ -11,22 +11,32 @@ import type {
   CausalLink,
   RuleCount,
 } from '../../../store/index.ts';
-import { scene, makeServer } from '../../../testing/scene.ts';
+import { sampleState, makeServer } from '../../../testing/scene.ts';
 
 export const makeEventRow = (
   id: number,
   at: number,
   server: number,
-  happening: Happening,
+  outcome: EventOutcome,
   overrides: Partial<EventRow> = {},
 ): EventRow => ({
-  ...{ id, at: at * MS, server, kind: 'deliver', cause: id - 1, previous: id - 1, message: 0, marks: 0, fired: [] },
-  happenings: [happening],
+  ...{
+    id,
+    at: at * MS,
+    server,
+    kind: 'deliver',
+    cause: id - 1,
+    previousEventAtServer: id - 1,
+    message: 0,
+    marks: 0,
+    firedRules: [],
+  },
+  outcomes: [outcome],
   ...overrides,
 });
 
 const partitionEvent = makeEventRow(100, 1104, 0, {
-  what: 'commanded',
+  what: 'userCommand',
   name: 'partition',
   args: {
     sides: [
@@ -34,21 +44,29 @@ const partitionEvent = makeEventRow(100, 1104, 0, {
       [3, 4, 5],
     ],
   },
-  refusal: null,
+  rejection: null,
 });
-const timeoutEvent = scene.eventList.rows[1]!;
+const timeoutEvent = sampleState.eventList.rows[1]!;
 /** S3's vote for S4, which is the latest event in the scene. */
-export const voteEvent = scene.eventList.rows[0]!;
+export const voteEvent = sampleState.eventList.rows[0]!;
 /** Creates a step of a causal chain. `linkKind` says how the step led to the next one. */
-const link = (row: EventRow, linkKind: CausalLink['by']): CausalLink => ({ row, by: linkKind });
+const link = (row: EventRow, linkKind: CausalLink['linkKind']): CausalLink => ({ row, linkKind });
 
 export const voteExplanation: Explanation = {
   query: { about: 'event', event: voteEvent.id },
-  now: scene.clock,
+  now: sampleState.clock,
   event: voteEvent,
-  causes: [link(partitionEvent, 'silence'), link(timeoutEvent, 'message'), link(voteEvent, 'self')],
+  causes: [link(partitionEvent, 'blockedMessage'), link(timeoutEvent, 'message'), link(voteEvent, 'explainedEvent')],
   effects: [
-    makeEventRow(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }),
+    makeEventRow(144, 1298, 4, {
+      what: 'countsVote',
+      from: 3,
+      granted: true,
+      votes: 2,
+      needed: 3,
+      voterCount: 5,
+      term: 4,
+    }),
   ],
   inFlight: [{ message: 77, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
   decision: null,
@@ -61,7 +79,7 @@ export const longExplanation: Explanation = {
   ...voteExplanation,
   causes: [
     ...[10, 20, 30, 40, 50, 60].map((id) =>
-      link(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entries: 0 }), 'timer'),
+      link(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entryCount: 0 }), 'timer'),
     ),
     ...voteExplanation.causes.slice(1),
   ],
@@ -69,10 +87,13 @@ export const longExplanation: Explanation = {
 
 export const notCommittedExplanation: Explanation = {
   query: { about: 'entry', server: 1, index: 6, term: 3 },
-  now: scene.clock,
+  now: sampleState.clock,
   event: makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
   causes: [
-    link(makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
+    link(
+      makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
+      'explainedEvent',
+    ),
   ],
   effects: [],
   inFlight: [],
@@ -88,7 +109,7 @@ export const notCommittedExplanation: Explanation = {
       isOnEveryServer: false,
       leader: 1,
       leaderTerm: 3,
-      blocked: 'unreached',
+      obstacle: 'cannotReachMajority',
       ownTermIndex: 0,
     },
     missing: [
@@ -100,11 +121,11 @@ export const notCommittedExplanation: Explanation = {
 };
 
 export const noLeaderExplanation: Explanation = {
-  ...{ query: { about: 'leader' }, now: scene.clock, event: null, causes: [], effects: [], inFlight: [] },
+  ...{ query: { about: 'leader' }, now: sampleState.clock, event: null, causes: [], effects: [], inFlight: [] },
   decision: null,
   quorumConflicts: [],
   diagnosis: {
-    ...{ kind: 'noLeader', needed: 3, next: 5, at: 1300 * MS, manual: false },
+    ...{ kind: 'noLeader', needed: 3, nextToTimeOut: 5, at: 1300 * MS, manual: false },
     ...{
       leader: 0,
       leaderTerm: 0,
@@ -117,7 +138,7 @@ export const noLeaderExplanation: Explanation = {
     candidates: [
       {
         ...{ server: 4, isPreVote: false, term: 4, votes: 1, needed: 2, mayWin: true },
-        missing: [{ server: 3, because: 'onItsWay', at: Infinity, votedFor: 0, leader: 0 }],
+        missing: [{ server: 3, because: 'requestInFlight', at: Infinity, votedFor: 0, leader: 0 }],
       },
     ],
   },
@@ -129,7 +150,7 @@ export const voteDetail: EventDetail = {
   after: makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
   timerBefore: 61 * MS,
   timerAfter: 207 * MS,
-  ...{ logFirst: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
+  ...{ firstLogIndex: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
 };
 
 /** How often each rule allowed something (`acted`) and rejected something (`refused`). */
@@ -139,9 +160,9 @@ export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'CM-1', acted: 0, refused: 2 },
 ];
 
-const deliveryChoice = (message: number, outcome: Happening, server: number): NextEventChoice => ({
-  what: { kind: 'message', message },
-  acts: [
+const deliveryChoice = (message: number, outcome: EventOutcome, server: number): NextEventChoice => ({
+  subject: { kind: 'message', message },
+  commands: [
     { name: 'deliver', args: { message } },
     { name: 'drop', args: { message } },
   ],
@@ -152,29 +173,29 @@ const timerChoice = (
   server: number,
   timer: 'election' | 'heartbeat',
   fractionLeft: number,
-  outcome: Happening,
+  outcome: EventOutcome,
 ): NextEventChoice => ({
-  what: { kind: 'timer', server, timer, share: fractionLeft },
-  acts: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
+  subject: { kind: 'timer', server, timer, fractionRemaining: fractionLeft },
+  commands: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
   preview: makeEventRow(141, 1289, server, outcome),
   dueAt: Infinity,
 });
-const startsElection = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
+const startsElection = { what: 'startsElection', term: 5, waited: 0, isRepeat: false } as const;
 
-/** Possible next events. `what` is the subject, `acts` lists the commands on offer, and `preview` is the outcome. */
+/** Possible next events, each with a preview of its outcome. */
 export const sampleChoices: readonly NextEventChoice[] = [
-  deliveryChoice(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
-  deliveryChoice(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),
+  deliveryChoice(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, voterCount: 5, term: 4 }, 4),
+  deliveryChoice(76, { what: 'votes', candidate: 4, term: 4, isRepeat: false }, 5),
   {
-    what: { kind: 'write', server: 2, lastIndex: 6 },
-    acts: [
+    subject: { kind: 'write', server: 2, lastIndex: 6 },
+    commands: [
       { name: 'completeWrite', args: { server: 2 } },
       { name: 'crash', args: { server: 2 } },
     ],
-    preview: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
+    preview: makeEventRow(141, 1289, 2, { what: 'writesDisk', lastIndex: 6 }),
     dueAt: Infinity,
   },
-  timerChoice(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
+  timerChoice(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entryCount: 0 }),
   ...[2, 3, 4, 5].map((id) => timerChoice(id, 'election', 0.15 * id, startsElection)),
 ];
 
@@ -186,8 +207,8 @@ export const sampleComparison: BranchComparisonResult = {
     { what: 'leaderId', servers: [3, 5], a: 4, b: 0 },
     { what: 'messages', servers: [], a: 3, b: 1 },
   ],
-  same: ['currentTerm', 'votedFor', 'log'],
-  atEnds: [],
+  equalFields: ['currentTerm', 'votedFor', 'log'],
+  finalDifferences: [],
 };
 
 export const sampleKnowledge: ServerKnowledge = {

@@ -11,13 +11,13 @@ import {
 import type { EventId, Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type Explanation, type CausalLink } from '../../../store/index.ts';
-import { LineButton, MomentButton, PanelSection } from '../shared/parts.tsx';
+import { TextButton, EventButton, PanelSection } from '../shared/parts.tsx';
 import styles from './WhyTab.module.css';
 
 const labels = {
   chain: 'Causes',
   more: (count: number) => `Show ${count} more`,
-  leadsTo: 'Effects',
+  effects: 'Effects',
 } as const;
 
 /** How many steps are shown initially: the first cause and the last few. */
@@ -37,9 +37,7 @@ export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainP
   const [isExpanded, setIsExpanded] = useState(false);
   // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
   const hiddenCount =
-    isExpanded || causes.some(({ by: linkKind }) => linkKind === 'client')
-      ? 0
-      : Math.max(0, causes.length - INITIAL_STEPS);
+    isExpanded || causes.some(({ linkKind }) => linkKind === 'client') ? 0 : Math.max(0, causes.length - INITIAL_STEPS);
   const lastIndex = causes.length - 1;
   const steps = causalChainText(causes);
   const list = (
@@ -48,21 +46,21 @@ export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainP
         if (i > 0 && i <= hiddenCount)
           return i === 1 ? (
             <li key="more" className={styles.more}>
-              <LineButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</LineButton>
+              <TextButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</TextButton>
             </li>
           ) : null;
         const { text, mark } = steps[i]!;
         return (
           <Step
             key={link.row.id}
-            clock={formatClock(link.row.at)}
+            timeText={formatClock(link.row.at)}
             mark={mark}
             isCurrent={link.row.id === currentEvent}
             isExplained={i === lastIndex}
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
-            <NarrationText parts={text} bullets />
+            <NarrationText parts={text} showsTermBullets />
           </Step>
         );
       })}
@@ -99,20 +97,20 @@ export function Consequences({ explanation: { effects, inFlight }, now, currentE
   const unresolvedMessages = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
   if (effects.length + unresolvedMessages.length === 0) return null;
   return (
-    <PanelSection title={labels.leadsTo}>
-      <ol aria-label={labels.leadsTo}>
+    <PanelSection title={labels.effects}>
+      <ol aria-label={labels.effects}>
         {effects.map((row) => (
           <EventStep key={row.id} row={row} isCurrent={row.id === currentEvent} onJump={onJump} />
         ))}
         {unresolvedMessages.map((message) => (
           <Step
             key={`m${message.message}`}
-            clock={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}
+            timeText={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}
             mark="hollow"
             name={plainText(inFlightText(message, now))}
             onJump={() => actions.select({ kind: 'message', message: message.message })}
           >
-            <NarrationText parts={inFlightText(message, now)} bullets />
+            <NarrationText parts={inFlightText(message, now)} showsTermBullets />
           </Step>
         ))}
       </ol>
@@ -129,14 +127,20 @@ interface EventStepProps extends Pick<StepProps, 'isCurrent' | 'isExplained'> {
 function EventStep({ row, onJump, ...flags }: EventStepProps) {
   const { headline, mark } = sentenceOf(row);
   return (
-    <Step clock={formatClock(row.at)} mark={mark} name={plainText(headline)} onJump={() => onJump(row.id)} {...flags}>
-      <NarrationText parts={headline} bullets />
+    <Step
+      timeText={formatClock(row.at)}
+      mark={mark}
+      name={plainText(headline)}
+      onJump={() => onJump(row.id)}
+      {...flags}
+    >
+      <NarrationText parts={headline} showsTermBullets />
     </Step>
   );
 }
 
 interface StepProps {
-  readonly clock: string;
+  readonly timeText: string;
   readonly mark: SentenceMark;
   /** Whether the user has jumped to this step. */
   readonly isCurrent?: boolean;
@@ -148,18 +152,18 @@ interface StepProps {
 }
 
 /** One step of a chain, as a button that jumps to it. */
-function Step({ clock, mark, isCurrent = false, isExplained = false, name, onJump, children }: StepProps) {
+function Step({ timeText, mark, isCurrent = false, isExplained = false, name, onJump, children }: StepProps) {
   return (
     <li className={styles.step} data-itself={isExplained || undefined}>
-      <MomentButton
-        clock={clock}
+      <EventButton
+        timeText={timeText}
         mark={markerFor(mark, isExplained)}
         aria-current={isCurrent ? 'step' : undefined}
-        aria-label={`${clock} s: ${name}`}
+        aria-label={`${timeText} s: ${name}`}
         onClick={onJump}
       >
         {children}
-      </MomentButton>
+      </EventButton>
     </li>
   );
 }

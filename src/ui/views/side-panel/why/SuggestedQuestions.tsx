@@ -21,14 +21,16 @@ function selectUnsentEntry({ servers }: State): string {
   return '';
 }
 
-const selectIsChanging = ({ members }: State) => members.change !== null || members.step !== null;
+const selectIsChanging = ({ membership }: State) => membership.change !== null || membership.step !== null;
 
 /** Returns the selected server if it is a learner or not a member, and 0 otherwise. */
 const selectNonVoter = ({ selection, servers }: State) =>
-  selection.kind === 'server' && /learner|none/.test(servers[selection.server]?.standing ?? '') ? selection.server : 0;
+  selection.kind === 'server' && /learner|none/.test(servers[selection.server]?.nonVoterStatus ?? '')
+    ? selection.server
+    : 0;
 
 /** Returns the selected server if its configuration differs from the newest leader's, and 0 otherwise. */
-function selectOutOfSyncServer({ selection, servers, members: { configurationByServer } }: State): number {
+function selectOutOfSyncServer({ selection, servers, membership: { configurationByServer } }: State): number {
   if (selection.kind !== 'server') return 0;
   const leaders = servers.slice(1).filter(({ status, role }) => status !== 'down' && role === 'leader');
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -41,9 +43,9 @@ function selectOutOfSyncServer({ selection, servers, members: { configurationByS
  * Returns the client that has waited longest if any server has a pending read, and 0 otherwise. It is always 0 during
  * playback, when reads finish too quickly to ask about.
  */
-function selectWaitingClient({ playing, servers, clients }: State): number {
-  if (playing || !servers.slice(1).some(({ reads }) => reads !== undefined)) return 0;
-  return clients.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
+function selectWaitingClient({ playing, servers, clientOperations }: State): number {
+  if (playing || !servers.slice(1).some(({ pendingReads }) => pendingReads !== undefined)) return 0;
+  return clientOperations.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
 }
 
 interface Props {
@@ -75,7 +77,7 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
   return questions
     .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
-    .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'noAnswer'))
+    .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'operationPending'))
     .map((question) => (
       <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>
         <NarrationText parts={whyQuestionText(question)} />

@@ -17,7 +17,7 @@ import type { EventId, Micros } from '../../../../sim/state/types.ts';
 import { actions, useStore, type Explanation, type ExplanationQuery, type Selection } from '../../../store/index.ts';
 import { ModelCheckerSection, ModelCheckerButton } from '../shared/model-checker-links.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { LineButton, PanelNote, TabScrollArea, PanelSection, SelectionTitle } from '../shared/parts.tsx';
+import { TextButton, PanelNote, TabScrollArea, PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { CausalChain, Consequences } from './CausalChain.tsx';
 import { loadExplanation, LATEST_KEY_EVENT } from './explanation.ts';
@@ -29,11 +29,11 @@ const labels = {
   link: 'There is nothing to explain about a link, so here is the latest key event:',
   nothing: 'Nothing has happened yet.',
   unknown: 'No explanation is available for that question in this run.',
-  gone: {
+  missingSelection: {
     event: 'This event is not part of the current branch.',
     message: 'This message is no longer in flight.',
   },
-  asked: 'You asked:',
+  youAsked: 'You asked:',
   back: 'Back to the selection',
   pinned: 'Stepping through the explanation of:',
   unpin: 'Explain this step',
@@ -70,7 +70,12 @@ export function WhyTab() {
       {isOnOtherStep ? (
         <Aside text={labels.pinned} action={labels.unpin} onAction={() => setPin(null)} />
       ) : userQuestion !== null ? (
-        <Aside text={labels.asked} question={userQuestion} action={labels.back} onAction={() => actions.askWhy(null)} />
+        <Aside
+          text={labels.youAsked}
+          question={userQuestion}
+          action={labels.back}
+          onAction={() => actions.askWhy(null)}
+        />
       ) : (
         query === LATEST_KEY_EVENT &&
         explanation && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
@@ -89,7 +94,7 @@ export function WhyTab() {
         explanation === null && <PanelNote size="lead">{emptyText(selection, query)}</PanelNote>
       )}
       {hasMembershipChanged && explanation?.decision && (
-        <QuorumSection decision={explanation.decision} isSubsection isDone />
+        <QuorumSection decision={explanation.decision} isSubsection isReached />
       )}
       <SuggestedQuestions currentQuestion={userQuestion} diagnosis={explanation?.diagnosis ?? null} />
       <ModelCheckerSection />
@@ -115,7 +120,7 @@ export function ExplanationView({
     <div className={styles.explanation} key={event?.id}>
       <SelectionTitle
         title={<NarrationText parts={explanationTitle(explanation)} />}
-        lead={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
+        subtitle={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
       />
       {offersModelChecker && <ModelCheckerButton explanation={explanation} />}
       {diagnosis && <Diagnosis diagnosis={diagnosis} now={now} />}
@@ -144,12 +149,13 @@ interface DiagnosisProps {
 /** Explains why something hasn't happened, and which servers it is waiting for. */
 function Diagnosis({ diagnosis, now }: DiagnosisProps) {
   const { reasons, serverNotes } = diagnosisText(diagnosis, now);
-  const title = diagnosis.kind === 'noAnswer' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
+  const title =
+    diagnosis.kind === 'operationPending' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (
     <PanelSection title={diagnosis.kind === 'stale' ? labels.stale : title(formatClock(now))}>
       {reasons.map((sentence, i) => (
         <p key={i} className={styles.missing}>
-          <NarrationText parts={sentence} bullets />
+          <NarrationText parts={sentence} showsTermBullets />
         </p>
       ))}
       {serverNotes.length > 0 && (
@@ -157,12 +163,12 @@ function Diagnosis({ diagnosis, now }: DiagnosisProps) {
           {serverNotes.map(({ servers, text }) => (
             <li key={plainText(text)}>
               {servers.map((server) => (
-                <LineButton key={server} onClick={() => actions.select({ kind: 'server', server })}>
+                <TextButton key={server} onClick={() => actions.select({ kind: 'server', server })}>
                   <b className={styles.token}>{sidePanelText.server(server)}</b>
-                </LineButton>
+                </TextButton>
               ))}
               <span>
-                <NarrationText parts={text} bullets />
+                <NarrationText parts={text} showsTermBullets />
               </span>
             </li>
           ))}
@@ -174,7 +180,7 @@ function Diagnosis({ diagnosis, now }: DiagnosisProps) {
 
 function chainTitle({ query, diagnosis }: Explanation): string {
   if (query.about === 'leader') return labels.lastElection;
-  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? labels.history : labels.origin;
+  return /compacted|stale|operationPending/.test(diagnosis?.kind ?? '') ? labels.history : labels.origin;
 }
 
 interface AsideProps {
@@ -195,7 +201,9 @@ const Aside = ({ text, question, action, onAction }: AsideProps) => (
 
 function emptyText(selection: Selection, query: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
   if (query === LATEST_KEY_EVENT) return labels.nothing;
-  return selection.kind === 'event' || selection.kind === 'message' ? labels.gone[selection.kind] : labels.unknown;
+  return selection.kind === 'event' || selection.kind === 'message'
+    ? labels.missingSelection[selection.kind]
+    : labels.unknown;
 }
 
 /** Keeps returning the previous value while the next one is loading. */

@@ -1,18 +1,18 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { scene } from '../../../testing/scene.ts';
+import { sampleState } from '../../../testing/scene.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import type { Selection, State } from '../../../store/index.ts';
-import { arrangeStage } from '../layout/arrangement.ts';
+import { layOutStage } from '../layout/arrangement.ts';
 import { ContextActions } from './ContextActions.tsx';
 
 /** A network with no cut links. */
-const network = { ...scene.network, cuts: [], sides: [] };
+const network = { ...sampleState.network, cuts: [], sides: [] };
 
 function draw(selection: Selection, state: Partial<State> = {}, width = 1020): HTMLElement {
-  const sceneState = { ...scene, network, ...state, selection };
+  const sceneState = { ...sampleState, network, ...state, selection };
   const { cuts, sides } = sceneState.network;
-  const arrangement = arrangeStage({
+  const stageLayout = layOutStage({
     width,
     height: 520,
     size: 5,
@@ -22,7 +22,7 @@ function draw(selection: Selection, state: Partial<State> = {}, width = 1020): H
     labeledServers: [],
   });
   const props = {
-    arrangement,
+    stageLayout,
     selection,
     context: sceneState,
     onPrompt: () => undefined,
@@ -57,7 +57,7 @@ test('shows a server’s available actions in a toolbar named after it, shortest
 });
 
 test('shows actions for a message and a link, but not for an entry', () => {
-  expect(labels(draw({ kind: 'message', message: scene.messages[0]!.id }))).toEqual(
+  expect(labels(draw({ kind: 'message', message: sampleState.messagesInFlight[0]!.id }))).toEqual(
     expect.arrayContaining(['Drop', 'Delay…']),
   );
   expect(labels(draw({ kind: 'link', from: 1, to: 2 }))).toContain('Cut both directions');
@@ -65,7 +65,9 @@ test('shows actions for a message and a link, but not for an entry', () => {
 });
 
 test('hides a message’s actions when playback is too fast to click them', () => {
-  expect(draw({ kind: 'message', message: scene.messages[0]!.id }, { playing: true, speed: 1 })).toBeEmptyDOMElement();
+  expect(
+    draw({ kind: 'message', message: sampleState.messagesInFlight[0]!.id }, { playing: true, speed: 1 }),
+  ).toBeEmptyDOMElement();
   expect(labels(draw(follower, { playing: true, speed: 1 }))).toContain('Crash');
 });
 

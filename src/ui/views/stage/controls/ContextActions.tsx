@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import { useWindowValue } from '../../../hooks/use-screen.ts';
-import { type State, useStore, whyNoCommand } from '../../../store/index.ts';
-import { barriersOf } from './barriers.ts';
+import { type State, useStore, whyCommandsBlocked } from '../../../store/index.ts';
+import { groupFaults } from './barriers.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 import { HealButtons } from './HealButtons.tsx';
 import { SelectionActions, type SelectionActionsProps } from './SelectionActions.tsx';
 
 /** Actions are hidden in a presentation, and while commands are blocked, such as during a lesson question. */
-const selectCanAct = (state: State): boolean => !state.presenting && whyNoCommand(state) === '';
+const selectCanAct = (state: State): boolean => !state.presenting && whyCommandsBlocked(state) === '';
 /** An embed narrower than this many pixels has no room for action buttons. */
 const MIN_EMBED_WIDTH = 500;
 
@@ -19,21 +19,21 @@ const TOUCH_HEAL_BUTTON = { width: 56, height: 46 };
 export function ContextActions({
   linkFaults,
   ...props
-}: Omit<SelectionActionsProps, 'barriers'> & { readonly linkFaults: readonly LinkFaultArrow[] }) {
-  const { arrangement, context } = props;
+}: Omit<SelectionActionsProps, 'faultGroups'> & { readonly linkFaults: readonly LinkFaultArrow[] }) {
+  const { stageLayout, context } = props;
   const canAct = useStore(selectCanAct);
   const embedded = useStore((state) => state.embedded);
   const isTouch = useWindowValue(hasTouchPointer, false);
   const { network } = context;
-  const barriers = useMemo(
-    () => barriersOf(network, arrangement, isTouch ? TOUCH_HEAL_BUTTON : HEAL_BUTTON, linkFaults),
-    [network, arrangement, isTouch, linkFaults],
+  const faultGroups = useMemo(
+    () => groupFaults(network, stageLayout, isTouch ? TOUCH_HEAL_BUTTON : HEAL_BUTTON, linkFaults),
+    [network, stageLayout, isTouch, linkFaults],
   );
-  if (!canAct || (embedded && arrangement.frame.right < MIN_EMBED_WIDTH)) return null;
+  if (!canAct || (embedded && stageLayout.frame.right < MIN_EMBED_WIDTH)) return null;
   return (
     <>
-      <SelectionActions {...props} barriers={barriers} />
-      <HealButtons barriers={barriers} showError={props.showError} />
+      <SelectionActions {...props} faultGroups={faultGroups} />
+      <HealButtons faultGroups={faultGroups} showError={props.showError} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { useState } from 'react';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
-import { extraParameterOf } from '../../../components/commands/available-commands.ts';
+import { findMissingParameter } from '../../../components/commands/available-commands.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
 import { LazyMenu, LazyPopup } from '../../../kit/controls/lazy-popups.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
@@ -15,30 +15,29 @@ interface ContextMenuProps {
   readonly context: StageActionContext;
   readonly at: { readonly x: number; readonly y: number };
   /** An action that was already chosen. If set, the menu opens directly at the prompt for its missing argument. */
-  readonly chosen?: StageAction | undefined;
+  readonly chosenAction?: StageAction | undefined;
   readonly onClose: () => void;
   /** Receives the error message if a command is rejected. */
   readonly showError: (sentence: string) => void;
 }
 
 /** The context menu of a server, client, message or link. The side panel has a button for each of its actions too. */
-export function ContextMenu({ target, context, at, chosen, onClose, showError }: ContextMenuProps) {
-  // An 'ask' effect is a command that needs another argument from the user.
-  const [prompt, setPrompt] = useState(chosen?.effect.kind === 'ask' ? chosen.effect : null);
+export function ContextMenu({ target, context, at, chosenAction, onClose, showError }: ContextMenuProps) {
+  const [prompt, setPrompt] = useState(chosenAction?.effect.kind === 'prompt' ? chosenAction.effect : null);
   const canOpenPages = useStore(selectCanOpenPages);
   const entries = [...menuActionsFor(target, context), ...(canOpenPages ? modelCheckQueriesFor(target) : [])];
   const name = stageText.targetName(target);
 
   const choose = ({ effect }: StageAction) => {
-    if (effect.kind === 'ask') return setPrompt(effect);
+    if (effect.kind === 'prompt') return setPrompt(effect);
     onClose();
     runStageAction(target, effect, showError);
   };
-  if (prompt && extraParameterOf(prompt.command, prompt.args)?.type === 'server') {
-    return <OtherServers {...prompt} at={at} size={context.size} onClose={onClose} showError={showError} />;
+  if (prompt && findMissingParameter(prompt.command, prompt.args)?.type === 'server') {
+    return <OtherServers {...prompt} at={at} size={context.serverCount} onClose={onClose} showError={showError} />;
   }
   return prompt ? (
-    <LazyPopup label={name} at={at} onClose={onClose}>
+    <LazyPopup label={name} position={at} onClose={onClose}>
       <div className={styles.amountForm}>
         <AmountForm {...prompt} onDone={onClose} />
       </div>
@@ -47,7 +46,7 @@ export function ContextMenu({ target, context, at, chosen, onClose, showError }:
     <LazyMenu
       label={name}
       items={entries}
-      at={at}
+      position={at}
       onChoose={(id) => choose(entries.find((entry) => entry.id === id)!)}
       onClose={onClose}
     />
@@ -62,16 +61,16 @@ interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 's
 
 /** A menu for choosing the second server of a command that involves two. */
 function OtherServers({ command, args, size, at, onClose, showError }: OtherServersProps) {
-  const { name } = extraParameterOf(command, args)!;
+  const { name } = findMissingParameter(command, args)!;
   const otherServers = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
   return (
     <LazyMenu
-      label={stageText.to(command.label)}
+      label={stageText.targetMenuTitle(command.label)}
       items={otherServers.map((id) => ({
         id: String(id),
         label: stageText.targetName({ kind: 'server', server: id }),
       }))}
-      at={at}
+      position={at}
       onChoose={(id) => {
         onClose();
         void actions.command(command.id, { ...args, [name]: Number(id) }).then(showError);
@@ -84,12 +83,11 @@ function OtherServers({ command, args, size, at, onClose, showError }: OtherServ
 /** Runs an action that needs no further input. */
 export function runStageAction(
   target: StageTarget,
-  effect: Exclude<StageAction['effect'], { kind: 'ask' }>,
+  effect: Exclude<StageAction['effect'], { kind: 'prompt' }>,
   showError: (sentence: string) => void,
 ) {
   if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(showError);
-  // `effect.ask` is the question for the model checker.
-  if (effect.kind === 'search') return actions.openModelChecker(effect.ask);
+  if (effect.kind === 'modelCheck') return actions.openModelChecker(effect.preset);
   actions.select(target);
   if (effect.kind === 'inspect') actions.openPanel('inspect');
   else actions.openDialog(effect.kind);

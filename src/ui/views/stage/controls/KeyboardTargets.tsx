@@ -10,9 +10,9 @@ import { messageAccessibleName, serverAccessibleName } from '../../../../narrati
 import { live, type ServerState, useStore } from '../../../store/index.ts';
 import type { StageContent } from '../Scene.tsx';
 import styles from '../Stage.module.css';
-import { quorumAt } from '../servers/membership-status.ts';
+import { quorumKnownTo } from '../servers/membership-status.ts';
 import { isSelected, type StageTarget, targetFromKey, targetKey } from './targets.ts';
-import { selectPausedTime, type StagePace } from '../network/use-messages.ts';
+import { selectPausedTime, type MessageDisplayMode } from '../network/use-messages.ts';
 import { stageText } from '../text.ts';
 
 const arrows: Readonly<Record<string, Point>> = {
@@ -23,7 +23,7 @@ const arrows: Readonly<Record<string, Point>> = {
 };
 
 interface KeyboardTargetsProps extends StageContent {
-  readonly pace: StagePace;
+  readonly messageDisplayMode: MessageDisplayMode;
   readonly onMenu: (target: StageTarget, element: HTMLElement) => void;
   /** Called when Enter is pressed on a message that is already selected. */
   readonly onEnter: (target: StageTarget) => void;
@@ -77,7 +77,9 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
         return (
           <button
             key={keys[i]}
-            ref={target.kind === 'message' ? (element) => animator.follower(target.message, element) : undefined}
+            ref={
+              target.kind === 'message' ? (element) => animator.setMessageButton(target.message, element) : undefined
+            }
             type="button"
             className={styles.target}
             data-thing={keys[i]}
@@ -110,41 +112,40 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
 function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
-  const { arrangement, cluster, messages, selection, pace, perspective } = props;
+  const { stageLayout, cluster, messages, selection, messageDisplayMode, perspective } = props;
   const pausedTime = useStore(selectPausedTime);
   const timerFractions = useTimerFractions(pausedTime, cluster.servers);
-  const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
+  const clientNames = useStore(useShallow((state) => stageLayout.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
-    const { positions, ring, clients } = arrangement;
+    const { positions, ring, clients } = stageLayout;
     // When viewing as one server, the names reveal only what that server knows.
     const { viewAs, beliefs } = perspective;
     const targets = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
-      const { role = [], line = [] } = beliefs.get(id) ?? {};
+      const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
       const name =
         viewAs === 0 || viewAs === id
-          ? serverAccessibleName(server, quorumAt(cluster, id).needed, timerFractions[id - 1] ?? null)
-          : stageText.believedName(id, role[0], line[0]);
-      const size = Math.max(MESSAGE_BUTTON.width, ring.radius * 2.7);
+          ? serverAccessibleName(server, quorumKnownTo(cluster, id).quorumSize, timerFractions[id - 1] ?? null)
+          : stageText.believedName(id, roleVariants[0], statusVariants[0]);
+      const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * 2.7);
       const target: StageTarget = { kind: 'server', server: id };
       return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
     for (const [i, client] of clients.entries()) {
-      // Only clients in a list have a `port`. Their buttons aren't enlarged, because they would overlap.
-      const { id, port, left, right, top, bottom } = client;
+      // Only clients in a list have a `messageAnchor`. Their buttons aren't enlarged, because they would overlap.
+      const { id, messageAnchor, left, right, top, bottom } = client;
       targets.push({
         target: { kind: 'client', client: id },
         name: clientNames[i]!,
         at: boxCenter(client),
         width: right - left,
-        height: Math.max(port ? 0 : MESSAGE_BUTTON.height, bottom - top),
+        height: Math.max(messageAnchor ? 0 : MESSAGE_BUTTON.height, bottom - top),
       });
     }
     const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
     for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
       const target: StageTarget = { kind: 'message', message: message.id };
-      // 'reachable' means that playback is paused or slow enough to click a message.
-      if (pace === 'reachable' || isSelected(target, selection))
+      if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
         targets.push({ target, name: messageAccessibleName(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
     }
     // A selected link has a button too, so that its menu can be reached.
@@ -158,7 +159,17 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       });
     }
     return targets;
-  }, [arrangement, cluster, messages, selection, pace, pausedTime, perspective, timerFractions, clientNames]);
+  }, [
+    stageLayout,
+    cluster,
+    messages,
+    selection,
+    messageDisplayMode,
+    pausedTime,
+    perspective,
+    timerFractions,
+    clientNames,
+  ]);
 }
 
 const NO_TIMERS: readonly (number | null)[] = [];

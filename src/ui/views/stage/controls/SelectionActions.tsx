@@ -5,19 +5,19 @@ import { Button, recoverFocus, focusPassively, moveRovingFocus } from '../../../
 import type { Box } from '../../../geometry/plane.ts';
 import { type State, useStore } from '../../../store/index.ts';
 import { type StageAction, availableActionsFor, modelCheckQueriesFor } from './available-actions.ts';
-import type { Barrier } from './barriers.ts';
+import type { FaultGroup } from './barriers.ts';
 import type { StageContent } from '../Scene.tsx';
 import styles from './ContextActions.module.css';
 import { type ActionButtonSize, placeActions } from './action-placement.ts';
 import { runStageAction } from './ContextMenu.tsx';
 import type { StageTarget, StageActionContext } from './targets.ts';
-import { selectStagePace, selectPausedTime } from '../network/use-messages.ts';
+import { selectMessageDisplayMode, selectPausedTime } from '../network/use-messages.ts';
 import { stageText } from '../text.ts';
 
-export interface SelectionActionsProps extends Pick<StageContent, 'arrangement' | 'selection'> {
+export interface SelectionActionsProps extends Pick<StageContent, 'stageLayout' | 'selection'> {
   readonly context: StageActionContext;
   /** The network faults, whose Heal buttons have already been placed. */
-  readonly barriers: readonly Barrier[];
+  readonly faultGroups: readonly FaultGroup[];
   /** Called for an action that needs another argument. The prompt opens next to `button`. */
   readonly onPrompt: (target: StageTarget, button: HTMLElement, item: StageAction) => void;
   /** Receives the error message if a command is rejected. */
@@ -29,11 +29,11 @@ export interface SelectionActionsProps extends Pick<StageContent, 'arrangement' 
 const isWide = (): boolean => window.innerWidth >= 900;
 
 /** Other tools use the cluster view for drawing, so the buttons would be in the way. */
-const selectIsSelectTool = (state: State): boolean => state.tool === 'select';
+const selectIsSelectTool = (state: State): boolean => state.pointerTool === 'select';
 
 /** During fast playback, a message's buttons would disappear before the pointer could reach them. */
-const selectIsReachable = (state: State): boolean =>
-  state.selection.kind !== 'message' || selectStagePace(state) === 'reachable';
+const selectIsClickable = (state: State): boolean =>
+  state.selection.kind !== 'message' || selectMessageDisplayMode(state) === 'clickableGlyphs';
 
 /**
  * Buttons next to the selection for its common actions. In a narrow window or a crowded view, they are only in the
@@ -44,7 +44,7 @@ export function SelectionActions(props: SelectionActionsProps) {
   const isWideWindow = useWindowValue(isWide, true);
   // An embed has no Inspect tab, so it shows the buttons at any width.
   const embedded = useStore((state) => state.embedded);
-  const isReachable = useStore(selectIsReachable);
+  const isClickable = useStore(selectIsClickable);
   const isSelectTool = useStore(selectIsSelectTool);
   const { kind } = selection;
   if (
@@ -52,13 +52,13 @@ export function SelectionActions(props: SelectionActionsProps) {
     kind === 'entry' ||
     kind === 'event' ||
     !(isWideWindow || embedded) ||
-    !isReachable ||
+    !isClickable ||
     !isSelectTool
   )
     return null;
   // Commands without a keyboard shortcut are rarely needed, so leave them to the menu and the Inspect tab.
   const items = sortByLabelLength(availableActionsFor(selection, context)).filter(
-    ({ id, key, effect }) => (effect.kind === 'ask' ? key : findCommand(id)?.key) !== '',
+    ({ id, shortcut, effect }) => (effect.kind === 'prompt' ? shortcut : findCommand(id)?.shortcut) !== '',
   );
   // The last buttons are dropped when space is short. Put Read last, because the main toolbar has it too.
   if (kind === 'server') items.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
@@ -80,26 +80,26 @@ const SHORTCUT_WIDTH = 24;
 function ActionButtons(
   props: SelectionActionsProps & { readonly target: StageTarget; readonly items: readonly StageAction[] },
 ) {
-  const { arrangement, barriers, context, target, items, onPrompt, showError, onPlace } = props;
+  const { stageLayout, faultGroups, context, target, items, onPrompt, showError, onPlace } = props;
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NO_BUTTONS);
-  const { messages } = context;
-  const pausedMessages = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
+  const { messagesInFlight } = context;
+  const pausedMessages = Number.isNaN(useStore(selectPausedTime)) ? null : messagesInFlight;
   const [focusedId, setFocusedId] = useState('');
   /** The index of the last button pressed, and the ids of all buttons at that time. */
-  const lastPress = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
+  const lastPress = useRef<{ readonly buttonIndex: number; readonly buttonIds: readonly string[] } | null>(null);
   const ids = items.map(({ id }) => id);
   const joinedIds = ids.join();
-  const message = messages.find(({ id }) => target.kind === 'message' && id === target.message);
+  const message = messagesInFlight.find(({ id }) => target.kind === 'message' && id === target.message);
   const placement = useMemo(() => {
     if (buttons.length === 0) return null;
     return placeActions(target, buttons, {
-      arrangement,
+      stageLayout,
       message,
       pausedMessages,
-      takenBoxes: barriers.map(({ box }) => box),
+      otherButtonBoxes: faultGroups.map(({ buttonBox }) => buttonBox),
     });
-  }, [target, buttons, arrangement, barriers, message, pausedMessages]);
+  }, [target, buttons, stageLayout, faultGroups, message, pausedMessages]);
   useEffect(() => {
     onPlace(placement);
     return () => onPlace(null);
@@ -118,12 +118,12 @@ function ActionButtons(
   // If the pressed button has disappeared, focus its replacement, such as Restart after Crash. Otherwise, focus the
   // selection, so that the next key press doesn't trigger an unrelated action.
   useEffect(() => {
-    const { at, among } = lastPress.current ?? { at: -1, among: [] };
+    const { buttonIndex, buttonIds } = lastPress.current ?? { buttonIndex: -1, buttonIds: [] };
     lastPress.current = null;
-    if (at < 0 || document.activeElement !== document.body) return;
-    const replacementId = joinedIds.split(',')[at];
-    if (replacementId !== undefined && !among.includes(replacementId))
-      toolbar.current?.querySelectorAll('button')[at]?.focus();
+    if (buttonIndex < 0 || document.activeElement !== document.body) return;
+    const replacementId = joinedIds.split(',')[buttonIndex];
+    if (replacementId !== undefined && !buttonIds.includes(replacementId))
+      toolbar.current?.querySelectorAll('button')[buttonIndex]?.focus();
     else focusPassively(selectedTarget());
   }, [joinedIds]);
   useEffect(() => () => void (lastPress.current && recoverFocus()), []);
@@ -153,25 +153,25 @@ function ActionButtons(
     >
       {placement?.anchor === 'foot' && <b>{stageText.shortTargetName(target)}</b>}
       {items.map((item, i) => {
-        const { id, label, key, effect } = item;
+        const { id, label, shortcut, effect } = item;
         return (
           <Button
             key={id}
-            data-spare={placement && i >= placement.count ? '' : undefined}
+            data-spare={placement && i >= placement.visibleButtonCount ? '' : undefined}
             // Name the target, to distinguish this Pause button from the playback control.
             aria-label={`${label}, ${stageText.targetName(target)}`}
-            aria-keyshortcuts={key || undefined}
+            aria-keyshortcuts={shortcut || undefined}
             tabIndex={id === (ids.includes(focusedId) ? focusedId : ids[0]) ? 0 : -1}
             onFocus={() => setFocusedId(id)}
             onClick={({ currentTarget }) => {
-              lastPress.current = { at: i, among: ids };
-              if (effect.kind === 'ask') onPrompt(target, currentTarget, item);
+              lastPress.current = { buttonIndex: i, buttonIds: ids };
+              if (effect.kind === 'prompt') onPrompt(target, currentTarget, item);
               else runStageAction(target, effect, showError);
             }}
           >
             {label}
             {/* Omit shortcuts with a modifier, which would be longer than the label. */}
-            {key.length === 1 && <kbd aria-hidden="true">{key}</kbd>}
+            {shortcut.length === 1 && <kbd aria-hidden="true">{shortcut}</kbd>}
           </Button>
         );
       })}

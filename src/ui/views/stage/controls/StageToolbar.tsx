@@ -10,7 +10,7 @@ import { stageText } from '../text.ts';
 
 const POINTER_TOOLS = ['select', 'partition', 'cut'] as const;
 
-type Tool = State['tool'];
+type Tool = State['pointerTool'];
 
 interface StageToolbarProps {
   /** The current tool's instructions or an error message. It replaces the network summary. */
@@ -19,13 +19,17 @@ interface StageToolbarProps {
 
 /** The toolbar of the cluster view: pointer tools, client operations and a summary of the network settings. */
 export function StageToolbar({ note }: StageToolbarProps) {
-  const { tool: currentTool, network, manual } = useStoreFields('tool', 'network', 'manual');
-  const { latency, jitter, loss } = network.dials;
+  const {
+    pointerTool: currentTool,
+    network,
+    isManualClock,
+  } = useStoreFields('pointerTool', 'network', 'isManualClock');
+  const { latency, jitter, loss } = network.settings;
   const milliseconds = (micros: number) => Math.round(micros / 100) / 10;
-  const delay = stageText.range(milliseconds(latency), milliseconds(latency + jitter));
+  const delay = stageText.delayRange(milliseconds(latency), milliseconds(latency + jitter));
   const lossText = formatPerMille(loss);
   const toolButton = (tool: Tool) => (
-    <button key={tool} type="button" aria-pressed={tool === currentTool} onClick={() => actions.setTool(tool)}>
+    <button key={tool} type="button" aria-pressed={tool === currentTool} onClick={() => actions.setPointerTool(tool)}>
       {stageText.tool[tool]}
     </button>
   );
@@ -47,7 +51,7 @@ export function StageToolbar({ note }: StageToolbarProps) {
             aria-label={stageText.networkName(delay, lossText)}
             onClick={() => actions.setPanelTab('network')}
           >
-            {manual ? stageText.manualLoss : stageText.network(delay, lossText)}
+            {isManualClock ? stageText.manualLoss : stageText.network(delay, lossText)}
           </button>
         )}
       </ButtonRow>
@@ -60,10 +64,10 @@ export function StageToolbar({ note }: StageToolbarProps) {
 
 /** Toggles the Partition tool on a phone, where there is no room for the full toolbar. */
 export function PartitionButton({ box }: { readonly box: Box }) {
-  const isActive = useStore(({ tool }) => tool === 'partition');
+  const isActive = useStore(({ pointerTool }) => pointerTool === 'partition');
   // Reset the Cut tool if it was chosen in a wider window, because there is no button for it here.
   useEffect(() => {
-    if (useStore.getState().tool === 'cut') actions.setTool('select');
+    if (useStore.getState().pointerTool === 'cut') actions.setPointerTool('select');
   }, []);
   return (
     <Button
@@ -71,7 +75,7 @@ export function PartitionButton({ box }: { readonly box: Box }) {
       className={styles.button}
       style={{ left: box.left, top: box.top, width: box.right - box.left, height: box.bottom - box.top }}
       aria-pressed={isActive}
-      onClick={() => actions.setTool(isActive ? 'select' : 'partition')}
+      onClick={() => actions.setPointerTool(isActive ? 'select' : 'partition')}
     >
       {stageText.tool.partition}
     </Button>

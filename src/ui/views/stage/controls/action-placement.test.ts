@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { boxesOverlap, boxContains, distanceToBox, segmentMeetsBox, type Box } from '../../../geometry/plane.ts';
+import { boxesOverlap, boxContains, distanceToBox, segmentIntersectsBox, type Box } from '../../../geometry/plane.ts';
 import { makeMessage } from '../../../testing/scene.ts';
-import { arrangeStage } from '../layout/arrangement.ts';
+import { layOutStage } from '../layout/arrangement.ts';
 import { placeActions } from './action-placement.ts';
 import type { StageTarget } from './targets.ts';
 
@@ -13,8 +13,8 @@ const sides = [
   [3, 4, 5],
 ];
 const partition = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
-const arrangeWith = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
-  arrangeStage({
+const layOutWith = (changes: Partial<Parameters<typeof layOutStage>[0]> = {}) =>
+  layOutStage({
     width: 1020,
     height: 520,
     size: 5,
@@ -25,7 +25,7 @@ const arrangeWith = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) 
     ...changes,
   });
 const server = (id: number): StageTarget => ({ kind: 'server', server: id });
-const noObstacles = { message: undefined, takenBoxes: [], pausedMessages: [] };
+const noObstacles = { message: undefined, otherButtonBoxes: [], pausedMessages: [] };
 
 const sizes = [
   { width: 946, height: 513 },
@@ -35,61 +35,67 @@ const sizes = [
 
 describe('the selection’s action buttons', () => {
   test.each([1, 2, 3, 4, 5])('for S%i do not cover a server, label, caption, partition band or link', (id) => {
-    for (const arrangement of sizes.flatMap((size) => [arrangeWith(size), arrangeWith({ ...size, ...partition })])) {
-      const placement = placeActions(server(id), buttons, { arrangement, ...noObstacles })!;
-      const { positions, ring, occupiedBoxes, band, frame, links, clients } = arrangement;
+    for (const stageLayout of sizes.flatMap((size) => [layOutWith(size), layOutWith({ ...size, ...partition })])) {
+      const placement = placeActions(server(id), buttons, { stageLayout, ...noObstacles })!;
+      const { positions, ring, occupiedBoxes, partitionBand, frame, links, clients } = stageLayout;
       expect(boxContains(frame, placement)).toBe(true);
       // The anchor 'foot' means that the buttons form a single row next to the main toolbar.
       const isToolbar = (text: Box) =>
         placement.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
       expect(occupiedBoxes.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
-      expect(band && segmentMeetsBox(band.a, band.b, placement)).toBeFalsy();
+      expect(partitionBand && segmentIntersectsBox(partitionBand.a, partitionBand.b, placement)).toBeFalsy();
       expect(clients).toEqual([]);
-      expect(links.filter(({ a, b }) => segmentMeetsBox(a, b, placement, 15))).toEqual([]);
+      expect(links.filter(({ a, b }) => segmentIntersectsBox(a, b, placement, 15))).toEqual([]);
       expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, placement)))).toBeGreaterThan(
-        ring.radius * 1.6,
+        ring.serverRadius * 1.6,
       );
     }
   });
 
   test('move to the toolbar row if there is no space next to the server', () => {
-    const arrangement = arrangeWith();
-    const placement = placeActions(server(1), buttons, { arrangement, ...noObstacles });
+    const stageLayout = layOutWith();
+    const placement = placeActions(server(1), buttons, { stageLayout, ...noObstacles });
     expect(placement).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActions(server(1), buttons, { arrangement, ...noObstacles, takenBoxes: [placement!] })).toMatchObject({
+    expect(
+      placeActions(server(1), buttons, { stageLayout, ...noObstacles, otherButtonBoxes: [placement!] }),
+    ).toMatchObject({
       anchor: 'start',
-      count: 4,
+      visibleButtonCount: 4,
     });
     expect(
-      placeActions(server(1), buttons, { arrangement, ...noObstacles, takenBoxes: [arrangement.frame] }),
+      placeActions(server(1), buttons, { stageLayout, ...noObstacles, otherButtonBoxes: [stageLayout.frame] }),
     ).toBeNull();
   });
 
   test('are placed next to a message’s route without covering it', () => {
-    const arrangement = arrangeWith();
+    const stageLayout = layOutWith();
     const selectedMessage = makeMessage(7, { from: 3, to: 4 });
     const target: StageTarget = { kind: 'message', message: 7 };
-    const placement = placeActions(target, buttons, { arrangement, ...noObstacles, message: selectedMessage })!;
-    const { positions } = arrangement;
+    const placement = placeActions(target, buttons, { stageLayout, ...noObstacles, message: selectedMessage })!;
+    const { positions } = stageLayout;
     expect(placement.anchor).toBe('middle');
-    expect(segmentMeetsBox(positions[3]!, positions[4]!, placement, 20)).toBe(false);
+    expect(segmentIntersectsBox(positions[3]!, positions[4]!, placement, 20)).toBe(false);
     // During playback, every link must stay clear, so only the toolbar row is left.
     expect(
-      placeActions(target, buttons, { arrangement, takenBoxes: [], message: selectedMessage, pausedMessages: null })
-        ?.anchor,
+      placeActions(target, buttons, {
+        stageLayout,
+        otherButtonBoxes: [],
+        message: selectedMessage,
+        pausedMessages: null,
+      })?.anchor,
     ).toBe('foot');
   });
 
   test('avoid occupied areas, and are not placed if there is no free space', () => {
-    const arrangement = arrangeWith();
-    const firstPlacement = placeActions(server(2), buttons, { arrangement, ...noObstacles })!;
+    const stageLayout = layOutWith();
+    const firstPlacement = placeActions(server(2), buttons, { stageLayout, ...noObstacles })!;
     const secondPlacement = placeActions(server(2), buttons, {
-      arrangement,
+      stageLayout,
       ...noObstacles,
-      takenBoxes: [firstPlacement],
+      otherButtonBoxes: [firstPlacement],
     })!;
     expect(boxesOverlap(firstPlacement, secondPlacement)).toBe(false);
-    const shortArrangement = arrangeWith({ width: 620, height: 230 });
-    expect(placeActions(server(2), buttons, { arrangement: shortArrangement, ...noObstacles })).toBeNull();
+    const shortLayout = layOutWith({ width: 620, height: 230 });
+    expect(placeActions(server(2), buttons, { stageLayout: shortLayout, ...noObstacles })).toBeNull();
   });
 });

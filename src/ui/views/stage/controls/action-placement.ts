@@ -2,7 +2,7 @@
 import { sum } from 'd3';
 import { placeButtons } from '../../../geometry/stage/button-placement.ts';
 import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
-import { BAND_WIDTH, STOP_RADIUS } from '../../../geometry/stage/partition.ts';
+import { PARTITION_BAND_WIDTH, STOP_SIGN_RADIUS } from '../../../geometry/stage/partition.ts';
 import {
   pointBetween,
   boxesOverlap,
@@ -10,14 +10,14 @@ import {
   distanceBetweenBoxes,
   distanceToBox,
   boxCenter,
-  segmentMeetsBox,
+  segmentIntersectsBox,
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import type { StageTarget } from './targets.ts';
 
@@ -35,11 +35,11 @@ const LINK_PENALTY = 60;
 const NAME_WIDTH = { server: 28, client: 36, message: 50, link: 56 };
 
 interface PlacementContext {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   /** The selected message, if any. */
   readonly message: MessageInFlight | undefined;
   /** Areas that other buttons already occupy. */
-  readonly takenBoxes: readonly Box[];
+  readonly otherButtonBoxes: readonly Box[];
   /** All messages while paused. It is null during playback, when every possible route must stay clear. */
   readonly pausedMessages: readonly MessageInFlight[] | null;
 }
@@ -57,7 +57,7 @@ export interface ActionsPlacement extends Box {
   /** Whether there is room for the shortcut hints. */
   readonly showsHints: boolean;
   /** How many of the buttons fit, counting from the first. */
-  readonly count: number;
+  readonly visibleButtonCount: number;
 }
 /** If fewer buttons than this fit, none are shown. */
 const MIN_BUTTONS = 3;
@@ -69,8 +69,8 @@ export function placeActions(
   placement: PlacementContext,
 ): ActionsPlacement | null {
   const withHints = buttons.map(({ width, height, hintWidth }) => ({ width: width + hintWidth, height }));
-  const toPlacement = (showsHints: boolean, count: number, place: Place | null) =>
-    place && { ...place, showsHints, count };
+  const toPlacement = (showsHints: boolean, count: number, place: ButtonArea | null) =>
+    place && { ...place, showsHints, visibleButtonCount: count };
   const buttonCount = buttons.length;
   const placeFewer = (count: number): ActionsPlacement | null => {
     if (count < MIN_BUTTONS) return null;
@@ -93,46 +93,45 @@ export function placeActions(
   );
 }
 
-type Place = Omit<ActionsPlacement, 'showsHints' | 'count'>;
+type ButtonArea = Omit<ActionsPlacement, 'showsHints' | 'visibleButtonCount'>;
 type Size = Omit<ActionButtonSize, 'hintWidth'>;
 
-function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement: PlacementContext): Place | null {
-  const { arrangement, takenBoxes } = placement;
-  // `band` is the strip that is drawn between the sides of a partition.
-  const { frame, positions, ring, occupiedBoxes, band, links, clients } = arrangement;
+function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement: PlacementContext): ButtonArea | null {
+  const { stageLayout, otherButtonBoxes } = placement;
+  const { frame, positions, ring, occupiedBoxes, partitionBand, links, clients } = stageLayout;
   const serverPositions = positions.slice(1);
   const serverPosition = target.kind === 'server' ? positions[target.server] : undefined;
   const line = serverPosition ? null : lineOf(target, placement);
-  const anchorBoxes = serverPosition ? anchorBoxesOf(target, arrangement) : line ? [midpointAnchor(line)] : [];
+  const anchorBoxes = serverPosition ? anchorBoxesOf(target, stageLayout) : line ? [midpointAnchor(line)] : [];
   const bounds: Box = { left: GAP, top: GAP, right: frame.right - GAP, bottom: frame.bottom - GAP };
-  const boxes = [...occupiedBoxes, ...takenBoxes];
+  const boxes = [...occupiedBoxes, ...otherButtonBoxes];
   // A server's buttons avoid all possible routes, so that they don't move whenever a message is sent.
   const lines =
     placement.pausedMessages && !serverPosition
-      ? placement.pausedMessages.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
-      : [...links, ...clients.flatMap(({ token }) => serverPositions.map((b) => ({ a: boxCenter(token), b })))];
-  const stopSigns = links.flatMap(({ stop }) => stop ?? []);
-  const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, arrangement) : [];
-  const problemOf = (home: Box) => ({
+      ? placement.pausedMessages.flatMap((message) => lineOfMessage(message, stageLayout) ?? [])
+      : [...links, ...clients.flatMap(({ nameBox }) => serverPositions.map((b) => ({ a: boxCenter(nameBox), b })))];
+  const stopSigns = links.flatMap(({ stopSign }) => stopSign ?? []);
+  const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, stageLayout) : [];
+  const placementInputFor = (ownerBox: Box) => ({
     buttons,
     gap: GAP,
     isFree: (box: Box) =>
       boxContains(bounds, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
-      serverPositions.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
-      stopSigns.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
-      !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
-      !(line && segmentMeetsBox(...line, box, LABELED_MESSAGE_CLEARANCE)) &&
+      serverPositions.every((p) => distanceToBox(p, box) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
+      stopSigns.every((p) => distanceToBox(p, box) > STOP_SIGN_RADIUS + GAP) &&
+      !(partitionBand && segmentIntersectsBox(partitionBand.a, partitionBand.b, box, PARTITION_BAND_WIDTH / 2 + GAP)) &&
+      !(line && segmentIntersectsBox(...line, box, LABELED_MESSAGE_CLEARANCE)) &&
       // Buttons that are too close to another server would seem to belong to that server.
       !otherServerBoxes.some(
-        (other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + MIN_EXTRA_DISTANCE,
+        (other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(ownerBox, box) + MIN_EXTRA_DISTANCE,
       ) &&
-      !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE_CLEARANCE)),
-    penalty: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
+      !lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, MESSAGE_CLEARANCE)),
+    penalty: (box: Box) => LINK_PENALTY * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box)).length,
   });
-  for (const home of anchorBoxes) {
-    const box = placeButtons({ ...home, ...problemOf(home.ownerBox) });
-    if (box) return { ...box, anchor: home.anchor };
+  for (const anchorBox of anchorBoxes) {
+    const box = placeButtons({ ...anchorBox, ...placementInputFor(anchorBox.ownerBox) });
+    if (box) return { ...box, anchor: anchorBox.anchor };
   }
   return null;
 }
@@ -143,15 +142,15 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
 function placeInToolbarRow(
   target: StageTarget,
   buttons: readonly Size[],
-  { arrangement: { toolbarSpace, band }, takenBoxes }: PlacementContext,
-): Place | null {
+  { stageLayout: { toolbarSpace, partitionBand }, otherButtonBoxes }: PlacementContext,
+): ButtonArea | null {
   if (!toolbarSpace) return null;
   const width = NAME_WIDTH[target.kind] + sum(buttons, (button) => button.width + GAP);
   const box = { ...toolbarSpace, right: toolbarSpace.left + width };
   const isFree =
     box.right <= toolbarSpace.right &&
-    !takenBoxes.some((other) => boxesOverlap(box, other)) &&
-    !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2));
+    !otherButtonBoxes.some((other) => boxesOverlap(box, other)) &&
+    !(partitionBand && segmentIntersectsBox(partitionBand.a, partitionBand.b, box, PARTITION_BAND_WIDTH / 2));
   return isFree ? { ...box, anchor: 'foot' } : null;
 }
 
@@ -160,39 +159,39 @@ interface AnchorBox {
   readonly anchor: LabelSlot['anchor'];
 }
 
-/** Returns the label and token boxes of all other servers. */
-const boxesOfOtherServers = (target: StageTarget, arrangement: Arrangement): Box[] =>
-  arrangement.positions.flatMap((_, server) =>
+/** Returns the label and icon boxes of all other servers. */
+const boxesOfOtherServers = (target: StageTarget, stageLayout: StageLayout): Box[] =>
+  stageLayout.positions.flatMap((_, server) =>
     server === 0 || (target.kind === 'server' && server === target.server)
       ? []
-      : anchorBoxesOf({ kind: 'server', server }, arrangement).map(({ ownerBox }) => ownerBox),
+      : anchorBoxesOf({ kind: 'server', server }, stageLayout).map(({ ownerBox }) => ownerBox),
   );
 
-/** Returns the boxes to place a server's buttons next to, best first: its label, and then its token. */
-function anchorBoxesOf(target: StageTarget, { positions, slots, ring }: Arrangement): AnchorBox[] {
+/** Returns the boxes to place a server's buttons next to, best first: its label, and then its icon. */
+function anchorBoxesOf(target: StageTarget, { positions, labelSlots, ring }: StageLayout): AnchorBox[] {
   // In a large cluster, messages can cross any part of the view.
   if (target.kind !== 'server' || ring.mode !== 'ring') return [];
-  const slot = slots[target.server];
+  const slot = labelSlots[target.server];
   const { x, y } = positions[target.server]!;
-  const reach = ring.radius * TOKEN_CLEARANCE_RADII;
+  const reach = ring.serverRadius * SERVER_CLEARANCE_RADII;
   const token: AnchorBox = {
     ownerBox: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
     anchor: 'middle',
   };
-  return slot && slot.lines > 0 ? [{ ownerBox: slot, anchor: slot.anchor }, token] : [token];
+  return slot && slot.lineCount > 0 ? [{ ownerBox: slot, anchor: slot.anchor }, token] : [token];
 }
 
-function lineOf(target: StageTarget, { arrangement, message }: PlacementContext): [Point, Point] | null {
+function lineOf(target: StageTarget, { stageLayout, message }: PlacementContext): [Point, Point] | null {
   if (target.kind === 'link') {
-    const [a, b] = [arrangement.positions[target.from], arrangement.positions[target.to]];
+    const [a, b] = [stageLayout.positions[target.from], stageLayout.positions[target.to]];
     return a && b ? [a, b] : null;
   }
-  const route = message && lineOfMessage(message, arrangement);
+  const route = message && lineOfMessage(message, stageLayout);
   return route ? [route.a, route.b] : null;
 }
 
-function lineOfMessage(message: MessageInFlight, arrangement: Arrangement) {
-  const route = routeBetween(message, arrangement);
+function lineOfMessage(message: MessageInFlight, stageLayout: StageLayout) {
+  const route = routeBetween(message, stageLayout);
   return route && { a: route.from, b: pointOnRoute(route, route.length) };
 }
 

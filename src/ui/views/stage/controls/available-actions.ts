@@ -3,7 +3,7 @@ import { range } from 'd3';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import type { CommandFunction, CommandName, NamedCommand } from '../../../../sim/index.ts';
 import {
-  extraParameterOf,
+  findMissingParameter,
   findCommand,
   commandsForLink,
   isOfferedForMessage,
@@ -26,12 +26,12 @@ export interface StageAction {
   readonly id: string;
   readonly label: string;
   /** The keyboard shortcut, or '' for none. */
-  readonly key: string;
+  readonly shortcut: string;
   /** What the action does: run a command, prompt for a command's missing argument, or open a page, dialog or tab. */
   readonly effect:
     | ({ readonly kind: 'command' } & NamedCommand)
-    | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
-    | { readonly kind: 'search'; readonly ask: ModelCheckPreset }
+    | { readonly kind: 'prompt'; readonly command: CatalogCommand; readonly args: CommandArgs }
+    | { readonly kind: 'modelCheck'; readonly preset: ModelCheckPreset }
     | { readonly kind: 'write' | 'read' | 'inspect' };
 }
 
@@ -43,14 +43,14 @@ export const menuActionsFor = (target: StageTarget, context: StageActionContext)
     .flatMap((action) => {
       const command = findCommand(action.id);
       return target.kind === 'server' && command
-        ? [action, ...unsafeActions(command.id, { server: target.server })]
+        ? [action, ...unsafeVariantActions(command.id, { server: target.server })]
         : [action];
     })
     .concat(target.kind === 'client' ? clientLinkActions(target.client, context) : []);
 
 /** Returns the actions that apply to a target in its current state, in the order of the command catalog. */
 export function availableActionsFor(target: StageTarget, context: StageActionContext): StageAction[] {
-  const { servers, messages, network } = context;
+  const { servers, messagesInFlight, network } = context;
   const commands = catalog.commands.filter(({ subject }) => subject === target.kind);
   switch (target.kind) {
     case 'server': {
@@ -63,7 +63,7 @@ export function availableActionsFor(target: StageTarget, context: StageActionCon
       ];
     }
     case 'message': {
-      const message = messages.find(({ id }) => id === target.message);
+      const message = messagesInFlight.find(({ id }) => id === target.message);
       const availableCommands = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
       return availableCommands.map((command) => toStageAction(command, { message: target.message }));
     }
@@ -83,55 +83,60 @@ export const selectCanOpenPages = ({ embedded, presenting }: State): boolean => 
 /** Returns actions that open the model checker with a question about the target. */
 export function modelCheckQueriesFor(target: StageTarget): StageAction[] {
   if (target.kind !== 'server') return [];
-  const preset = { question: { kind: 'wins', server: target.server } } as const;
-  return [{ id: 'wins', label: stageText.canWin, key: '', effect: { kind: 'search', ask: preset } }];
+  const preset = { question: { kind: 'winsElection', server: target.server } } as const;
+  return [{ id: 'wins', label: stageText.canWin, shortcut: '', effect: { kind: 'modelCheck', preset } }];
 }
 
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction {
-  const { id, label, key } = command;
-  return extraParameterOf(command, args)
-    ? { id, label: `${label}…`, key, effect: { kind: 'ask', command, args } }
-    : { id, label, key, effect: commandAction(id, args) };
+  const { id, label, shortcut } = command;
+  return findMissingParameter(command, args)
+    ? { id, label: `${label}…`, shortcut, effect: { kind: 'prompt', command, args } }
+    : { id, label, shortcut, effect: commandAction(id, args) };
 }
 
-const unsafeActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] =>
+const unsafeVariantActions = (name: CommandName, baseArgs: CommandArgs): StageAction[] =>
   unsafeVariants(name, baseArgs).map(({ args, label }) => ({
     id: label,
     label,
-    key: '',
+    shortcut: '',
     effect: commandAction(name, args),
   }));
 
-function extraServerActions(server: number, { size }: StageActionContext): StageAction[] {
-  const otherServers = range(1, size + 1).filter((id) => id !== server);
-  const write: StageAction = { id: 'write', label: stageText.writeHere, key: 'W', effect: { kind: 'write' } };
-  const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', effect: { kind: 'read' } };
+function extraServerActions(server: number, { serverCount }: StageActionContext): StageAction[] {
+  const otherServers = range(1, serverCount + 1).filter((id) => id !== server);
+  const write: StageAction = { id: 'write', label: stageText.writeHere, shortcut: 'W', effect: { kind: 'write' } };
+  const read: StageAction = { id: 'read', label: stageText.readHere, shortcut: 'R', effect: { kind: 'read' } };
   if (otherServers.length === 0) return [write, read];
   const args = { sides: [[server], otherServers] };
-  return [write, read, { id: 'isolate', label: stageText.isolate, key: '', effect: commandAction('partition', args) }];
+  return [
+    write,
+    read,
+    { id: 'isolate', label: stageText.isolate, shortcut: '', effect: commandAction('partition', args) },
+  ];
 }
 
 function clientActions({ network }: StageActionContext): StageAction[] {
   const { add, settings } = stageText.clientActions;
-  // `dials` holds the run's settings, and the `setDial` command changes one.
-  const args = { dial: 'clients', value: network.dials.clients + 1 } as const;
+  // `setDial` is the released name of the command that changes a setting.
+  const args = { dial: 'clients', value: network.settings.clients + 1 } as const;
   const items: StageAction[] = [
-    { id: 'write', label: stageText.write, key: 'W', effect: { kind: 'write' } },
-    { id: 'read', label: stageText.read, key: 'R', effect: { kind: 'read' } },
+    { id: 'write', label: stageText.write, shortcut: 'W', effect: { kind: 'write' } },
+    { id: 'read', label: stageText.read, shortcut: 'R', effect: { kind: 'read' } },
   ];
-  if (args.value <= MAX_CLIENTS) items.push({ id: 'add', label: add, key: '', effect: commandAction('setDial', args) });
+  if (args.value <= MAX_CLIENTS)
+    items.push({ id: 'add', label: add, shortcut: '', effect: commandAction('setDial', args) });
   if (selectHasSidePanel(useStore.getState()))
-    items.push({ id: 'inspect', label: settings, key: '', effect: { kind: 'inspect' } });
+    items.push({ id: 'inspect', label: settings, shortcut: '', effect: { kind: 'inspect' } });
   return items;
 }
 
 /** With more servers than this, the menu omits a client's links. The Inspect tab lists all of them. */
 const MAX_MENU_LINKS = 9;
 
-const clientLinkActions = (client: number, { network, size }: StageActionContext): StageAction[] =>
-  range(1, size > MAX_MENU_LINKS ? 1 : size + 1).map((server) => {
+const clientLinkActions = (client: number, { network, serverCount }: StageActionContext): StageAction[] =>
+  range(1, serverCount > MAX_MENU_LINKS ? 1 : serverCount + 1).map((server) => {
     const args = toggleClientLinkArgs(network, client, server);
     const label = stageText.clientActions[args.servers.includes(server) ? 'cut' : 'heal'](server);
-    return { id: `cutClient ${server}`, label, key: '', effect: commandAction('cutClient', args) };
+    return { id: `cutClient ${server}`, label, shortcut: '', effect: commandAction('cutClient', args) };
   });

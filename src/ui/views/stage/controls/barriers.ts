@@ -1,34 +1,34 @@
 /**
- * Groups network faults into "barriers", each of which gets one Heal button. A partition is one barrier, as are a
- * client's cut links. Every other faulty link is its own barrier.
+ * Groups network faults, so that each group gets one Heal button. A partition is one group, as are a client's cut
+ * links. Every other faulty link is its own group.
  */
 import { greatest, groups, range } from 'd3';
-import { STOP_RADIUS } from '../../../geometry/stage/partition.ts';
+import { STOP_SIGN_RADIUS } from '../../../geometry/stage/partition.ts';
 import {
   pointBetween,
   boxesOverlap,
   boxContains,
   distanceToBox,
   boxCenter,
-  segmentMeetsBox,
+  segmentIntersectsBox,
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 
 type Pair = readonly [number, number];
 
-export interface Barrier {
+export interface FaultGroup {
   /** The affected links. For a client, each pair is the client id and a server id. */
-  readonly cuts: readonly Pair[];
+  readonly links: readonly Pair[];
   readonly kind: 'partition' | 'link' | 'degraded' | 'client';
   /** Whether this is the only fault in the network. */
   readonly isOnlyFault: boolean;
   /** The position of the Heal button. */
-  readonly box: Box;
+  readonly buttonBox: Box;
 }
 
 /** More buttons than this would hide the cluster. A selected link still has its own Heal button. */
@@ -40,37 +40,38 @@ interface Size {
   readonly height: number;
 }
 
-/** Returns the barriers that have room for a Heal button of the given size. */
-export function barriersOf(
+/** Returns the groups that have room for a Heal button of the given size. */
+export function groupFaults(
   network: Pick<NetworkState, 'cuts' | 'sides'>,
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
   size: Size,
   linkFaults: readonly LinkFaultArrow[] = [],
-): Barrier[] {
+): FaultGroup[] {
   const { cuts, sides } = network;
   const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
   const partitionLinks = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
   const otherCutLinks = pairs.filter((pair) => !partitionLinks.includes(pair));
-  const barriers: Barrier[] = [];
-  const add = (kind: Barrier['kind'], affectedLinks: readonly Pair[], places: readonly Point[]) => {
-    const taken = barriers.map(({ box }) => box);
-    const box = bestPosition(places, size, arrangement, taken);
-    if (box)
-      barriers.push({
-        cuts: affectedLinks,
+  const faultGroups: FaultGroup[] = [];
+  const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], places: readonly Point[]) => {
+    const taken = faultGroups.map(({ buttonBox }) => buttonBox);
+    const buttonBox = bestPosition(places, size, stageLayout, taken);
+    if (buttonBox)
+      faultGroups.push({
+        links: affectedLinks,
         kind,
         isOnlyFault: affectedLinks.length === pairs.length + linkFaults.length,
-        box,
+        buttonBox,
       });
   };
-  if (partitionLinks.length > 0) add('partition', partitionLinks, placesOnPartition(partitionLinks, arrangement, size));
+  if (partitionLinks.length > 0)
+    add('partition', partitionLinks, positionsOnPartition(partitionLinks, stageLayout, size));
   if (otherCutLinks.length <= MAX_LINK_BUTTONS)
-    for (const pair of otherCutLinks) add('link', [pair], placesAtLink(pair, arrangement, size));
+    for (const pair of otherCutLinks) add('link', [pair], positionsAtLink(pair, stageLayout, size));
   // Faults between servers have the client id 0. They are flaky or slow links.
   const degradedLinks = linkFaults.filter(({ client }) => client === 0);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
-    add('degraded', [[from, to]], placesAround(box, size));
+    add('degraded', [[from, to]], positionsAround(box, size));
   const cutsByClient = groups(
     linkFaults.filter(({ client }) => client !== 0),
     ({ client }) => client,
@@ -79,32 +80,37 @@ export function barriersOf(
     add(
       'client',
       links.map(({ to }) => [client, to]),
-      links.flatMap(({ box }) => placesAround(box, size)),
+      links.flatMap(({ box }) => positionsAround(box, size)),
     );
   }
-  return barriers;
+  return faultGroups;
 }
 
 /** Returns candidate positions along the partition band or, without a band, next to the links' stop signs. */
-function placesOnPartition(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
-  const { band } = arrangement;
-  return band
-    ? range(0.04, 0.97, 0.02).map((fraction) => pointBetween(band.a, band.b, fraction))
-    : pairs.flatMap((pair) => placesAtLink(pair, arrangement, size));
+function positionsOnPartition(pairs: readonly Pair[], stageLayout: StageLayout, size: Size): Point[] {
+  const { partitionBand } = stageLayout;
+  return partitionBand
+    ? range(0.04, 0.97, 0.02).map((fraction) => pointBetween(partitionBand.a, partitionBand.b, fraction))
+    : pairs.flatMap((pair) => positionsAtLink(pair, stageLayout, size));
 }
 
 /** Returns candidate positions next to a link's stop sign that don't cover it. */
-function placesAtLink([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
-  const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stop;
+function positionsAtLink([a, b]: Pair, { links }: StageLayout, size: Size): Point[] {
+  const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stopSign;
   if (!stop) return [];
   const { x, y } = stop;
-  return placesAround(
-    { left: x - STOP_RADIUS, right: x + STOP_RADIUS, top: y - STOP_RADIUS, bottom: y + STOP_RADIUS },
+  return positionsAround(
+    {
+      left: x - STOP_SIGN_RADIUS,
+      right: x + STOP_SIGN_RADIUS,
+      top: y - STOP_SIGN_RADIUS,
+      bottom: y + STOP_SIGN_RADIUS,
+    },
     size,
   );
 }
 
-function placesAround(box: Box, { width, height }: Size): Point[] {
+function positionsAround(box: Box, { width, height }: Size): Point[] {
   const { x, y } = boxCenter(box);
   const [offsetX, offsetY] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
   return [
@@ -121,10 +127,10 @@ function placesAround(box: Box, { width, height }: Size): Point[] {
 function bestPosition(
   centers: readonly Point[],
   { width, height }: Size,
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
   taken: readonly Box[],
 ) {
-  const { frame, positions, ring, occupiedBoxes, links } = arrangement;
+  const { frame, positions, ring, occupiedBoxes, links } = stageLayout;
   const boxes = centers.map(({ x, y }) => ({
     left: x - width / 2,
     right: x + width / 2,
@@ -135,11 +141,11 @@ function bestPosition(
     (box) =>
       boxContains(frame, box) &&
       [...occupiedBoxes, ...taken].every((other) => !boxesOverlap(box, other)) &&
-      links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
-      positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII * 0.9),
+      links.every(({ stopSign }) => !stopSign || distanceToBox(stopSign, box) > STOP_SIGN_RADIUS) &&
+      positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII * 0.9),
   );
   return greatest(freeBoxes, (box) => {
     const clearance = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
-    return clearance - 50 * links.filter(({ a, b }) => segmentMeetsBox(a, b, box, GAP)).length;
+    return clearance - 50 * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box, GAP)).length;
   });
 }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { actions } from '../../../store/index.ts';
-import { makeMessage, scene, makeServer, sceneServers } from '../../../testing/scene.ts';
+import { makeMessage, sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
 import { menuActionsFor } from './available-actions.ts';
 import {
   isSelected,
@@ -12,15 +12,15 @@ import {
 } from './targets.ts';
 
 const context: StageActionContext = {
-  servers: sceneServers,
-  messages: scene.messages,
-  network: { ...scene.network, cuts: [], sides: [] },
-  size: 5,
+  servers: sampleServers,
+  messagesInFlight: sampleState.messagesInFlight,
+  network: { ...sampleState.network, cuts: [], sides: [] },
+  serverCount: 5,
 };
 const idsOf = (target: StageTarget, changes: Partial<StageActionContext> = {}) =>
   menuActionsFor(target, { ...context, ...changes }).map(({ id }) => id);
 const withServer = (changedServer: ReturnType<typeof makeServer>) => ({
-  servers: sceneServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
+  servers: sampleServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
 });
 
 describe('the menu of a server', () => {
@@ -63,7 +63,7 @@ describe('the menu of a message', () => {
     expect(entries.map(({ id }) => id)).toEqual(
       expect.arrayContaining(['deliver', 'drop', 'delay', 'duplicate', 'hold']),
     );
-    expect(entries.find(({ id }) => id === 'delay')?.effect.kind).toBe('ask');
+    expect(entries.find(({ id }) => id === 'delay')?.effect.kind).toBe('prompt');
     expect(entries.find(({ id }) => id === 'drop')?.effect).toEqual({
       kind: 'command',
       name: 'drop',
@@ -72,7 +72,7 @@ describe('the menu of a message', () => {
   });
 
   test('offers to release a held message', () => {
-    const ids = idsOf({ kind: 'message', message: 5 }, { messages: [makeMessage(5, { fate: 'held' })] });
+    const ids = idsOf({ kind: 'message', message: 5 }, { messagesInFlight: [makeMessage(5, { fate: 'held' })] });
     expect(ids).toContain('release');
     expect(ids).not.toContain('hold');
     expect(ids).not.toContain('delay');
@@ -126,12 +126,12 @@ test('isSelected compares both the kind and the id', () => {
 
 describe('a double click', () => {
   beforeEach(() => void vi.spyOn(actions, 'command').mockResolvedValue(''));
-  const positions = sceneServers.map((_, id) => ({ x: 100 * id, y: 100 }));
-  const arrangement = { positions, ring: { radius: 40 } as never };
+  const positions = sampleServers.map((_, id) => ({ x: 100 * id, y: 100 }));
+  const stageLayout = { positions, ring: { serverRadius: 40 } as never };
   const click = (id: number, offset: number, playing = false) =>
     runDefaultAction({ kind: 'server', server: id }, context, {
       at: { x: 100 * id + offset, y: 100 },
-      arrangement,
+      stageLayout,
       playing,
     });
 
@@ -155,10 +155,10 @@ describe('a double click', () => {
   test('on a leader’s CheckQuorum ring triggers the quorum check', async () => {
     const checkQuorumContext = {
       ...context,
-      // A leader has `heard`, the servers that replied recently, only with CheckQuorum.
-      servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })),
+      // A leader has `respondedServers` only with CheckQuorum.
+      servers: sampleServers.with(1, makeServer(1, { role: 'leader', respondedServers: [1] })),
     };
-    const doubleClick = { at: { x: 152, y: 100 }, arrangement, playing: false };
+    const doubleClick = { at: { x: 152, y: 100 }, stageLayout, playing: false };
     await runDefaultAction({ kind: 'server', server: 1 }, checkQuorumContext, doubleClick);
     expect(actions.command).toHaveBeenLastCalledWith('checkQuorum', { server: 1 });
   });

@@ -3,7 +3,7 @@ import type { StageTarget } from '../../../geometry/stage/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
 import { actions, type Selection, type State } from '../../../store/index.ts';
 import { isOfferedForServer } from '../../../components/commands/available-commands.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 
 export type { StageTarget };
 
@@ -35,15 +35,15 @@ export const isSelected = (target: StageTarget, selection: Selection): boolean =
   selection.kind !== 'event' &&
   targetKey(selection) === targetKey(target);
 
-export type StageActionContext = Pick<State, 'servers' | 'messages' | 'network' | 'size'>;
+export type StageActionContext = Pick<State, 'servers' | 'messagesInFlight' | 'network' | 'serverCount'>;
 
 /** The position and context of a double click. */
 interface DoubleClick {
   readonly at: Point;
-  readonly arrangement: Pick<Arrangement, 'positions' | 'ring'>;
+  readonly stageLayout: Pick<StageLayout, 'positions' | 'ring'>;
   readonly playing: boolean;
 }
-/** The timer ring starts this many token radii from the center. */
+/** The timer ring starts this many icon radii from the center. */
 const TIMER_RING_START = 1.1;
 
 /** Runs a target's double-click action. Resolves to an error message, or to '' if the command wasn't rejected. */
@@ -64,11 +64,11 @@ export function runDefaultAction(
 function timerRingCommand(
   id: number,
   servers: StageActionContext['servers'],
-  { at, arrangement, playing }: DoubleClick,
+  { at, stageLayout, playing }: DoubleClick,
 ): 'timeout' | 'checkQuorum' | undefined {
   const server = servers[id];
-  const center = arrangement.positions[id];
-  if (playing || !server || !center || distance(at, center) <= TIMER_RING_START * arrangement.ring.radius)
+  const center = stageLayout.positions[id];
+  if (playing || !server || !center || distance(at, center) <= TIMER_RING_START * stageLayout.ring.serverRadius)
     return undefined;
   return (['timeout', 'checkQuorum'] as const).find((name) => isOfferedForServer(name, server));
 }

@@ -9,7 +9,7 @@ import { targetsAt } from '../../../geometry/stage/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
 import { type DrawnPartition, linksCrossed, partitionFromGesture } from '../../../geometry/stage/tool-gestures.ts';
 import { actions } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import type { StageContent } from '../Scene.tsx';
 import { isSelected, targetFromKey, type StageTarget } from './targets.ts';
 import { stageText } from '../text.ts';
@@ -30,20 +30,20 @@ interface GestureInput extends StageContent {
 const CLICK_TOLERANCE = 5;
 const LONG_PRESS_MS = 500;
 /** How far a hit area extends beyond its shape, in pixels. */
-const MOUSE_SLACK = 24;
-const TOUCH_SLACK = 46;
+const MOUSE_HIT_MARGIN = 24;
+const TOUCH_HIT_MARGIN = 46;
 
-const NO_SIDE: DrawnPartition = { outline: [], servers: [] };
-const NO_LINKS: Arrangement['links'] = [];
+const NO_PARTITION: DrawnPartition = { outline: [], servers: [] };
+const NO_LINKS: StageLayout['links'] = [];
 
 interface Press {
   readonly start: Point;
   readonly id: number;
-  readonly drawing: 'partition' | 'cut' | null;
+  readonly drawingTool: 'partition' | 'cut' | null;
   /** The server under the pointer, or 0 for none. */
   readonly server: number;
   /** The offset from the pointer to that server's center. */
-  readonly grip: Point;
+  readonly grabOffset: Point;
   moved: boolean;
   /** The id of the long-press timeout, or 0 for none. */
   timer: number;
@@ -51,44 +51,47 @@ interface Press {
 
 export function useGestures(input: GestureInput) {
   const [stroke, setStroke] = useState<readonly Point[]>([]);
-  const [drawing, setDrawing] = useState<'partition' | 'cut' | null>(null);
+  const [drawingTool, setDrawing] = useState<'partition' | 'cut' | null>(null);
   const press = useRef<Press | null>(null);
   /** Whether to ignore the click event that follows a drag or a long press. */
   const ignoreClick = useRef(false);
   const lastClick = useRef<{ at: Point; target: StageTarget | null }>({ at: { x: -99, y: -99 }, target: null });
-  const { arrangement, messages, selection, animator } = input;
-  const { tool } = useStoreFields('tool');
-  const { positions, ring, links } = arrangement;
+  const { stageLayout, messages, selection, animator } = input;
+  const { pointerTool } = useStoreFields('pointerTool');
+  const { positions, ring, links } = stageLayout;
 
   const targetsUnder = (at: Point, { nativeEvent }: MouseEvent): StageTarget[] => {
-    const slack = (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_SLACK : MOUSE_SLACK;
+    const slack =
+      (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_HIT_MARGIN : MOUSE_HIT_MARGIN;
     return targetsAt(at, {
       servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
-      radius: ring.radius,
-      clients: arrangement.clients,
+      serverRadius: ring.serverRadius,
+      clients: stageLayout.clients,
       // Only the animator knows the current positions of messages.
       messages: messages.flatMap(({ id, deliverAt }) => {
-        const place = animator.place(id);
+        const place = animator.messagePosition(id);
         return place ? [{ id, at: place, deliverAt }] : [];
       }),
       links,
-      slack: Math.min(slack, Math.max(8, ring.radius)),
+      hitMargin: Math.min(slack, Math.max(8, ring.serverRadius)),
     });
   };
   const choose = (target: StageTarget | null) => {
     actions.dismissHint();
-    if (tool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
+    if (pointerTool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
     else actions.select(target ?? { kind: 'none' });
   };
   // Each invisible keyboard button stores its target in `data-thing`.
   const buttonTarget = (event: MouseEvent): StageTarget | null =>
     event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
 
-  const { frame } = arrangement;
-  const { outline, servers: caught } =
-    drawing === 'partition' ? partitionFromGesture(stroke, { positions, radius: ring.radius, frame }) : NO_SIDE;
+  const { frame } = stageLayout;
+  const { outline, servers: lassoedServers } =
+    drawingTool === 'partition'
+      ? partitionFromGesture(stroke, { positions, serverRadius: ring.serverRadius, frame })
+      : NO_PARTITION;
   const segments = links.map((link) => ({ id: link, from: link.a, to: link.b }));
-  const crossed = drawing === 'cut' ? linksCrossed(stroke, segments) : NO_LINKS;
+  const linksToCut = drawingTool === 'cut' ? linksCrossed(stroke, segments) : NO_LINKS;
 
   const endGesture = () => {
     if (press.current) clearTimeout(press.current.timer);
@@ -105,14 +108,18 @@ export function useGestures(input: GestureInput) {
       const topTarget = targetsUnder(at, event)[0] ?? null;
       const server = topTarget?.kind === 'server' ? topTarget.server : 0;
       const position = positions[server] ?? at;
-      const mode = event.shiftKey ? 'partition' : tool === 'select' || tool === 'members' ? null : tool;
+      const mode = event.shiftKey
+        ? 'partition'
+        : pointerTool === 'select' || pointerTool === 'members'
+          ? null
+          : pointerTool;
       const { clientX, clientY } = event;
       press.current = {
         start: at,
         id: event.pointerId,
-        drawing: mode,
+        drawingTool: mode,
         server,
-        grip: { x: position.x - at.x, y: position.y - at.y },
+        grabOffset: { x: position.x - at.x, y: position.y - at.y },
         moved: false,
         timer:
           event.pointerType === 'mouse' || !topTarget
@@ -133,13 +140,14 @@ export function useGestures(input: GestureInput) {
         currentPress.moved = true;
         clearTimeout(currentPress.timer);
         event.currentTarget.setPointerCapture(currentPress.id);
-        if (currentPress.drawing) setDrawing(currentPress.drawing);
+        if (currentPress.drawingTool) setDrawing(currentPress.drawingTool);
       }
-      if (currentPress.drawing) setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
+      if (currentPress.drawingTool)
+        setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
       else if (currentPress.server > 0)
         input.onMove(
           currentPress.server,
-          clampToFrame({ x: at.x + currentPress.grip.x, y: at.y + currentPress.grip.y }, arrangement),
+          clampToFrame({ x: at.x + currentPress.grabOffset.x, y: at.y + currentPress.grabOffset.y }, stageLayout),
         );
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
@@ -147,16 +155,16 @@ export function useGestures(input: GestureInput) {
       if (currentPress?.id !== event.pointerId) return;
       if (currentPress.moved) {
         ignoreClick.current = true;
-        if (currentPress.drawing && caught.length + crossed.length === 0)
-          input.showError(stageText.nothingDrawn[currentPress.drawing]);
-        else if (currentPress.drawing === 'partition') {
-          const otherServers = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
-          void actions.command('partition', { sides: [caught, otherServers] }).then((error) => {
+        if (currentPress.drawingTool && lassoedServers.length + linksToCut.length === 0)
+          input.showError(stageText.nothingDrawn[currentPress.drawingTool]);
+        else if (currentPress.drawingTool === 'partition') {
+          const otherServers = positions.map((_, id) => id).filter((id) => id > 0 && !lassoedServers.includes(id));
+          void actions.command('partition', { sides: [lassoedServers, otherServers] }).then((error) => {
             // Switch back to Select, because another stroke would replace the partition that was just drawn.
-            if (error === '') actions.setTool('select');
+            if (error === '') actions.setPointerTool('select');
             input.showError(error);
           });
-        } else if (currentPress.drawing === 'cut') void cutAll(crossed).then(input.showError);
+        } else if (currentPress.drawingTool === 'cut') void cutAll(linksToCut).then(input.showError);
       }
       endGesture();
     },
@@ -186,7 +194,7 @@ export function useGestures(input: GestureInput) {
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
       // With the Membership tool, two quick clicks toggle a server and must not crash it.
-      if (isControl(event) || tool === 'members') return;
+      if (isControl(event) || pointerTool === 'members') return;
       const { target } = lastClick.current;
       const hit = target ?? targetsUnder(pointerPositionIn(event), event)[0];
       if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
@@ -205,11 +213,11 @@ export function useGestures(input: GestureInput) {
       input.onMenu(hit, { x: event.clientX, y: event.clientY });
     },
   };
-  return { handlers, stroke, outline, drawing, caught, crossed };
+  return { handlers, stroke, outline, drawingTool, lassoedServers, linksToCut };
 }
 
 /** Cuts each link with its own command. Resolves to the last error message, or to '' on success. */
-async function cutAll(links: Arrangement['links']): Promise<string> {
+async function cutAll(links: StageLayout['links']): Promise<string> {
   let error = '';
   for (const { from, to } of links) error = (await actions.command('cut', { a: from, b: to })) || error;
   return error;
@@ -221,8 +229,8 @@ function isControl({ target, currentTarget }: MouseEvent): boolean {
 }
 
 /** Clamps a dragged server's position to the cluster view. */
-function clampToFrame(p: Point, { frame, ring }: Arrangement): Point {
-  const margin = ring.radius * 1.7;
+function clampToFrame(p: Point, { frame, ring }: StageLayout): Point {
+  const margin = ring.serverRadius * 1.7;
   return {
     x: Math.min(Math.max(p.x, frame.left + margin), frame.right - margin),
     y: Math.min(Math.max(p.y, frame.top + margin), frame.bottom - margin),

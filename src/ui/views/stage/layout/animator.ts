@@ -9,14 +9,14 @@ import { distanceToBox, type Point } from '../../../geometry/plane.ts';
 import {
   routeOffsetAt,
   pointOnRoute,
-  flightProgress,
+  routeProgress,
   timerFractionLeft,
   type MessageRoute,
 } from '../../../geometry/stage/routes.ts';
 import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/stage/message-labels.ts';
 import { actions, live } from '../../../store/index.ts';
 
-export interface AnimatedFlight {
+export interface AnimatedMessage {
   readonly route: MessageRoute;
   readonly sentAt: number;
   readonly deliverAt: number;
@@ -24,12 +24,12 @@ export interface AnimatedFlight {
    * The fraction of the route at which the message is parked, or null if it moves. A message is parked with reduced
    * motion, or if its arrival time is unknown.
    */
-  readonly parkedAt: number | null;
-  /** The placement of the label, or null if it has none. `width` is the label's width. */
+  readonly fixedFraction: number | null;
+  /** The placement of the label, or null if it has none. */
   readonly labelPlacement: MessageLabelPlacement | null;
-  readonly width: number;
+  readonly labelWidth: number;
 }
-interface FlyingElements {
+interface MessageElements {
   /** The whole message, which is hidden before it is sent and after it arrives. */
   readonly root: SVGGElement;
   readonly trail: SVGGElement;
@@ -40,9 +40,9 @@ interface FlyingElements {
 /** A timer ring has two arcs: the remaining time, and a thicker arc for the last fifth. */
 type Arc = 'rest' | 'last';
 /** `lastDrawnValue` is the last distance along the route that was drawn: -1 if hidden, and NaN to force a redraw. */
-interface FlightEntry {
-  readonly flight: AnimatedFlight;
-  readonly elements: FlyingElements;
+interface MessageEntry {
+  readonly message: AnimatedMessage;
+  readonly elements: MessageElements;
   lastDrawnValue: number;
   /** Whether the label is hidden because another message is passing over it. */
   isLabelCovered: boolean;
@@ -54,19 +54,18 @@ interface TimerEntry {
 }
 
 export interface StageAnimator {
-  /** Starts animating a message. `land` stops it. */
-  fly(id: number, flight: AnimatedFlight, elements: FlyingElements): void;
-  land(id: number): void;
+  addMessage(id: number, flight: AnimatedMessage, elements: MessageElements): void;
+  removeMessage(id: number): void;
   /** Registers a message's keyboard button, which then follows the glyph. */
-  follower(id: number, element: HTMLElement | null): void;
+  setMessageButton(id: number, element: HTMLElement | null): void;
   /** Registers one arc of a server's timer ring, or removes it if `element` is null. */
-  timer(server: number, arc: Arc, element: SVGGeometryElement | null): void;
+  setTimerArc(server: number, arc: Arc, element: SVGGeometryElement | null): void;
   /** Fixes each server's timer ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
   setFixedTimers(fixedFractions: ReadonlyMap<number, number> | null): void;
   /** Updates all elements for the current playhead. Returns whether another frame is needed. */
-  write(): boolean;
+  drawFrame(): boolean;
   /** Returns the position of a message's glyph, or null if it isn't visible. */
-  place(id: number): Point | null;
+  messagePosition(id: number): Point | null;
 }
 
 /**
@@ -81,20 +80,20 @@ const GLYPH_RADIUS = 12;
 const SHORTEST_TRAIL = 1;
 
 export function createStageAnimator(): StageAnimator {
-  const flights = new Map<number, FlightEntry>();
+  const messageEntries = new Map<number, MessageEntry>();
   const keyboardButtons = new Map<number, HTMLElement>();
   const timers = new Map<number, TimerEntry>();
   let fixedFractions: ReadonlyMap<number, number> | null = null;
 
-  const lengthAlong = ({ route, sentAt, deliverAt, parkedAt }: AnimatedFlight, now: number): number =>
-    route.length * (parkedAt ?? flightProgress(sentAt, deliverAt, now));
+  const distanceTraveled = ({ route, sentAt, deliverAt, fixedFraction }: AnimatedMessage, now: number): number =>
+    route.length * (fixedFraction ?? routeProgress(sentAt, deliverAt, now));
 
-  function writeFlight(id: number, entry: FlightEntry): void {
-    const { flight, elements } = entry;
-    const { route, sentAt, deliverAt } = flight;
+  function drawMessage(id: number, entry: MessageEntry): void {
+    const { message, elements } = entry;
+    const { route, sentAt, deliverAt } = message;
     const now = live.playhead;
     const isHidden = now < sentAt || now >= deliverAt;
-    const routeDistance = isHidden ? -1 : lengthAlong(flight, now);
+    const routeDistance = isHidden ? -1 : distanceTraveled(message, now);
     if (Math.abs(routeDistance - entry.lastDrawnValue) < MIN_CHANGE) return;
     if (isHidden !== entry.lastDrawnValue < 0 || Number.isNaN(entry.lastDrawnValue))
       orient(elements.root, route, isHidden);
@@ -103,31 +102,32 @@ export function createStageAnimator(): StageAnimator {
     elements.trail.setAttribute('transform', stretchedTo(route, routeDistance));
     elements.glyph.setAttribute('transform', movedTo(route, routeDistance));
     const labelTransform =
-      flight.labelPlacement && !entry.isLabelCovered
-        ? movedTo(route, labelAlong(flight.labelPlacement, routeDistance))
+      message.labelPlacement && !entry.isLabelCovered
+        ? movedTo(route, clampLabelDistance(message.labelPlacement, routeDistance))
         : 'scale(0)';
     elements.label?.setAttribute('transform', labelTransform);
-    const follower = keyboardButtons.get(id);
-    if (follower) follower.style.transform = positionOn(route, routeDistance);
+    const button = keyboardButtons.get(id);
+    if (button) button.style.transform = positionOn(route, routeDistance);
   }
 
-  function placeOf({ route, ...flight }: AnimatedFlight): Point | null {
+  function positionOf({ route, ...flight }: AnimatedMessage): Point | null {
     const isHidden = live.playhead < flight.sentAt || live.playhead >= flight.deliverAt;
-    return isHidden ? null : pointOnRoute(route, lengthAlong({ route, ...flight }, live.playhead));
+    return isHidden ? null : pointOnRoute(route, distanceTraveled({ route, ...flight }, live.playhead));
   }
 
   /** Hides labels that another message is passing over. While paused, labels are already placed clear of messages. */
   function hideCoveredLabels(): void {
-    const entries = [...flights.values()];
-    const labeledEntries = entries.filter(({ flight }) => flight.labelPlacement);
-    const places = labeledEntries.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
+    const entries = [...messageEntries.values()];
+    const labeledEntries = entries.filter(({ message }) => message.labelPlacement);
+    const places =
+      labeledEntries.length === 0 ? [] : entries.map((entry) => ({ entry, at: positionOf(entry.message) }));
     for (const entry of labeledEntries) {
-      const { flight } = entry;
+      const { message } = entry;
       const labelPoint = pointOnRoute(
-        flight.route,
-        labelAlong(flight.labelPlacement!, lengthAlong(flight, live.playhead)),
+        message.route,
+        clampLabelDistance(message.labelPlacement!, distanceTraveled(message, live.playhead)),
       );
-      const box = messageLabelBox(labelPoint, flight.labelPlacement!, flight.width);
+      const box = messageLabelBox(labelPoint, message.labelPlacement!, message.labelWidth);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
       if (covered === entry.isLabelCovered) continue;
@@ -136,7 +136,7 @@ export function createStageAnimator(): StageAnimator {
     }
   }
 
-  function writeTimer(server: number, entry: TimerEntry): void {
+  function drawTimer(server: number, entry: TimerEntry): void {
     const setAt = live.timers[2 * (server - 1)] ?? Number.NaN;
     const deadline = live.timers[2 * (server - 1) + 1] ?? Number.NaN;
     // `live.timers` holds two numbers per server, starting with S1: the time the timer was set, and its deadline.
@@ -154,50 +154,50 @@ export function createStageAnimator(): StageAnimator {
   }
 
   return {
-    fly(id, flight, elements) {
-      const entry = { flight, elements, lastDrawnValue: Number.NaN, isLabelCovered: false };
-      flights.set(id, entry);
-      writeFlight(id, entry);
+    addMessage(id, message, elements) {
+      const entry = { message, elements, lastDrawnValue: Number.NaN, isLabelCovered: false };
+      messageEntries.set(id, entry);
+      drawMessage(id, entry);
     },
-    land: (id) => void flights.delete(id),
-    follower(id, element) {
+    removeMessage: (id) => void messageEntries.delete(id),
+    setMessageButton(id, element) {
       if (!element) return void keyboardButtons.delete(id);
       keyboardButtons.set(id, element);
-      const entry = flights.get(id);
+      const entry = messageEntries.get(id);
       if (!entry) return;
       entry.lastDrawnValue = Number.NaN;
-      writeFlight(id, entry);
+      drawMessage(id, entry);
     },
-    timer(server, arc, element) {
+    setTimerArc(server, arc, element) {
       const entry: TimerEntry = timers.get(server) ?? { rest: null, last: null, lastDrawnValue: Number.NaN };
       entry[arc] = element;
       entry.lastDrawnValue = Number.NaN;
       if (!entry.rest && !entry.last) return void timers.delete(server);
       timers.set(server, entry);
-      writeTimer(server, entry);
+      drawTimer(server, entry);
     },
     setFixedTimers(next) {
       fixedFractions = next;
-      for (const [server, entry] of timers) writeTimer(server, entry);
+      for (const [server, entry] of timers) drawTimer(server, entry);
     },
-    write() {
+    drawFrame() {
       hideCoveredLabels();
-      for (const [id, entry] of flights) writeFlight(id, entry);
-      for (const [server, entry] of timers) writeTimer(server, entry);
+      for (const [id, entry] of messageEntries) drawMessage(id, entry);
+      for (const [server, entry] of timers) drawTimer(server, entry);
       return live.playing;
     },
-    place(id) {
-      const flight = flights.get(id)?.flight;
-      return flight ? placeOf(flight) : null;
+    messagePosition(id) {
+      const flight = messageEntries.get(id)?.message;
+      return flight ? positionOf(flight) : null;
     },
   };
 }
 
-const labelAlong = ({ minDistance, maxDistance }: MessageLabelPlacement, routeDistance: number): number =>
+const clampLabelDistance = ({ minDistance, maxDistance }: MessageLabelPlacement, routeDistance: number): number =>
   Math.min(maxDistance, Math.max(minDistance, routeDistance));
 
 const movedTo = (route: MessageRoute, routeDistance: number): string =>
-  `translate(${routeDistance.toFixed(1)} ${route.bow ? routeOffsetAt(route, routeDistance).toFixed(1) : 0})`;
+  `translate(${routeDistance.toFixed(1)} ${route.curve ? routeOffsetAt(route, routeDistance).toFixed(1) : 0})`;
 
 /**
  * Returns the transform that stretches a unit line, or y = x² from 0 to 1, over the part of the route traveled so far.
@@ -205,9 +205,8 @@ const movedTo = (route: MessageRoute, routeDistance: number): string =>
 function stretchedTo(route: MessageRoute, traveled: number): string {
   // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
   const routeDistance = Math.max(SHORTEST_TRAIL, traveled);
-  // `bow` is set only for a curved route.
-  if (!route.bow) return `scale(${routeDistance.toFixed(1)} 1)`;
-  const tangentOffset = (4 * route.bow.height * routeDistance) / route.bow.span;
+  if (!route.curve) return `scale(${routeDistance.toFixed(1)} 1)`;
+  const tangentOffset = (4 * route.curve.height * routeDistance) / route.curve.span;
   return `matrix(${routeDistance.toFixed(1)} ${tangentOffset.toFixed(2)} 0 ${(routeOffsetAt(route, routeDistance) - tangentOffset).toPrecision(6)} 0 0)`;
 }
 
@@ -226,17 +225,21 @@ function positionOn(route: MessageRoute, routeDistance: number): string {
 
 const NO_ARGUMENTS = {};
 const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
-  // For a timer, `what.share` is the fraction that remains.
   const choices = await actions.fetchNextEventChoices();
-  return choices && new Map(choices.flatMap(({ what }) => (what.kind === 'timer' ? [[what.server, what.share]] : [])));
+  return (
+    choices &&
+    new Map(
+      choices.flatMap(({ subject }) => (subject.kind === 'timer' ? [[subject.server, subject.fractionRemaining]] : [])),
+    )
+  );
 };
 
 /** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
 export function useManualTimers(animator: StageAnimator): void {
-  const { manual } = useStoreFields('manual');
-  const fixedFractions = useWorkerQuery(fetchTimerFractions, manual ? NO_ARGUMENTS : null);
+  const { isManualClock } = useStoreFields('isManualClock');
+  const fixedFractions = useWorkerQuery(fetchTimerFractions, isManualClock ? NO_ARGUMENTS : null);
   useEffect(
-    () => animator.setFixedTimers(manual ? (fixedFractions ?? null) : null),
-    [manual, fixedFractions, animator],
+    () => animator.setFixedTimers(isManualClock ? (fixedFractions ?? null) : null),
+    [isManualClock, fixedFractions, animator],
   );
 }

@@ -4,14 +4,14 @@
 import { isOnSide, placeCaptions } from '../../../geometry/stage/captions.ts';
 import { type ClientPlacement, isFreeForClient, placeClient } from '../../../geometry/stage/client-placement.ts';
 import { type ClientListLayout, layOutClientList } from '../../../geometry/stage/client-list.ts';
-import { hullSpine } from '../../../geometry/stage/hulls.ts';
+import { outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
-import { BAND_WIDTH, separatingBand, type PartitionBand } from '../../../geometry/stage/partition.ts';
+import { PARTITION_BAND_WIDTH, separatingBand, type PartitionBand } from '../../../geometry/stage/partition.ts';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../../../geometry/plane.ts';
-import { layOutRing, TOKEN_CLEARANCE_RADII, type RingLayout } from '../../../geometry/stage/ring.ts';
+import { layOutRing, SERVER_CLEARANCE_RADII, type RingLayout } from '../../../geometry/stage/ring.ts';
 import { linkShapes } from './link-shapes.ts';
 
-export interface ArrangementInput {
+export interface StageLayoutInput {
   readonly width: number;
   readonly height: number;
   /** The number of servers. */
@@ -28,11 +28,11 @@ export interface ArrangementInput {
   /** The number of chips for disabled rules and options, which take up space at the top left. */
   readonly chipCount?: number;
   /** The number of clients to place. */
-  readonly clients?: number;
+  readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
-  readonly numbersClients?: boolean;
+  readonly showsClientNumbers?: boolean;
   /** Whether this is the projector view, which has no toolbar or run caption. */
-  readonly presentation?: boolean;
+  readonly isPresentation?: boolean;
   /** Whether to leave room for the Partition button on a phone. */
   readonly hasPartitionButton?: boolean;
   /** Whether a drawing tool is active. On a phone, its instructions replace the labels and captions. */
@@ -51,10 +51,10 @@ export interface LinkShape {
    */
   readonly state: 'open' | 'crossing' | 'cut' | 'oneWay';
   /** The position of the stop sign, or null if the link works or crosses the partition band. */
-  readonly stop: Point | null;
+  readonly stopSign: Point | null;
 }
 
-export interface Arrangement {
+export interface StageLayout {
   readonly frame: Box;
   readonly compact: boolean;
   readonly ring: RingLayout;
@@ -62,7 +62,7 @@ export interface Arrangement {
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
   readonly wideRingServers: readonly number[];
   /** The space for each server's label, indexed by id. */
-  readonly slots: readonly LabelSlot[];
+  readonly labelSlots: readonly LabelSlot[];
   /** A single unnumbered client is omitted if there is no room for it. */
   readonly clients: readonly ClientPlacement[];
   /** The areas that labels, captions, the toolbar and clients occupy. */
@@ -70,10 +70,10 @@ export interface Arrangement {
   /** The unused part of the toolbar row, or null if there is no toolbar. */
   readonly toolbarSpace: Box | null;
   /** The position of the Partition button on a phone. */
-  readonly button: Box | null;
+  readonly partitionButton: Box | null;
   /** The strip that is drawn between the two sides of a partition, or null if there is none. */
-  readonly band: PartitionBand | null;
-  readonly captions: readonly (Box | null)[];
+  readonly partitionBand: PartitionBand | null;
+  readonly sideCaptions: readonly (Box | null)[];
   /** The caption of each outlined group, or null if it has no room. */
   readonly groupCaptions: readonly (Box | null)[];
   /** For each partition side, whether its caption had to be placed away from that side. */
@@ -82,9 +82,9 @@ export interface Arrangement {
   /**
    * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
    */
-  readonly letters: readonly string[];
+  readonly sideLetters: readonly string[];
   /** The font scale of the labels. */
-  readonly scale: number;
+  readonly fontScale: number;
 }
 
 const NO_GROUPS: readonly never[] = [];
@@ -117,12 +117,12 @@ const ROUTE_GAP = 0.2;
 
 /** Returns the distance in pixels from a server's center to the ends of its message routes. */
 export const serverClearance = (
-  { ring, wideRingServers }: Pick<Arrangement, 'ring' | 'wideRingServers'>,
+  { ring, wideRingServers }: Pick<StageLayout, 'ring' | 'wideRingServers'>,
   id: number,
-): number => ring.radius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
+): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
 
 /** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
-export const MAX_HULL_RADIUS = 1.65;
+export const MAX_OUTLINE_RADIUS = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
@@ -130,22 +130,23 @@ export const sideLetter = (side: number): string => String.fromCharCode(65 + sid
  * Lays out the cluster view. A single unnumbered client goes in a free spot next to the ring. Numbered clients go in a
  * list that partition bands don't reach.
  */
-export function arrangeStage(input: ArrangementInput): Arrangement {
-  const { width, height, clients = 0, numbersClients = false, hasMembershipCard = false } = input;
-  if (clients === 0 || (clients === 1 && !numbersClients)) return arrangeAround(input, defaultClientPlacement(input));
+export function layOutStage(input: StageLayoutInput): StageLayout {
+  const { width, height, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false } = input;
+  if (clientCount === 0 || (clientCount === 1 && !showsClientNumbers))
+    return layOutAroundClients(input, defaultClientPlacement(input));
   const compact = width < COMPACT_MAX_WIDTH;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   // On a phone, the membership card takes the place of the client list.
-  if (compact && hasMembershipCard) return arrangeAround({ ...input, clients: 0 }, null);
-  return arrangeAround(input, null, layOutClientList(clients, frame, compact));
+  if (compact && hasMembershipCard) return layOutAroundClients({ ...input, clientCount: 0 }, null);
+  return layOutAroundClients(input, null, layOutClientList(clientCount, frame, compact));
 }
 
 /** Lays out the ring of servers and everything around it. `clientSpot` is reserved for a single client. */
-function arrangeAround(
-  input: ArrangementInput,
+function layOutAroundClients(
+  input: StageLayoutInput,
   clientSpot: ClientPlacement | null,
   list?: ClientListLayout,
-): Arrangement {
+): StageLayout {
   const {
     width,
     height,
@@ -155,29 +156,35 @@ function arrangeAround(
     groups = NO_GROUPS,
     hasGroupCaptions = false,
     chipCount = 0,
-    presentation = false,
+    isPresentation = false,
     hasPartitionButton = false,
     isDrawing = false,
     hasMembershipCard = false,
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = width < COMPACT_MAX_WIDTH;
-  const { places: listedClients = [], rest: ringArea = frame } = list ?? {};
-  const isBare = compact || presentation;
-  const cardHeight = compact && !presentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
-  const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasMembershipCard ? cardHeight : 0);
+  const { placements: listedClients = [], serverArea: ringArea = frame } = list ?? {};
+  const hidesToolbar = compact || isPresentation;
+  const cardHeight = compact && !isPresentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
+  const toolsHeight = (hidesToolbar ? 0 : TOOLS_HEIGHT) + (hasMembershipCard ? cardHeight : 0);
   const ring = layOutRing(size, { ...ringArea, bottom: ringArea.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
-  const tokens = positions.slice(1);
-  const { radius } = ring;
+  const serverPositions = positions.slice(1);
+  const { serverRadius } = ring;
   const pointsOf = (side: readonly number[]) => side.flatMap((id) => positions[id] ?? []);
 
-  const band =
+  const partitionBand =
     sides.length === 2 && ring.mode === 'ring'
-      ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, ringArea)
+      ? separatingBand(
+          pointsOf(sides[0]!),
+          pointsOf(sides[1]!),
+          serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2,
+          ringArea,
+        )
       : null;
 
-  const button = compact && hasPartitionButton && !hasMembershipCard ? placeButton(ring, tokens, ringArea) : null;
+  const partitionButton =
+    compact && hasPartitionButton && !hasMembershipCard ? placeButton(ring, serverPositions, ringArea) : null;
   const tools = {
     left: 20,
     top: height - toolsHeight,
@@ -186,8 +193,8 @@ function arrangeAround(
   };
   const fixedBoxes: Box[] = [
     ...listedClients,
-    ...(button ? [button] : []),
-    ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chipCount * CHIP_HEIGHT }]),
+    ...(partitionButton ? [partitionButton] : []),
+    ...(hidesToolbar ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chipCount * CHIP_HEIGHT }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
   const boxesWithClient = clientSpot ? [...fixedBoxes, clientSpot] : fixedBoxes;
@@ -196,12 +203,12 @@ function arrangeAround(
     placeCaptions({
       sides: sides.map(pointsOf),
       groups: hasGroupCaptions ? groups.map(pointsOf) : [],
-      tokens,
-      reach: radius * TOKEN_CLEARANCE_RADII,
+      serverPositions,
+      serverClearanceRadius: serverRadius * SERVER_CLEARANCE_RADII,
       // If the client list reaches the corners, move the captions inward.
       frame: compact || listedClients.some(({ top }) => top < MARGIN + CAPTION.height) ? ringArea : frame,
       obstacles,
-      band,
+      partitionBand,
       compact,
       ...(compact ? SHORT_CAPTION : CAPTION),
     });
@@ -213,45 +220,46 @@ function arrangeAround(
       ? captionsClearOf(fixedBoxes)
       : captionsAroundClient;
   const obstacles = [...fixedBoxes, ...captions.filter((box) => box !== null)];
-  const scale = compact ? 0.82 : 1;
+  const fontScale = compact ? 0.82 : 1;
   const labelCandidates =
-    ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labeledServers : [];
+    ring.mode === 'ring' ? serverPositions.map((_, i) => i + 1) : ring.mode === 'denseRing' ? input.labeledServers : [];
   const ids = hidesText ? [] : labelCandidates;
   const keepsClientSpot =
-    clientSpot !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, clientSpot);
+    clientSpot !== null &&
+    isFreeForClient({ ring, serverPositions, frame, occupiedBoxes: obstacles, partitionBand, compact }, clientSpot);
   const reservedBoxes = keepsClientSpot ? [...obstacles, clientSpot] : obstacles;
   // The segments that the group outlines follow, which labels avoid.
-  const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
+  const outlineCenterlines = groups.map((ids) => centerlineOf(positions, ids, ring.center)).flat();
   // A label may overlap an outline slightly, because text doesn't fill its line box.
-  const fenceReach = MAX_HULL_RADIUS * radius - 4;
+  const outlineRadius = MAX_OUTLINE_RADIUS * serverRadius - 4;
   // In a small view, messages would cover labels that are close to a link.
-  const offLinks = compact;
-  const slots = placeServerLabels({
+  const avoidsLinks = compact;
+  const labelSlots = placeServerLabels({
     ...ring,
     positions,
     ids,
     frame,
     obstacles: reservedBoxes,
-    fences,
-    fenceReach,
-    band,
-    scale,
-    offLinks,
+    outlineCenterlines,
+    outlineRadius,
+    partitionBand,
+    fontScale,
+    avoidsLinks,
   });
-  const occupiedBoxes = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
-  const findClientSpot = () => placeClient({ ring, tokens, frame, texts: occupiedBoxes, band, compact });
-  const client = input.clients === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
+  const occupiedBoxes = [...labelSlots.filter(({ lineCount }) => lineCount > 0), ...obstacles];
+  const findClientSpot = () => placeClient({ ring, serverPositions, frame, occupiedBoxes, partitionBand, compact });
+  const client = input.clientCount === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
   const clients = client ? [client] : listedClients;
   const texts = client ? [...occupiedBoxes, client] : occupiedBoxes;
-  const toolbarSpace = !compact && !presentation ? freeToolbarSpace(frame, texts) : null;
-  const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, band, radius);
-  const letters = positions.map((_, id) => {
-    const side = band ? -1 : sides.findIndex((members) => members.includes(id));
+  const toolbarSpace = !compact && !isPresentation ? freeToolbarSpace(frame, texts) : null;
+  const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, partitionBand, serverRadius);
+  const sideLetters = positions.map((_, id) => {
+    const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
     return side < 0 ? '' : sideLetter(side);
   });
   const captionIsOffSide = sides.map(pointsOf).map((sidePoints, i) => {
-    const others = tokens.filter((p) => !sidePoints.includes(p));
-    return captions[i] !== null && !isOnSide(captions[i]!, sidePoints, others, band);
+    const others = serverPositions.filter((p) => !sidePoints.includes(p));
+    return captions[i] !== null && !isOnSide(captions[i]!, sidePoints, others, partitionBand);
   });
   return {
     frame,
@@ -259,35 +267,42 @@ function arrangeAround(
     ring,
     positions,
     wideRingServers: [],
-    slots,
+    labelSlots,
     clients,
     occupiedBoxes: texts,
     toolbarSpace,
-    button,
-    band,
-    captions: captions.slice(0, sides.length),
+    partitionButton,
+    partitionBand,
+    sideCaptions: captions.slice(0, sides.length),
     groupCaptions: captions.slice(sides.length),
     captionIsOffSide,
     links,
-    letters,
-    scale,
+    sideLetters,
+    fontScale,
   };
 }
 
-function spineOf(positions: readonly Point[], ids: readonly number[], centre: Point) {
+function centerlineOf(positions: readonly Point[], ids: readonly number[], center: Point) {
   const members = ids.flatMap((id) => positions[id] ?? []);
   const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
-  return hullSpine({ members, nonMembers, centre });
+  return outlineCenterline({ members, nonMembers, center });
 }
 
 /**
  * Places the Partition button at the bottom of a phone's view, where it covers no server. Returns null if it can't.
  */
-function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, bottom }: Box): Box | null {
+function placeButton(
+  { serverRadius }: RingLayout,
+  serverPositions: readonly Point[],
+  { right, bottom }: Box,
+): Box | null {
   const { width, height } = BUTTON;
   const lefts = [(right - width) / 2, right - width - 4, 4];
   const boxes = lefts.map((left) => ({ left, right: left + width, top: bottom - height - 4, bottom: bottom - 4 }));
-  return boxes.find((box) => tokens.every((p) => distanceToBox(p, box) >= radius * TOKEN_CLEARANCE_RADII)) ?? null;
+  return (
+    boxes.find((box) => serverPositions.every((p) => distanceToBox(p, box) >= serverRadius * SERVER_CLEARANCE_RADII)) ??
+    null
+  );
 }
 
 /** Returns the free part of the toolbar row, from the last tool to the next text. */
@@ -309,11 +324,11 @@ let defaultClientCache: { readonly stage: string; readonly client: ClientPlaceme
  * Returns the client's position in a view without cuts, dragged servers or extra labels. Reserving that spot keeps the
  * client from jumping. Returns null if the view is already in that state.
  */
-function defaultClientPlacement(input: ArrangementInput): ClientPlacement | null {
-  const { width, height, size, cuts, draggedPositions, labeledServers, chipCount, presentation, hasPartitionButton } =
+function defaultClientPlacement(input: StageLayoutInput): ClientPlacement | null {
+  const { width, height, size, cuts, draggedPositions, labeledServers, chipCount, isPresentation, hasPartitionButton } =
     input;
   if (cuts.length + draggedPositions.size + labeledServers.length === 0) return null;
-  const stage = [width, height, size, chipCount, presentation, hasPartitionButton].join();
+  const stage = [width, height, size, chipCount, isPresentation, hasPartitionButton].join();
   if (defaultClientCache.stage !== stage) {
     const undisturbedInput = {
       ...input,
@@ -322,10 +337,10 @@ function defaultClientPlacement(input: ArrangementInput): ClientPlacement | null
       groups: [],
       draggedPositions: new Map(),
       labeledServers: [],
-      clients: 1,
+      clientCount: 1,
       isDrawing: false,
     };
-    defaultClientCache = { stage, client: arrangeAround(undisturbedInput, null).clients[0] ?? null };
+    defaultClientCache = { stage, client: layOutAroundClients(undisturbedInput, null).clients[0] ?? null };
   }
   return defaultClientCache.client;
 }

@@ -2,11 +2,11 @@
 import { isDirectionCut } from '../../../components/commands/available-commands.ts';
 import { type PartitionBand, placeStopSigns } from '../../../geometry/stage/partition.ts';
 import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
-import type { ArrangementInput, LinkShape } from './arrangement.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import type { StageLayoutInput, LinkShape } from './arrangement.ts';
 
 export function linkShapes(
-  { size, cuts, sides }: ArrangementInput,
+  { size, cuts, sides }: StageLayoutInput,
   positions: readonly Point[],
   occupiedBoxes: readonly Box[],
   band: PartitionBand | null,
@@ -27,7 +27,7 @@ export function linkShapes(
           : forwardCut || backwardCut
             ? 'oneWay'
             : 'open';
-      shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stop: null });
+      shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stopSign: null });
     }
   }
   const cutShapes = shapes.filter(({ state }) => state === 'cut');
@@ -35,11 +35,11 @@ export function linkShapes(
     cutShapes.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
     occupiedBoxes,
-    radius * TOKEN_CLEARANCE_RADII,
+    radius * SERVER_CLEARANCE_RADII,
   );
   return shapes.map((shape) => {
     const i = cutShapes.indexOf(shape);
-    if (i >= 0) return { ...shape, stop: pointBetween(shape.a, shape.b, stopFractions[i]!) };
-    return shape.state === 'oneWay' ? { ...shape, stop: pointBetween(shape.a, shape.b, 0.3) } : shape;
+    if (i >= 0) return { ...shape, stopSign: pointBetween(shape.a, shape.b, stopFractions[i]!) };
+    return shape.state === 'oneWay' ? { ...shape, stopSign: pointBetween(shape.a, shape.b, 0.3) } : shape;
   });
 }

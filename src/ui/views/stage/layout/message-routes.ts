@@ -1,10 +1,10 @@
 /** The route that a message takes across the stage. */
 import { boxCenter, type Point } from '../../../geometry/plane.ts';
 import type { ClientPlacement } from '../../../geometry/stage/client-placement.ts';
-import { detour, reverseDetour } from '../../../geometry/stage/detour.ts';
+import { findDetour, reverseDetour } from '../../../geometry/stage/detour.ts';
 import { createRoute, type MessageRoute, ROUTE_MIDPOINT, shortenRoute } from '../../../geometry/stage/routes.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
-import { type Arrangement, serverClearance } from './arrangement.ts';
+import { type StageLayout, serverClearance } from './arrangement.ts';
 
 /** Half the height of a message glyph. */
 export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
@@ -23,17 +23,17 @@ type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & {
  */
 export function routeBetween(
   { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
 ): MessageRoute | null {
-  const client = arrangement.clients.find(({ id }) => id === clientId);
-  const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
+  const client = stageLayout.clients.find(({ id }) => id === clientId);
+  const [a, b] = [endpointPosition(from, to, stageLayout, client), endpointPosition(to, from, stageLayout, client)];
   if (!a || !b) return null;
   const offset = duplicate ? DUPLICATE_OFFSET : 0;
-  const [fromClearance, toClearance] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
+  const [fromClearance, toClearance] = [serverClearance(stageLayout, from), serverClearance(stageLayout, to)];
   const fullRoute = !isClientMessage({ from, to })
     ? shortenRoute(createRoute(a, b, 0, LANE_OFFSET + offset), fromClearance, toClearance)
     : client
-      ? (cachedDetour(client, from, to, arrangement) ??
+      ? (cachedDetour(client, from, to, stageLayout) ??
         shortenRoute(
           createRoute(a, b, 0, offset),
           from === 0 ? edgeOfClient(client, a, b) : fromClearance,
@@ -49,49 +49,49 @@ export function routeBetween(
 }
 
 /** Routes are needed on every frame, and finding a detour is expensive. */
-const detourCache = new WeakMap<Arrangement, Map<string, MessageRoute | null>>();
+const detourCache = new WeakMap<StageLayout, Map<string, MessageRoute | null>>();
 
 /** Returns a curved route between a client and a server that avoids other servers, or null if none is in the way. */
 function cachedDetour(
   client: ClientPlacement,
   from: number,
   to: number,
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
 ): MessageRoute | null {
-  const cache = detourCache.get(arrangement) ?? new Map<string, MessageRoute | null>();
-  detourCache.set(arrangement, cache);
+  const cache = detourCache.get(stageLayout) ?? new Map<string, MessageRoute | null>();
+  detourCache.set(stageLayout, cache);
   const key = `${client.id} ${from || to}`;
-  if (!cache.has(key)) cache.set(key, detourTo(from || to, client, arrangement));
+  if (!cache.has(key)) cache.set(key, detourTo(from || to, client, stageLayout));
   const route = cache.get(key) ?? null;
   return route && to === 0 ? reverseDetour(route) : route;
 }
 
-function detourTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
-  const { positions, ring, slots, clients, toolbarSpace, frame } = arrangement;
+function detourTo(server: number, client: ClientPlacement, stageLayout: StageLayout): MessageRoute | null {
+  const { positions, ring, labelSlots, clients, toolbarSpace, frame } = stageLayout;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
-  const [center, to] = [client.port ?? boxCenter(client.token), positions[server]!];
-  return detour({
+  const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
+  return findDetour({
     from: createRoute(center, to, edgeOfClient(client, center, to)).from,
     to,
-    edge: serverClearance(arrangement, server),
-    tokens: positions.filter((_, id) => id > 0 && id !== server),
-    radius: ring.radius,
-    boxes: [
+    targetClearance: serverClearance(stageLayout, server),
+    serverPositions: positions.filter((_, id) => id > 0 && id !== server),
+    serverRadius: ring.serverRadius,
+    obstacles: [
       ...(toolbarSpace ? [{ ...toolbarSpace, left: 0 }] : []),
-      ...slots.filter(({ lines }) => lines > 0),
-      ...clients.filter((other) => other !== client).map(({ token }) => token),
+      ...labelSlots.filter(({ lineCount }) => lineCount > 0),
+      ...clients.filter((other) => other !== client).map(({ nameBox }) => nameBox),
     ],
     frame,
   });
 }
 
 /** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
-function edgeOfClient({ token, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
-  // A client in a list has a `port`, a fixed point where its messages start and end.
-  if (clientBox.port) return 0;
+function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
+  // A client in a list has a fixed point where its messages start and end.
+  if (clientBox.messageAnchor) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
-  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? clientBox : token;
+  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? clientBox : nameBox;
   const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
   const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
   return Math.min(horizontalScale, verticalScale) * Math.hypot(dx, dy);
@@ -101,17 +101,17 @@ function edgeOfClient({ token, ...clientBox }: ClientPlacement, center: Point, t
  * Returns the position of an endpoint. If a client has no room, its messages start next to their server, outside the
  * ring if possible.
  */
-function placeOf(
+function endpointPosition(
   id: number,
   other: number,
-  { positions, ring, frame }: Arrangement,
+  { positions, ring, frame }: StageLayout,
   client?: ClientPlacement,
 ): Point | undefined {
   if (id !== 0) return positions[id];
-  if (client) return client.port ?? boxCenter(client.token);
-  const p = positions[other] ?? ring.centre;
-  const outwardAngle = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
-  const reach = ring.radius * 3;
+  if (client) return client.messageAnchor ?? boxCenter(client.nameBox);
+  const p = positions[other] ?? ring.center;
+  const outwardAngle = Math.atan2(p.y - ring.center.y, p.x - ring.center.x);
+  const reach = ring.serverRadius * 3;
   const inFrame = ({ x, y }: Point) =>
     x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
   const spots = [0, -0.7, 0.7, -1.2, 1.2].map((angleOffset) => ({

@@ -20,24 +20,24 @@ interface MembershipCardProps {
   readonly draft: PlannedConfiguration | null;
   readonly onDraftChange: (draft: PlannedConfiguration | null) => void;
   /** Whether the toolbar is hidden, as on a phone. */
-  readonly bare: boolean;
+  readonly isToolbarHidden: boolean;
 }
 
 /** Returns what the current change is waiting for or what remains to be done after it, or '' if there is nothing. */
 const selectStatus = (state: State): string => {
-  const { change, step } = state.members;
+  const { change, step } = state.membership;
   if (change?.catchUp) {
-    const { servers, round, upTo } = change.catchUp;
-    return membershipCardText.catchUp(servers, round, upTo);
+    const { servers, round, targetIndex } = change.catchUp;
+    return membershipCardText.catchUp(servers, round, targetIndex);
   }
   // 'both' is the C_old,new phase.
-  if (step?.now === 'both') return membershipCardText.joint;
+  if (step?.decidingConfiguration === 'both') return membershipCardText.joint;
   const [runningRemovedServer] = unawareRemovedServers(state);
   if (runningRemovedServer !== undefined)
-    return membershipCardText.unaware(runningRemovedServer, preventsDisruptiveServers(state.network.options));
+    return membershipCardText.removedButRunning(runningRemovedServer, preventsDisruptiveServers(state.network.options));
   if (change) return pendingChangeStatus(change);
   const replacement = currentReplacement(state);
-  return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.added) : '';
+  return replacement?.step === 'done' ? membershipCardText.replaced(replacement.oldServer, replacement.newServer) : '';
 };
 
 /** Returns the first removed server that is still running, or 0 if there is none. */
@@ -59,21 +59,20 @@ function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConf
 /**
  * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
  */
-export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardProps) {
+export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
-  const members = useStore((state) => state.members);
-  const size = useStore((state) => state.size);
-  // `unsafe` lists the rules that are turned off.
-  const skipsJointConsensus = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  const members = useStore((state) => state.membership);
+  const size = useStore((state) => state.serverCount);
+  const skipsJointConsensus = useStore((state) => state.disabledRules.includes('switchesDirectly'));
   const status = useStore(selectStatus);
   const leader = useStore(selectLeader);
   const runningRemovedServer = useStore(selectRunningRemovedServer);
   /** The last error, which is shown until the chosen configuration or the leader changes. */
-  const [rejection, setRejection] = useState({ sentence: '', wanted: draft, leader });
-  const error = rejection.wanted === draft && rejection.leader === leader ? rejection.sentence : '';
+  const [rejection, setRejection] = useState({ message: '', draft, leader });
+  const error = rejection.draft === draft && rejection.leader === leader ? rejection.message : '';
   const currentPlan = plannedConfiguration(members);
   const nextServerId = Math.max(size, ...(draft?.voters ?? [])) + 1;
-  const verdict = draft && assessMembershipChange(currentPlan, draft, size, skipsJointConsensus);
+  const assessment = draft && assessMembershipChange(currentPlan, draft, size, skipsJointConsensus);
   const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : 0;
 
   // Discard the chosen configuration when the user switches tools.
@@ -95,7 +94,7 @@ export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardPro
 
   const run: CommandFunction<Promise<void>> = async (name, args) => {
     const errorMessage = await actions.command(name, args);
-    setRejection({ sentence: errorMessage, wanted: draft, leader });
+    setRejection({ message: errorMessage, draft, leader });
     if (errorMessage === '') onDraftChange(null);
   };
   return (
@@ -103,16 +102,20 @@ export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardPro
       ref={card}
       onClickCapture={({ detail }) => void (pressedByKey.current = detail === 0)}
       className={styles.card}
-      data-bare={bare || undefined}
+      data-bare={isToolbarHidden || undefined}
       role="group"
       aria-label={membershipCardText.card}
       data-control=""
     >
       {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}
-      {draft && verdict ? (
+      {draft && assessment ? (
         <Fragment key="chosen">
           <b>{membershipCardText.transition(serversText(currentPlan.voters), serversText(draft.voters))}</b>
-          <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void run('changeMembers', draft)}>
+          <Button
+            variant="primary"
+            unavailable={!assessment.isPossible}
+            onClick={() => void run('changeMembers', draft)}
+          >
             {membershipCardText.change}
           </Button>
           {removedServer > 0 ? (
@@ -124,13 +127,13 @@ export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardPro
               {membershipCardText.alsoAdd(nextServerId)}
             </Button>
           )}
-          <Button look="quiet" onClick={() => onDraftChange(null)}>
+          <Button variant="quiet" onClick={() => onDraftChange(null)}>
             {membershipCardText.cancel}
           </Button>
         </Fragment>
       ) : (
         <>
-          <Button look="primary" onClick={() => void run('addServer', {})}>
+          <Button variant="primary" onClick={() => void run('addServer', {})}>
             {membershipCardText.add}
           </Button>
           <Button onClick={() => void run('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
@@ -153,9 +156,9 @@ export function MembershipCard({ draft, onDraftChange, bare }: MembershipCardPro
       <p
         role="status"
         data-error={error !== '' || undefined}
-        data-waits={(error === '' && verdict?.isPossible !== false) || undefined}
+        data-waits={(error === '' && assessment?.isPossible !== false) || undefined}
       >
-        <SubscriptText text={error || verdict?.text || status || membershipCardText.orClick} />
+        <SubscriptText text={error || assessment?.text || status || membershipCardText.clickHint} />
       </p>
     </div>
   );

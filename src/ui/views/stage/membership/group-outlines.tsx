@@ -1,47 +1,50 @@
 /** Draws an outline around each group that must reach a majority, and a caption with the group's count. */
 import { memo } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
-import { hullPath, hullSpine } from '../../../geometry/stage/hulls.ts';
+import { groupOutlinePath, outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { pointBetween, type Point } from '../../../geometry/plane.ts';
-import { type Arrangement, MAX_HULL_RADIUS } from '../layout/arrangement.ts';
+import { type StageLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
 import { jointQuorumProgress, type ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 import type { StageCluster } from '../servers/status-lines.ts';
 import { stageText } from '../text.ts';
 
 /** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
-const OUTLINE_RADII = { old: 1.52, new: MAX_HULL_RADIUS, first: 1.6, second: 1.6 };
+const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
 const CLEARANCE = 1.2;
 /** Lifts the label above any message pile, which may be at the center of the ring. */
 const CENTER_LABEL_OFFSET = 40;
 
-interface Hull extends ServerGroup {
+interface GroupOutline extends ServerGroup {
   readonly path: string;
   /** The segments between consecutive members, which the outline follows. */
-  readonly spine: ReturnType<typeof hullSpine>;
+  readonly centerline: ReturnType<typeof outlineCenterline>;
 }
 
 /** Returns the outline of each group for which one can be drawn. */
-export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, ring }: Arrangement): readonly Hull[] {
+export function groupOutlinesOf(
+  groups: readonly ServerGroup[],
+  { positions, ring }: StageLayout,
+): readonly GroupOutline[] {
   if (ring.mode !== 'ring') return [];
   return groups.flatMap((group) => {
     const members = group.servers.flatMap((id) => positions[id] ?? []);
     const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
-    const [reach, clearance] = [OUTLINE_RADII[group.look] * ring.radius, CLEARANCE * ring.radius];
-    const problem = { members, nonMembers, centre: ring.centre, reach, clearance };
-    const path = hullPath(problem);
-    return path === '' ? [] : [{ ...group, path, spine: hullSpine(problem) }];
+    const [outlineRadius, clearance] = [OUTLINE_RADII[group.kind] * ring.serverRadius, CLEARANCE * ring.serverRadius];
+    const outlineInput = { members, nonMembers, center: ring.center, outlineRadius, clearance };
+    const path = groupOutlinePath(outlineInput);
+    return path === '' ? [] : [{ ...group, path, centerline: outlineCenterline(outlineInput) }];
   });
 }
 
-export const GroupOutlines = memo(function GroupOutlines({ hulls }: { readonly hulls: readonly Hull[] }) {
+export const GroupOutlines = memo(function GroupOutlines({ outlines }: { readonly outlines: readonly GroupOutline[] }) {
   return (
     <>
-      {hulls.map(({ look, path }) => (
-        <path key={look} className={styles.ground} d={path} />
+      {outlines.map(({ kind, path }) => (
+        <path key={kind} className={styles.ground} d={path} />
       ))}
-      {hulls.map(({ look, path }) => (
-        <path key={look} className={styles[look]} d={path} />
+      {outlines.map(({ kind, path }) => (
+        <path key={kind} className={styles[kind]} d={path} />
       ))}
     </>
   );
@@ -53,32 +56,32 @@ export const GroupOutlines = memo(function GroupOutlines({ hulls }: { readonly h
  */
 export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props: {
   readonly groups: readonly ServerGroup[];
-  readonly hulls: readonly Hull[];
-  readonly arrangement: Arrangement;
+  readonly outlines: readonly GroupOutline[];
+  readonly stageLayout: StageLayout;
 }) {
-  const { groups, hulls, arrangement } = props;
-  const { positions, ring } = arrangement;
-  // Disjoint majorities have the looks 'first' and 'second'. C_old and C_new have 'old' and 'new'.
-  if (groups[0]?.look !== 'first') return null;
-  const upperLeftOf = ({ x, y }: Point) => ({ x: x - ring.radius, y: y - ring.radius });
+  const { groups, outlines, stageLayout } = props;
+  const { positions, ring } = stageLayout;
+  // Disjoint majorities have the kinds 'first' and 'second'. C_old and C_new have 'old' and 'new'.
+  if (groups[0]?.kind !== 'first') return null;
+  const upperLeftOf = ({ x, y }: Point) => ({ x: x - ring.serverRadius, y: y - ring.serverRadius });
   return (
     <>
-      {groups.flatMap(({ look, servers }, i) => {
-        const segment = hulls.find((hull) => hull.look === look)?.spine[0];
+      {groups.flatMap(({ kind, servers }, i) => {
+        const segment = outlines.find((hull) => hull.kind === kind)?.centerline[0];
         const places = segment
           ? [pointBetween(segment.a, segment.b, 0.5)]
           : servers.flatMap((id) => positions[id] ?? []).map(upperLeftOf);
         return places.map(({ x, y }) => (
-          <g key={`${look} ${x} ${y}`} className={styles.number} transform={`translate(${x} ${y})`}>
+          <g key={`${kind} ${x} ${y}`} className={styles.number} transform={`translate(${x} ${y})`}>
             <rect x="-11" y="-11" width="22" height="22" rx="3" />
             <text y="5.5">{i + 1}</text>
           </g>
         ));
       })}
       {ring.mode === 'ring' && (
-        <text className={styles.apart} x={ring.centre.x} y={ring.centre.y - CENTER_LABEL_OFFSET}>
+        <text className={styles.apart} x={ring.center.x} y={ring.center.y - CENTER_LABEL_OFFSET}>
           {stageText.groups.noServer}
-          <tspan x={ring.centre.x} dy="19">
+          <tspan x={ring.center.x} dy="19">
             {stageText.groups.inBoth}
           </tspan>
         </text>
@@ -88,13 +91,13 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
 });
 
 /** Shows how many servers in C_old and in C_new have agreed, for each group that has room for a caption. */
-export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangement; cluster: StageCluster }) {
-  const { groupCaptions, compact, frame } = arrangement;
+export function GroupCaptions({ stageLayout, cluster }: { stageLayout: StageLayout; cluster: StageCluster }) {
+  const { groupCaptions, compact, frame } = stageLayout;
   if (groupCaptions.length === 0) return null;
-  return jointQuorumProgress(cluster).map(({ group, members, agreed, needed }, i) => {
+  return jointQuorumProgress(cluster).map(({ group, members, agreeingServers, quorumSize }, i) => {
     const box = groupCaptions[i];
     if (!box || group === 'all') return null;
-    const isEnough = agreed.length >= needed;
+    const isEnough = agreeingServers.length >= quorumSize;
     return (
       <div
         key={group}
@@ -105,9 +108,11 @@ export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangeme
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
         <b>
-          <SubscriptText text={stageText.groups.count(group, agreed.length, members.length, isEnough, compact)} />
+          <SubscriptText
+            text={stageText.groups.count(group, agreeingServers.length, members.length, isEnough, compact)}
+          />
         </b>
-        {!compact && <span>{stageText.groups.outline(group, needed)}</span>}
+        {!compact && <span>{stageText.groups.outline(group, quorumSize)}</span>}
       </div>
     );
   });

@@ -10,7 +10,7 @@ import type { StageCluster } from '../servers/status-lines.ts';
 
 export interface ServerGroup {
   /** 'old' has a solid outline and 'new' a dashed one. 'first' and 'second' are the numbered disjoint majorities. */
-  readonly look: 'old' | 'new' | 'first' | 'second';
+  readonly kind: 'old' | 'new' | 'first' | 'second';
   readonly servers: readonly number[];
 }
 
@@ -21,17 +21,17 @@ const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
 
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
-export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
+export function useServerGroups({ membership }: Pick<StageCluster, 'membership'>): readonly ServerGroup[] {
   const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
-  // `members.now` is the newest leader's configuration. `outgoing` is C_old during joint consensus, or empty.
-  const { outgoing, voters } = members.now;
+  // `membership.current` is the newest leader's configuration. `outgoing` is C_old during joint consensus, or empty.
+  const { outgoing, voters } = membership.current;
   return useMemo(() => {
     if (conflict) return disjointGroups(conflict);
     return outgoing.length === 0
       ? []
       : [
-          { look: 'old', servers: outgoing },
-          { look: 'new', servers: voters },
+          { kind: 'old', servers: outgoing },
+          { kind: 'new', servers: voters },
         ];
   }, [conflict, outgoing, voters]);
 }
@@ -40,10 +40,11 @@ export function useServerGroups({ members }: Pick<StageCluster, 'members'>): rea
 function disjointGroups({ decisions, overlap }: QuorumConflict): readonly ServerGroup[] {
   const [firstDecision, secondDecision] = decisions;
   if (!firstDecision || !secondDecision || overlap.length > 0) return [];
-  const quorum = ({ configuration, agreed }: QuorumConflict['decisions'][number]) => votersAmong(configuration, agreed);
+  const quorum = ({ configuration, agreeingServers }: QuorumConflict['decisions'][number]) =>
+    votersAmong(configuration, agreeingServers);
   return [
-    { look: 'first', servers: quorum(firstDecision) },
-    { look: 'second', servers: quorum(secondDecision) },
+    { kind: 'first', servers: quorum(firstDecision) },
+    { kind: 'second', servers: quorum(secondDecision) },
   ];
 }
 
@@ -52,11 +53,10 @@ function disjointGroups({ decisions, overlap }: QuorumConflict): readonly Server
  * server is labeled as a non-member.
  */
 export function clusterForLabels(cluster: StageCluster, groups: readonly ServerGroup[]): StageCluster {
-  if (groups[0]?.look !== 'first') return cluster;
+  if (groups[0]?.kind !== 'first') return cluster;
   const servers = cluster.servers.map((server) => {
-    // `standing` is the membership status. A server without one is drawn as a voter.
-    if (server?.standing === undefined) return server!;
-    const { standing: _, ...rest } = server;
+    if (server?.nonVoterStatus === undefined) return server!;
+    const { nonVoterStatus: _, ...rest } = server;
     return rest;
   });
   return { ...cluster, servers };
@@ -64,6 +64,6 @@ export function clusterForLabels(cluster: StageCluster, groups: readonly ServerG
 
 /** Returns the servers in C_old and in C_new that have agreed to the next commit or election. */
 export function jointQuorumProgress(cluster: StageCluster): readonly QuorumRow[] {
-  const { now: configuration } = cluster.members;
-  return quorumRows(configuration, nextDecision(cluster)?.agreed ?? []);
+  const { current: configuration } = cluster.membership;
+  return quorumRows(configuration, nextDecision(cluster)?.agreeingServers ?? []);
 }

@@ -6,13 +6,13 @@ export const membershipCardText = {
   add: 'Add a server',
   addLearner: 'Add a learner',
   addTwo: 'Add two servers',
-  orClick: 'You can also click servers to add or remove them.',
+  clickHint: 'You can also click servers to add or remove them.',
   transition: (before: string, after: string) => `{${before}} → {${after}}`,
   change: 'Apply change',
   alsoAdd: (id: number) => `Also add S${id}`,
   cancel: 'Cancel',
   replace: (oldId: number, newId: number) => `Replace S${oldId} with S${newId}`,
-  unaware: (id: number, isProtected: boolean) =>
+  removedButRunning: (id: number, isProtected: boolean) =>
     `S${id} doesn’t know that it was removed, so it ${isProtected ? 'keeps requesting votes' : 'can depose leaders'} (dissertation §4.2.3).`,
   shutDown: (id: number) => `Shut down S${id}`,
   replaced: (oldId: number, newId: number) => `S${newId} has replaced S${oldId}, which can stay shut down.`,

@@ -3,25 +3,25 @@ import { FaultShape } from '../../../kit/glyphs/index.ts';
 import { boxCenter } from '../../../geometry/plane.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { localRoutePath } from '../../../geometry/stage/routes.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { type LinkFaultArrow, LINK_FAULT_FONT_SIZE, linkFaultArrows } from './link-fault-arrows.ts';
 import styles from './network.module.css';
 
 /** Places the link faults, and returns an arrangement in which their labels are marked as occupied. */
 export function useLinkFaults(
   network: NetworkState,
-  baseArrangement: Arrangement,
-): { linkFaults: readonly LinkFaultArrow[]; arrangement: Arrangement } {
+  baseLayout: StageLayout,
+): { linkFaults: readonly LinkFaultArrow[]; stageLayout: StageLayout } {
   return useMemo(() => {
-    const linkFaults = linkFaultArrows(network, baseArrangement);
+    const linkFaults = linkFaultArrows(network, baseLayout);
     return {
       linkFaults,
-      arrangement: {
-        ...baseArrangement,
-        occupiedBoxes: [...baseArrangement.occupiedBoxes, ...linkFaults.map(({ box }) => box)],
+      stageLayout: {
+        ...baseLayout,
+        occupiedBoxes: [...baseLayout.occupiedBoxes, ...linkFaults.map(({ box }) => box)],
       },
     };
-  }, [network, baseArrangement]);
+  }, [network, baseLayout]);
 }
 
 /** Draws each flaky or slow direction as a labeled arrow, and each cut client link with a stop sign. */
@@ -43,7 +43,7 @@ export const LinkFaults = memo(function LinkFaults({ linkFaults }: { readonly li
               {text}
             </text>
           ) : (
-            <FaultShape kind="stop" unit={8} />
+            <FaultShape kind="circledCross" unit={8} />
           )}
         </g>
       </g>

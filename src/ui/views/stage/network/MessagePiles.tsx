@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { recoverFocus } from '../../../kit/controls/index.ts';
 import { type MessageInFlight, type Selection, useStore } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import {
   boxOfPile,
   isOldMessage,
@@ -20,15 +20,17 @@ const NONE: readonly never[] = [];
  * Collapses old messages into piles. Returns the remaining messages, the piles, and an arrangement that reserves their
  * space. An opened pile stays open until the next scenario step.
  */
-export function useMessagePiles(inFlight: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
+export function useMessagePiles(inFlight: readonly MessageInFlight[], stageLayout: StageLayout, selection: Selection) {
   // Messages that were sent up to this time count as old.
   const cutoffTime = useStore(selectOldMessageCutoff);
   const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
-  const [openedPiles, setOpenedPiles] = useState<{ readonly until: number; readonly links: readonly string[] }>({
-    until: cutoffTime,
-    links: NONE,
-  });
-  const openLinkKeys = openedPiles.until === cutoffTime ? openedPiles.links : NONE;
+  const [openedPiles, setOpenedPiles] = useState<{ readonly cutoffTime: number; readonly linkKeys: readonly string[] }>(
+    {
+      cutoffTime,
+      linkKeys: NONE,
+    },
+  );
+  const openLinkKeys = openedPiles.cutoffTime === cutoffTime ? openedPiles.linkKeys : NONE;
   const selectedMessageId = selection.kind === 'message' ? selection.message : 0;
   const layout = useMemo(() => {
     const oldMessages = inFlight.filter(
@@ -37,17 +39,17 @@ export function useMessagePiles(inFlight: readonly MessageInFlight[], arrangemen
         !openLinkKeys.includes(pileKey(message)) &&
         isOldMessage(message, cutoffTime, scenarioCommands),
     );
-    if (oldMessages.length === 0) return { messages: inFlight, piles: NONE, arrangement };
+    if (oldMessages.length === 0) return { messages: inFlight, piles: NONE, stageLayout };
     const messages = inFlight.filter((message) => !oldMessages.includes(message));
-    const piles = placePiles(oldMessages, messages, arrangement);
+    const piles = placePiles(oldMessages, messages, stageLayout);
     return {
       messages,
       piles,
-      arrangement: { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, ...piles.map(boxOfPile)] },
+      stageLayout: { ...stageLayout, occupiedBoxes: [...stageLayout.occupiedBoxes, ...piles.map(boxOfPile)] },
     };
-  }, [inFlight, arrangement, cutoffTime, scenarioCommands, openLinkKeys, selectedMessageId]);
-  const onOpen = ({ a, b }: MessagePile) =>
-    setOpenedPiles({ until: cutoffTime, links: [...openLinkKeys, pileKey({ from: a, to: b })] });
+  }, [inFlight, stageLayout, cutoffTime, scenarioCommands, openLinkKeys, selectedMessageId]);
+  const onOpen = ({ lowerServerId, higherServerId }: MessagePile) =>
+    setOpenedPiles({ cutoffTime, linkKeys: [...openLinkKeys, pileKey({ from: lowerServerId, to: higherServerId })] });
   return { ...layout, onOpen };
 }
 
@@ -60,11 +62,11 @@ export function MessagePiles({
   readonly onOpen: (pile: MessagePile) => void;
 }) {
   return piles.map((pile) => {
-    const { a, b, count, newest: newestMessageId, at } = pile;
-    const name = stageText.pile(count, a, b);
+    const { lowerServerId, higherServerId, count, newestMessageId, at } = pile;
+    const name = stageText.pile(count, lowerServerId, higherServerId);
     return (
       <button
-        key={`${a} ${b}`}
+        key={`${lowerServerId} ${higherServerId}`}
         type="button"
         className={styles.pile}
         data-control=""

@@ -5,33 +5,33 @@ import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import { byLabelPriority, chooseLabeledMessages } from '../../../geometry/message-priority.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import {
   routeOffsetAt,
   localRoutePath,
-  flightProgress,
+  routeProgress,
   type MessageRoute,
   routePath,
 } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
-import { placeRestingLabels } from '../../../geometry/stage/resting-labels.ts';
+import { placeStationaryLabels } from '../../../geometry/stage/resting-labels.ts';
 import { type MessageLabelPlacement, placeMessageLabel } from '../../../geometry/stage/message-labels.ts';
 import { type MessageInFlight, useStore } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './network.module.css';
-import type { SnapshotNote } from '../servers/snapshot-notes.ts';
+import type { SnapshotLabel } from '../servers/snapshot-notes.ts';
 import { isClientMessage, MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
 import { selectPausedTime } from './use-messages.ts';
 
 const LABEL_SIZE = 13.5;
 
 interface MessagesInFlightProps {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly messages: readonly MessageInFlight[];
   /** The snapshot transfers that have a label on their link. Their messages get no label of their own. */
-  readonly snapshots: readonly SnapshotNote[];
-  readonly selected: number;
+  readonly snapshotLabels: readonly SnapshotLabel[];
+  readonly selectedMessageId: number;
   /** The server whose perspective is shown, or 0 for none. Messages from other servers are dimmed. */
   readonly viewAs: number;
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
@@ -41,44 +41,59 @@ interface MessagesInFlightProps {
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { arrangement, messages, snapshots, selected, viewAs, showsGlyphs, animator } = props;
+  const { stageLayout, messages, snapshotLabels, selectedMessageId, viewAs, showsGlyphs, animator } = props;
   // Phones and large clusters have no room for message labels.
-  const hasRoomForLabels = !arrangement.compact && arrangement.ring.mode === 'ring';
+  const hasRoomForLabels = !stageLayout.compact && stageLayout.ring.mode === 'ring';
   // With the manual clock, every message waits, so none is marked as held.
-  const { manual, reducedMotion } = useStoreFields('manual', 'reducedMotion');
+  const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
-  const { fractions, counts, collapsedIds } = useMemo(() => {
+  const { routeFractions, collapsedCounts, collapsedIds } = useMemo(() => {
     const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
     const list = parkedMessages.map((message) => {
       // Negative ids give each client its own queues.
       const { id, from, to, client = 0 } = message;
-      return { id, from: from || -client, to: to || -client, length: routeBetween(message, arrangement)?.length ?? 0 };
+      return {
+        id,
+        from: from || -client,
+        to: to || -client,
+        routeLength: routeBetween(message, stageLayout)?.length ?? 0,
+      };
     });
-    return layOutQueues(list, selected);
-  }, [messages, arrangement, reducedMotion, selected]);
+    return layOutQueues(list, selectedMessageId);
+  }, [messages, stageLayout, reducedMotion, selectedMessageId]);
   // While paused, place all labels together, so that none overlaps a server, a route or another label.
   const pausedLabels = useMemo(() => {
     if (Number.isNaN(pausedTime) || !showsGlyphs || !hasRoomForLabels) return null;
     const list = byLabelPriority(messages).flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
-      const route = routeBetween(message, arrangement);
+      const route = routeBetween(message, stageLayout);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
-      if (!route || (collapsedIds.has(id) && !counts.has(id))) return [];
-      const routeDistance = route.length * (fractions.get(id) ?? flightProgress(sentAt, deliverAt, pausedTime));
-      const width =
-        collapsedIds.has(id) || hasSnapshotNote(message, snapshots)
+      if (!route || (collapsedIds.has(id) && !collapsedCounts.has(id))) return [];
+      const routeDistance = route.length * (routeFractions.get(id) ?? routeProgress(sentAt, deliverAt, pausedTime));
+      const labelWidth =
+        collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
           ? 0
           : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
-      return [{ id, group: `${from} ${kind}`, route, along: routeDistance, width }];
+      return [{ id, group: `${from} ${kind}`, route, routeDistance, labelWidth }];
     });
-    const { positions, ring, occupiedBoxes } = arrangement;
-    return placeRestingLabels(list, {
-      tokens: positions.slice(1),
-      reach: ring.radius * TOKEN_CLEARANCE_RADII,
-      boxes: occupiedBoxes,
+    const { positions, ring, occupiedBoxes } = stageLayout;
+    return placeStationaryLabels(list, {
+      serverPositions: positions.slice(1),
+      serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+      occupiedBoxes,
     });
-  }, [messages, snapshots, arrangement, showsGlyphs, hasRoomForLabels, fractions, counts, collapsedIds, pausedTime]);
+  }, [
+    messages,
+    snapshotLabels,
+    stageLayout,
+    showsGlyphs,
+    hasRoomForLabels,
+    routeFractions,
+    collapsedCounts,
+    collapsedIds,
+    pausedTime,
+  ]);
   // Draw the counts last, so that they are above the other messages' lines.
   const drawOrder = [
     ...messages.filter(({ id }) => !collapsedIds.has(id)),
@@ -86,52 +101,52 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   ];
   return drawOrder.map((message) => {
     const { id, from } = message;
-    if (!routeBetween(message, arrangement)) return null;
-    const sharedProps = { arrangement, message, isDimmed: viewAs !== 0 && from !== viewAs };
-    if (!showsGlyphs) return <LineView key={id} {...sharedProps} />;
+    if (!routeBetween(message, stageLayout)) return null;
+    const sharedProps = { stageLayout, message, isDimmed: viewAs !== 0 && from !== viewAs };
+    if (!showsGlyphs) return <MessageLine key={id} {...sharedProps} />;
     return (
-      <FlightView
+      <MovingMessage
         key={id}
         {...sharedProps}
-        collapsedCount={collapsedIds.has(id) ? (counts.get(id) ?? 0) : null}
+        collapsedCount={collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null}
         isLabeled={
           !collapsedIds.has(id) &&
-          !hasSnapshotNote(message, snapshots) &&
+          !hasSnapshotLabel(message, snapshotLabels) &&
           ((pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && labeledIds.has(id)) ||
-            (id === selected && !arrangement.compact))
+            (id === selectedMessageId && !stageLayout.compact))
         }
         pausedLabel={pausedLabels?.get(id) ?? null}
-        selected={id === selected}
-        manual={manual}
+        isSelected={id === selectedMessageId}
+        manual={isManualClock}
         reducedMotion={reducedMotion}
-        parkedAt={fractions.get(id) ?? null}
+        fixedFraction={routeFractions.get(id) ?? null}
         animator={animator}
       />
     );
   });
 });
 
-const hasSnapshotNote = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
+const hasSnapshotLabel = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotLabel[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
 const colorSlotOf = (message: MessageInFlight) =>
   isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
 
 interface RouteProps {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly message: MessageInFlight;
   readonly isDimmed: boolean;
 }
 
-function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
+function useRoute({ stageLayout, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
   return useMemo(
-    () => routeBetween({ from, to, fate, duplicate, client }, arrangement)!,
-    [arrangement, from, to, fate, duplicate, client],
+    () => routeBetween({ from, to, fate, duplicate, client }, stageLayout)!,
+    [stageLayout, from, to, fate, duplicate, client],
   );
 }
 
 /** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
-const LineView = memo(function LineView(props: RouteProps) {
+const MessageLine = memo(function LineView(props: RouteProps) {
   const { message, isDimmed } = props;
   const route = useRoute(props);
   return (
@@ -146,70 +161,70 @@ const LineView = memo(function LineView(props: RouteProps) {
   );
 });
 
-interface FlightProps extends RouteProps {
+interface MovingMessageProps extends RouteProps {
   /** Null if the message has a glyph. Otherwise, the count to show, or 0 if another message shows the count. */
   readonly collapsedCount: number | null;
   readonly isLabeled: boolean;
   /** The label's placement while paused. */
   readonly pausedLabel: MessageLabelPlacement | null;
-  readonly selected: boolean;
+  readonly isSelected: boolean;
   readonly manual: boolean;
   readonly reducedMotion: boolean;
   /** The fraction of the route at which the message is parked, or null if it moves. */
-  readonly parkedAt: number | null;
+  readonly fixedFraction: number | null;
   readonly animator: StageAnimator;
 }
 
-const FlightView = memo(function FlightView(props: FlightProps) {
+const MovingMessage = memo(function FlightView(props: MovingMessageProps) {
   const {
-    arrangement,
+    stageLayout,
     message,
     isDimmed,
     collapsedCount,
     isLabeled,
     pausedLabel,
-    selected,
+    isSelected,
     manual,
     reducedMotion,
-    parkedAt,
+    fixedFraction,
     animator,
   } = props;
   // `count` is the number of entries in an AppendEntries request, or the index that a successful reply acknowledges.
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
-  const isFolded = collapsedCount !== null;
+  const isCollapsed = collapsedCount !== null;
   const route = useRoute(props);
   const text = isLabeled ? inFlightMessageLabel(message) : '';
-  const width = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
+  const labelWidth = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
   const labelPlacement = useMemo(() => {
     if (text === '' || pausedLabel) return pausedLabel;
-    const { positions, ring, occupiedBoxes } = arrangement;
+    const { positions, ring, occupiedBoxes } = stageLayout;
     // The clearance also keeps labels off a candidate's timer ring and term.
     const placement = placeMessageLabel(
       route,
-      width,
+      labelWidth,
       positions.slice(1),
-      ring.radius * TOKEN_CLEARANCE_RADII,
+      ring.serverRadius * SERVER_CLEARANCE_RADII,
       occupiedBoxes,
     );
     // If the label would overlap other text, show it only when the message is selected.
-    return placement.isFree || selected ? placement : null;
-  }, [text, width, pausedLabel, route, arrangement, selected]);
+    return placement.isFree || isSelected ? placement : null;
+  }, [text, labelWidth, pausedLabel, route, stageLayout, isSelected]);
 
   const root = useRef<SVGGElement>(null);
   const trail = useRef<SVGGElement>(null);
   const glyph = useRef<SVGGElement>(null);
   const label = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
-    animator.fly(
+    animator.addMessage(
       id,
-      { route, sentAt, deliverAt, parkedAt, labelPlacement, width },
+      { route, sentAt, deliverAt, fixedFraction, labelPlacement, labelWidth },
       { root: root.current!, trail: trail.current!, glyph: glyph.current!, label: label.current },
     );
-    return () => animator.land(id);
-  }, [animator, id, route, sentAt, deliverAt, parkedAt, labelPlacement, width]);
+    return () => animator.removeMessage(id);
+  }, [animator, id, route, sentAt, deliverAt, fixedFraction, labelPlacement, labelWidth]);
 
   // The unit shape that the animator stretches into the trail. Any part of a curved route is an affine image of y = x².
-  const unitTrailPath = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
+  const unitTrailPath = route.curve ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
   const uprightTransform = `rotate(${(-route.angle * 180) / Math.PI})`;
   return (
     <g
@@ -219,26 +234,26 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       data-term={colorSlotOf(message)}
       data-unknown={isDimmed || undefined}
     >
-      {!isFolded && <path className={reducedMotion ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
+      {!isCollapsed && <path className={reducedMotion ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
       <g ref={trail}>
-        {!isFolded && <path className={styles.under} d={unitTrailPath} />}
-        {!isFolded && <path className={styles.behind} d={unitTrailPath} />}
+        {!isCollapsed && <path className={styles.under} d={unitTrailPath} />}
+        {!isCollapsed && <path className={styles.behind} d={unitTrailPath} />}
       </g>
-      {reducedMotion && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
+      {reducedMotion && !isCollapsed && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={uprightTransform}>
-          {selected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
-          {!isFolded && (
+          {isSelected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
+          {!isCollapsed && (
             <MessageShape
               kind={kind}
               term={term}
-              count={count}
+              entryCount={count}
               unit={MESSAGE_GLYPH_HALF_HEIGHT}
               direction={route.angle}
             />
           )}
-          {isFolded && collapsedCount > 0 && <CountBadge count={collapsedCount} />}
-          {!isFolded && fate === 'held' && !manual && <HeldIcon />}
+          {isCollapsed && collapsedCount > 0 && <CountBadge count={collapsedCount} />}
+          {!isCollapsed && fate === 'held' && !manual && <HeldIcon />}
         </g>
       </g>
       {labelPlacement && (

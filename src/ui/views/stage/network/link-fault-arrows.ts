@@ -1,11 +1,11 @@
 /** Places the link faults other than cuts between servers: flaky or slow directions, and cut client links. */
 import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
 import { type Box, boxesOverlap, distanceToBox } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute, type MessageRoute } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 
 export interface LinkFaultArrow {
@@ -27,9 +27,9 @@ const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];
 
 export function linkFaultArrows(
   { degradedLinks, clients, cuts }: NetworkState,
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
 ): readonly LinkFaultArrow[] {
-  const { occupiedBoxes, positions, ring } = arrangement;
+  const { occupiedBoxes, positions, ring } = stageLayout;
   const faultyLinks = [
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
@@ -40,9 +40,9 @@ export function linkFaultArrows(
   const linkFaults: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>
     ![...occupiedBoxes, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
-    positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
+    positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII);
   for (const link of faultyLinks) {
-    const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
+    const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, stageLayout);
     if (!route) continue;
     const halfWidth = Math.max(HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
     // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.

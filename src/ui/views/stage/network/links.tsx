@@ -4,14 +4,14 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { FaultShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import {
-  BAND_WIDTH,
-  STOP_RADIUS,
+  PARTITION_BAND_WIDTH,
+  STOP_SIGN_RADIUS,
   type PartitionBand,
   bandCrossingFraction,
 } from '../../../geometry/stage/partition.ts';
 import { horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
 import { pointBetween, distance, type Point } from '../../../geometry/plane.ts';
-import { createRoute, pointOnRoute, flightProgress, shortenRoute } from '../../../geometry/stage/routes.ts';
+import { createRoute, pointOnRoute, routeProgress, shortenRoute } from '../../../geometry/stage/routes.ts';
 import type { Run } from '../../../../sim/state/types.ts';
 import {
   actions,
@@ -22,12 +22,12 @@ import {
   type TimelineMessage,
   useStore,
 } from '../../../store/index.ts';
-import { type Arrangement, serverClearance, type LinkShape } from '../layout/arrangement.ts';
+import { type StageLayout, serverClearance, type LinkShape } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import styles from './network.module.css';
 
 interface LinksProps {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly selected: { readonly from: number; readonly to: number } | null;
   /** The links that the Cut tool's current stroke crosses. */
   readonly linksToCut: readonly LinkShape[];
@@ -36,9 +36,9 @@ interface LinksProps {
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
-export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, linksToCut }: LinksProps) {
-  const { ring, links, band } = arrangement;
-  const { centre, rx, ry } = ring;
+export const NetworkLinks = memo(function NetworkLinks({ stageLayout, selected, linksToCut }: LinksProps) {
+  const { ring, links, partitionBand } = stageLayout;
+  const { center, rx, ry } = ring;
   const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
   const cuts = linksWithState('cut');
   const hasManyCuts = cuts.length > 4;
@@ -50,20 +50,20 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
   return (
     <g fill="none">
       {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
-      {ring.mode === 'tokens' && <ellipse className={styles.ring} cx={centre.x} cy={centre.y} rx={rx} ry={ry} />}
+      {ring.mode === 'denseRing' && <ellipse className={styles.ring} cx={center.x} cy={center.y} rx={rx} ry={ry} />}
       <path className={styles.open} d={segmentsPath(linksWithState('open'))} />
       <path className={styles.crossing} d={segmentsPath(linksWithState('crossing'))} />
       <path className={hasManyCuts ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
       {linksWithState('oneWay').map((link) => (
-        <OneWay key={linkKey(link.from, link.to)} link={link} arrangement={arrangement} />
+        <OneWay key={linkKey(link.from, link.to)} link={link} stageLayout={stageLayout} />
       ))}
       {highlightedLinks.map((link) => (
         <path key={linkKey(link.from, link.to)} className={styles.marked} d={segmentsPath([link])} />
       ))}
-      {band && <Hatching band={band} />}
-      {cuts.map(({ from, to, stop }) => (
-        <g key={linkKey(from, to)} transform={`translate(${stop!.x} ${stop!.y})`}>
-          <FaultShape kind="stop" unit={hasManyCuts ? 7.2 : STOP_RADIUS} />
+      {partitionBand && <Hatching band={partitionBand} />}
+      {cuts.map(({ from, to, stopSign }) => (
+        <g key={linkKey(from, to)} transform={`translate(${stopSign!.x} ${stopSign!.y})`}>
+          <FaultShape kind="circledCross" unit={hasManyCuts ? 7.2 : STOP_SIGN_RADIUS} />
         </g>
       ))}
     </g>
@@ -71,8 +71,8 @@ export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, 
 });
 
 /** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
-function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangement }) {
-  const [fromClearance, toClearance] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
+function OneWay({ link, stageLayout }: { link: LinkShape; stageLayout: StageLayout }) {
+  const [fromClearance, toClearance] = [serverClearance(stageLayout, link.from), serverClearance(stageLayout, link.to)];
   const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
   const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), fromClearance, toClearance);
   const stubLength = Math.min(60, blocked.length * 0.25);
@@ -86,8 +86,8 @@ function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangeme
       />
       <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${toDegrees(blocked.angle)})`}>
         <path className={styles.cut} d={`M0,0H${stubLength}`} />
-        <g transform={`translate(${stubLength + STOP_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
-          <FaultShape kind="stop" unit={STOP_RADIUS} />
+        <g transform={`translate(${stubLength + STOP_SIGN_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
+          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
         </g>
       </g>
     </>
@@ -97,73 +97,70 @@ function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangeme
 function Hatching({ band }: { band: PartitionBand }) {
   const length = Math.hypot(band.b.x - band.a.x, band.b.y - band.a.y);
   const angle = (Math.atan2(band.b.y - band.a.y, band.b.x - band.a.x) * 180) / Math.PI;
-  const halfWidth = BAND_WIDTH / 2;
+  const halfWidth = PARTITION_BAND_WIDTH / 2;
   return (
     <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
-      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={BAND_WIDTH} />
+      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={PARTITION_BAND_WIDTH} />
       <path className={styles.keyline} d={horizontalLinesPath(0, length, -halfWidth, halfWidth)} />
     </g>
   );
 }
 
-/**
- * A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. `dials`
- * holds the run's settings, in microseconds.
- */
-const selectFlightTime = ({ network: { dials } }: State) => Math.max(10_000, dials.latency + dials.jitter);
+/** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
+const selectNetworkDelay = ({ network: { settings } }: State) => Math.max(10_000, settings.latency + settings.jitter);
 const MAX_BLOCKED = 60;
 
 /** Returns the messages that cut links have recently blocked. */
 export function useBlockedMessages(): readonly TimelineMessage[] {
   const hasCuts = useStore((state) => state.network.cuts.length > 0);
-  const flightTime = useStore(selectFlightTime);
+  const networkDelay = useStore(selectNetworkDelay);
   // -1 skips the query during fast playback.
   const queryTime = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
   // Changes when another run or branch is shown, which requires a new query.
-  const { epoch } = useStoreFields('epoch');
+  const { historyVersion } = useStoreFields('historyVersion');
   const [messages, setMessages] = useState<readonly TimelineMessage[]>([]);
 
   useEffect(() => {
     let isCurrent = true;
     if (hasCuts && queryTime >= 0)
-      void actions.fetchTimeline(Math.max(0, queryTime - flightTime), queryTime, MAX_BLOCKED).then((timeline) => {
+      void actions.fetchTimeline(Math.max(0, queryTime - networkDelay), queryTime, MAX_BLOCKED).then((timeline) => {
         if (isCurrent)
-          setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - flightTime));
+          setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - networkDelay));
       });
     return () => {
       isCurrent = false;
     };
-  }, [hasCuts, flightTime, queryTime, epoch]);
+  }, [hasCuts, networkDelay, queryTime, historyVersion]);
   return hasCuts && queryTime >= 0 ? messages : [];
 }
 
 interface BlockedProps {
   readonly blocked: readonly TimelineMessage[];
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
 }
 
 /**
  * Draws a dashed line from the sender to a stop sign. Only the newest message in each direction is drawn, because an
  * isolated leader's heartbeats would otherwise pile up.
  */
-export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
-  const { positions, band, links, ring } = arrangement;
+export function BlockedMessages({ blocked, stageLayout }: BlockedProps) {
+  const { positions, partitionBand, links, ring } = stageLayout;
   if (ring.mode !== 'ring') return null;
   const newestByDirection = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
   return [...newestByDirection].map(([key, { from, to, term }]) => {
     const [a, b] = [positions[from], positions[to]];
     if (!a || !b) return null;
-    const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stop;
-    const bandFraction = band && bandCrossingFraction(a, b, band, STOP_RADIUS + 9);
+    const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stopSign;
+    const bandFraction = partitionBand && bandCrossingFraction(a, b, partitionBand, STOP_SIGN_RADIUS + 9);
     const stopFraction = bandFraction ?? (stop ? distance(a, stop) / distance(a, b) : null);
     if (stopFraction === null) return null;
-    const start = pointBetween(a, b, Math.min(stopFraction, serverClearance(arrangement, from) / distance(a, b)));
+    const start = pointBetween(a, b, Math.min(stopFraction, serverClearance(stageLayout, from) / distance(a, b)));
     const end = pointBetween(a, b, stopFraction);
     return (
       <g key={key} data-term={termColorSlot(term)} fill="none">
         <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
         <g transform={`translate(${end.x} ${end.y})`}>
-          <FaultShape kind="stop" unit={STOP_RADIUS} />
+          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
         </g>
       </g>
     );
@@ -178,40 +175,39 @@ interface Loss {
 const MAX_LOSSES = 12;
 
 interface LossesProps {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly messages: readonly MessageInFlight[];
   /** Whether messages have glyphs. Losses aren't shown for plain lines, which can't be told apart. */
   readonly showsGlyphs: boolean;
 }
 
 /** Draws a cross where a message was lost. The cross fades out over 600 ms of real time. */
-export const LostMessages = memo(function LostMessages({ arrangement, messages, showsGlyphs }: LossesProps) {
-  // `jumps` increases with every jump to another time, branch or run.
-  const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
+export const LostMessages = memo(function LostMessages({ stageLayout, messages, showsGlyphs }: LossesProps) {
+  const { servers, run, jumpCount } = useStoreFields('servers', 'run', 'jumpCount');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
-  const [seenJumps, setSeenJumps] = useState(jumps);
-  if (jumps !== seenJumps) {
-    setSeenJumps(jumps);
+  const [seenJumps, setSeenJumps] = useState(jumpCount);
+  if (jumpCount !== seenJumps) {
+    setSeenJumps(jumpCount);
     setLosses([]);
   }
-  const previousRender = useRef({ messages, jumps, glyphs: showsGlyphs });
+  const previousRender = useRef({ messages, jumps: jumpCount, showsGlyphs });
 
   useEffect(() => {
     const previous = previousRender.current;
-    previousRender.current = { messages, jumps, glyphs: showsGlyphs };
+    previousRender.current = { messages, jumps: jumpCount, showsGlyphs };
     // Messages that disappear because of a jump in time weren't lost.
-    if (previous.jumps !== jumps || !previous.glyphs) return;
+    if (previous.jumps !== jumpCount || !previous.showsGlyphs) return;
     const stillInFlight = new Set(messages.map(({ id }) => id));
     const newLosses = previous.messages.flatMap((message) => {
       const { id, sentAt, deliverAt } = message;
       const route =
-        stillInFlight.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
+        stillInFlight.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, stageLayout);
       return route
-        ? [{ id, at: pointOnRoute(route, route.length * flightProgress(sentAt, deliverAt, live.playhead)) }]
+        ? [{ id, at: pointOnRoute(route, route.length * routeProgress(sentAt, deliverAt, live.playhead)) }]
         : [];
     });
     if (newLosses.length > 0) setLosses((currentLosses) => [...currentLosses, ...newLosses].slice(-MAX_LOSSES));
-  }, [arrangement, messages, showsGlyphs, servers, run, jumps]);
+  }, [stageLayout, messages, showsGlyphs, servers, run, jumpCount]);
 
   return losses.map(({ id, at }) => (
     <g

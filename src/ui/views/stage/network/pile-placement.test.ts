@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { makeMessage } from '../../../testing/scene.ts';
 import { distance } from '../../../geometry/plane.ts';
-import { arrangeStage } from '../layout/arrangement.ts';
+import { layOutStage } from '../layout/arrangement.ts';
 import { isOldMessage, placePiles } from './pile-placement.ts';
 
 const heldMessage = (id: number, from: number, to: number, sentAt = 10) =>
@@ -21,7 +21,7 @@ describe('a message is old', () => {
 });
 
 test('both directions of a link share one pile, which avoids the link’s current message', () => {
-  const arrangement = arrangeStage({
+  const stageLayout = layOutStage({
     width: 946,
     height: 513,
     size: 5,
@@ -31,12 +31,12 @@ test('both directions of a link share one pile, which avoids the link’s curren
     labeledServers: [],
   });
   const oldMessages = [heldMessage(1, 1, 4), heldMessage(2, 4, 1), heldMessage(3, 1, 4), heldMessage(4, 2, 3)];
-  const piles = placePiles(oldMessages, [heldMessage(5, 1, 4, 30)], arrangement);
-  expect(piles.map(({ a, b, count }) => [a, b, count])).toEqual([
+  const piles = placePiles(oldMessages, [heldMessage(5, 1, 4, 30)], stageLayout);
+  expect(piles.map(({ lowerServerId, higherServerId, count }) => [lowerServerId, higherServerId, count])).toEqual([
     [1, 4, 3],
     [2, 3, 1],
   ]);
-  const [s1, s4] = [arrangement.positions[1]!, arrangement.positions[4]!];
+  const [s1, s4] = [stageLayout.positions[1]!, stageLayout.positions[4]!];
   const middle = { x: (s1.x + s4.x) / 2, y: (s1.y + s4.y) / 2 };
   expect(distance(piles[0]!.at, middle)).toBeGreaterThan(26);
 });

@@ -5,19 +5,19 @@
 import { group, least, sum } from 'd3';
 import { distance, distanceToBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
-import { hasLeftScenario, type MessageInFlight, getCurrentStep, type State } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import { hasLeftScenario, type MessageInFlight, getCurrentStoryStepIndex, type State } from '../../../store/index.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 
 export interface MessagePile {
   /** The lower id comes first. */
-  readonly a: number;
-  readonly b: number;
+  readonly lowerServerId: number;
+  readonly higherServerId: number;
   readonly count: number;
   /** The id of the most recently sent message. */
-  readonly newest: number;
+  readonly newestMessageId: number;
   readonly at: Point;
 }
 
@@ -30,7 +30,7 @@ export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): str
 export function selectOldMessageCutoff(state: State): number {
   if (state.lesson !== null) return state.lesson.previousStepTime ?? -1;
   if (state.scenario === null || hasLeftScenario(state)) return -1;
-  return state.scenario.story[getCurrentStep(state) - 1]?.moment.now ?? -1;
+  return state.scenario.story[getCurrentStoryStepIndex(state) - 1]?.moment.now ?? -1;
 }
 
 export function isOldMessage(
@@ -65,20 +65,20 @@ export const boxOfPile = ({ at: { x, y } }: MessagePile): Box => ({
 export function placePiles(
   oldMessages: readonly MessageInFlight[],
   otherMessages: readonly MessageInFlight[],
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
 ): readonly MessagePile[] {
-  const { positions, ring, occupiedBoxes } = arrangement;
+  const { positions, ring, occupiedBoxes } = stageLayout;
   const routes = otherMessages.flatMap((message) => {
-    const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
-    return route ? [{ ...message, way: route, length: route.length }] : [];
+    const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, stageLayout);
+    return route ? [{ ...message, route, routeLength: route.length }] : [];
   });
   // 0 means that no message is selected.
-  const { fractions } = layOutQueues(routes, 0);
-  const occupiedPoints = routes.map(({ id, way: route }) => pointOnRoute(route, route.length * fractions.get(id)!));
+  const { routeFractions } = layOutQueues(routes, 0);
+  const occupiedPoints = routes.map(({ id, route }) => pointOnRoute(route, route.length * routeFractions.get(id)!));
   return [...group(oldMessages, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;
-    const [a, b] = [Math.min(from, to), Math.max(from, to)];
-    const [start, end] = [positions[a]!, positions[b]!];
+    const [lowerServerId, higherServerId] = [Math.min(from, to), Math.max(from, to)];
+    const [start, end] = [positions[lowerServerId]!, positions[higherServerId]!];
     const offset = OFF_LINK_DISTANCE / (distance(start, end) || 1);
     const spots = [0, offset, -offset].flatMap((sideOffset) =>
       CANDIDATE_FRACTIONS.map((fraction) => {
@@ -93,12 +93,13 @@ export function placePiles(
     const costOf = (at: (typeof spots)[number]) =>
       at.cost +
       COVER_COST *
-        positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + HALF_SIZE.y)
-          .length +
+        positions
+          .slice(1)
+          .filter((token) => distance(token, at) < ring.serverRadius * SERVER_CLEARANCE_RADII + HALF_SIZE.y).length +
       COVER_COST * occupiedBoxes.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
       sum(occupiedPoints, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
     const at = least(spots, costOf)!;
     occupiedPoints.push(at);
-    return { a, b, count: pile.length, newest: pile.at(-1)!.id, at };
+    return { lowerServerId, higherServerId, count: pile.length, newestMessageId: pile.at(-1)!.id, at };
   });
 }

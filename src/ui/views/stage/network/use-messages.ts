@@ -3,26 +3,20 @@ import { onAnimationFrame } from '../../../kit/animation-loop.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { live, type MessageInFlight, type State } from '../../../store/index.ts';
 
-/**
- * How messages are drawn at the current speed.
- * - reachable: slow enough to click
- * - flights: slow enough to follow
- * - lines: too fast to follow, so they are lines without glyphs
- * - votes: like `lines`, but without heartbeats and successful AppendEntries replies
- */
-export type StagePace = 'reachable' | 'flights' | 'lines' | 'votes';
+/** How messages are drawn, from the slowest playback to the fastest. The last mode also omits successful AppendEntries replies. */
+export type MessageDisplayMode = 'clickableGlyphs' | 'movingGlyphs' | 'lines' | 'linesWithoutHeartbeats';
 
 /** Up to this speed, a message's button lasts long enough to be used. */
-const MAX_REACHABLE_SPEED = 0.1;
-/** A flight that takes fewer real milliseconds than this, about three frames, would only flicker. */
-const SHORTEST_FLIGHT = 50;
+const MAX_CLICKABLE_SPEED = 0.1;
+/** A message that takes fewer real milliseconds than this, about three frames, would only flicker. */
+const MIN_TRAVEL_TIME_MS = 50;
 
-export const selectStagePace = ({ playing, speed, network: { dials } }: State): StagePace => {
-  if (!playing || speed <= MAX_REACHABLE_SPEED) return 'reachable';
-  if (speed > 50) return 'votes';
-  // The average flight in real milliseconds. `dials` holds the run's settings, in microseconds.
-  const flightDuration = (dials.latency + dials.jitter / 2) / 1000 / speed;
-  return speed > 20 || flightDuration < SHORTEST_FLIGHT ? 'lines' : 'flights';
+export const selectMessageDisplayMode = ({ playing, speed, network: { settings } }: State): MessageDisplayMode => {
+  if (!playing || speed <= MAX_CLICKABLE_SPEED) return 'clickableGlyphs';
+  if (speed > 50) return 'linesWithoutHeartbeats';
+  // The average in real time. The settings are in microseconds.
+  const travelTimeMs = (settings.latency + settings.jitter / 2) / 1000 / speed;
+  return speed > 20 || travelTimeMs < MIN_TRAVEL_TIME_MS ? 'lines' : 'movingGlyphs';
 };
 
 /** Returns the current time while paused, and NaN during playback. */
@@ -35,15 +29,14 @@ export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !play
 const LINES_INTERVAL = 250;
 
 /** Returns the messages to draw. They update on every frame, or four times a second if they are drawn as lines. */
-export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] {
-  // `jumps` increases with every jump to another time, branch or run.
-  const { messages: storeMessages, jumps } = useStoreFields('messages', 'jumps');
+export function useVisibleMessages(displayMode: MessageDisplayMode): readonly MessageInFlight[] {
+  const { messagesInFlight: storeMessages, jumpCount } = useStoreFields('messagesInFlight', 'jumpCount');
   const [visibleMessages, setVisibleMessages] = useState(storeMessages);
-  const drawsLines = pace === 'lines' || pace === 'votes';
+  const drawsLines = displayMode === 'lines' || displayMode === 'linesWithoutHeartbeats';
   // Update immediately after a jump in time, so that the old messages are never drawn with the new state.
-  const [seenJumps, setSeenJumps] = useState(jumps);
-  if (jumps !== seenJumps) {
-    setSeenJumps(jumps);
+  const [seenJumps, setSeenJumps] = useState(jumpCount);
+  if (jumpCount !== seenJumps) {
+    setSeenJumps(jumpCount);
     setVisibleMessages(storeMessages);
   }
 
@@ -67,7 +60,7 @@ export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] 
   }, [drawsLines]);
 
   // 'stored' is a successful AppendEntries reply.
-  return pace === 'votes'
+  return displayMode === 'linesWithoutHeartbeats'
     ? visibleMessages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
     : visibleMessages;
 }

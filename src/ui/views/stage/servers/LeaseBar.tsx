@@ -5,13 +5,13 @@ import styles from './servers.module.css';
 
 interface LeaseProps extends NonNullable<ServerState['lease']> {
   readonly term: number;
-  /** The center of the leader's token. */
+  /** The center of the leader's icon. */
   readonly at: Point;
   readonly radius: number;
 }
 
 /** A bar that shows the time left on a leader's lease. It refills whenever a majority replies (LL-1). */
-export function LeaseBar({ ends: expiresAt, lasts: duration, term, at, radius }: LeaseProps) {
+export function LeaseBar({ endsAt: expiresAt, duration, term, at, radius }: LeaseProps) {
   const fractionLeft = useStore(({ clock }) => Math.max(0, Math.min(1, (expiresAt - clock) / duration)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };
   return (

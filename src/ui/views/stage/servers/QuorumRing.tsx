@@ -3,7 +3,7 @@ import { memo, useEffect, useMemo, useState } from 'react';
 import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './servers.module.css';
-import { quorumAt } from './membership-status.ts';
+import { quorumKnownTo } from './membership-status.ts';
 import type { StageCluster } from './status-lines.ts';
 
 interface Props {
@@ -12,31 +12,42 @@ interface Props {
   readonly width: number;
   /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
   readonly replyCount: number;
-  readonly total: number;
-  readonly needed: number;
+  readonly voterCount: number;
+  readonly quorumSize: number;
   readonly animator: StageAnimator;
 }
 
 /**
  * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
  */
-export const QuorumRing = memo(function QuorumRing({ id, radius, width, replyCount, total, needed, animator }: Props) {
-  const ring = useMemo(() => quorumRingPaths(radius, replyCount, total, needed), [radius, replyCount, total, needed]);
+export const QuorumRing = memo(function QuorumRing({
+  id,
+  radius,
+  width,
+  replyCount,
+  voterCount,
+  quorumSize,
+  animator,
+}: Props) {
+  const ring = useMemo(
+    () => quorumRingPaths(radius, replyCount, voterCount, quorumSize),
+    [radius, replyCount, voterCount, quorumSize],
+  );
   return (
     <>
       <path className={styles.heard} d={ring.repliedArcs.path} />
       <path className={styles.silent} d={ring.remainingArcs.path} />
       {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
-        ref={(element) => animator.timer(id, 'rest', element)}
+        ref={(element) => animator.setTimerArc(id, 'rest', element)}
         className={styles.timer}
         d={ring.repliedArcs.path}
         strokeWidth={width}
-        pathLength={100 * ring.repliedArcs.arcs}
+        pathLength={100 * ring.repliedArcs.arcCount}
         strokeDasharray="100 200"
         strokeDashoffset="100"
       />
-      {total > 1 && <path className={styles.majority} d={ring.bar} />}
+      {voterCount > 1 && <path className={styles.majority} d={ring.majorityBar} />}
     </>
   );
 });
@@ -53,7 +64,7 @@ const DROP_DELAY = 400;
 export function useQuorumResponses(cluster: StageCluster, playing: boolean): readonly (number | undefined)[] {
   // A string, so that equal counts compare as equal.
   const currentKey = useMemo(
-    () => (cluster.servers.some((server) => server?.heard) ? serializeReplyCounts(cluster) : ''),
+    () => (cluster.servers.some((server) => server?.respondedServers) ? serializeReplyCounts(cluster) : ''),
     [cluster],
   );
   const [shownKey, setShownKey] = useState(currentKey);
@@ -70,10 +81,13 @@ export function useQuorumResponses(cluster: StageCluster, playing: boolean): rea
   return counts.map((count, id) => count && Math.max(count, hasDropped ? (shownCounts[id] ?? 0) : 0));
 }
 
-/** `heard` lists the servers that have replied to a leader. Only voters count, although learners reply too (LN-1). */
+/** Only voters count, although learners reply too (LN-1). */
 const serializeReplyCounts = (cluster: StageCluster): string =>
   cluster.servers
-    .map((server) => server?.heard?.filter((id) => quorumAt(cluster, server.id).voters.includes(id)).length)
+    .map(
+      (server) =>
+        server?.respondedServers?.filter((id) => quorumKnownTo(cluster, server.id).voters.includes(id)).length,
+    )
     .join(' ');
 
 const parseReplyCounts = (text: string): readonly (number | undefined)[] =>

@@ -1,74 +1,87 @@
 /** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
 import { type ServerState, useStore } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { hasSecondLine, ServerLabel } from './ServerLabel.tsx';
 import { isElecting } from './tokens.tsx';
-import { quorumAt } from './membership-status.ts';
-import type { SnapshotNote } from './snapshot-notes.ts';
+import { quorumKnownTo } from './membership-status.ts';
+import type { SnapshotLabel } from './snapshot-notes.ts';
 import { type StageCluster, roleLabel, serverStatusLines, snapshotInFlightTo } from './status-lines.ts';
-import type { UnansweredNote } from './UnansweredRequests.tsx';
+import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
 import type { ServerPerspective } from './use-server-perspective.ts';
 
 interface Props {
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
   readonly cluster: StageCluster;
   readonly perspective: ServerPerspective;
   /** How many servers have recently replied to each leader, indexed by id. */
   readonly replyCounts: readonly (number | undefined)[];
   /** The snapshot transfers that already have a label on their link. */
-  readonly snapshots: readonly SnapshotNote[];
-  readonly unanswered: readonly UnansweredNote[];
+  readonly snapshotLabels: readonly SnapshotLabel[];
+  readonly ignoredRequests: readonly IgnoredRequestMark[];
   /** The leader whose second line is taken by the first-visit hint, or 0 for none. */
   readonly hintedLeader: number;
 }
 
 export function ServerLabels({
-  arrangement,
+  stageLayout,
   cluster,
   perspective,
   replyCounts,
-  snapshots,
-  unanswered,
+  snapshotLabels,
+  ignoredRequests,
   hintedLeader,
 }: Props) {
-  const { slots, scale } = arrangement;
+  const { labelSlots, fontScale } = stageLayout;
   const { viewAs, beliefs, diffLabels } = perspective;
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;
-    const slot = slots[id]!;
+    const slot = labelSlots[id]!;
     const diffLabel = diffLabels.get(id) ?? '';
-    const { voters, needed } = quorumAt(cluster, id);
-    const sharedProps = { slot, scale, needed, term: currentTerm, hideInQuestion: role === 'leader', diffLabel };
+    const { voters, quorumSize } = quorumKnownTo(cluster, id);
+    const sharedProps = {
+      slot,
+      fontScale,
+      quorumSize,
+      term: currentTerm,
+      hideInQuestion: role === 'leader',
+      diffLabel,
+    };
     if (viewAs !== 0 && viewAs !== id) {
-      const { role = [''], line = [] } = beliefs.get(id) ?? {};
-      return <ServerLabel key={id} {...sharedProps} role={role.join('\n')} line={line.join('\n')} />;
+      const { roleVariants = [''], statusVariants = [] } = beliefs.get(id) ?? {};
+      return (
+        <ServerLabel
+          key={id}
+          {...sharedProps}
+          roleVariants={roleVariants.join('\n')}
+          statusVariants={statusVariants.join('\n')}
+        />
+      );
     }
     const ballots = ballotsOf(server, voters);
-    const lines = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
-    // The label that this server's incoming snapshot has on its link, if any.
-    const note = snapshots.find(({ to }) => to === id);
-    const ignoredCandidates = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
+    const lineCount = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
+    const snapshotLabel = snapshotLabels.find(({ to }) => to === id);
+    const ignoredCandidates = ignoredRequests.flatMap(({ from, to }) => (to === id ? [from] : []));
     const [line, secondLine] = serverStatusLines(server, cluster, {
       now,
-      lines,
-      heard: replyCounts[id],
-      ignores: ignoredCandidates,
-      note,
+      lineCount,
+      recentReplyCount: replyCounts[id],
+      ignoredCandidates,
+      snapshotLabel,
     });
-    const incomingSnapshot = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
+    const incomingSnapshot = lineCount === 1 || snapshotLabel ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
         {...sharedProps}
-        role={roleLabel(server, cluster, slot.lines)}
-        line={line.join('\n')}
-        secondLine={incomingSnapshot || id === hintedLeader ? '' : secondLine.join('\n')}
+        roleVariants={roleLabel(server, cluster, slot.lineCount)}
+        statusVariants={line.join('\n')}
+        secondStatusVariants={incomingSnapshot || id === hintedLeader ? '' : secondLine.join('\n')}
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
-        receivedChunks={incomingSnapshot?.arrived}
-        totalChunks={incomingSnapshot?.total}
+        receivedChunks={incomingSnapshot?.receivedChunks}
+        totalChunks={incomingSnapshot?.totalChunks}
       />
     );
   });

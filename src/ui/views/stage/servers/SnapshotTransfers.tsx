@@ -2,98 +2,94 @@ import { range } from 'd3';
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { Selection } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import styles from './notes.module.css';
 import {
-  NOTE_ENTRY_FONT_SIZE,
+  ENTRY_FONT_SIZE,
   MAX_DRAWN_CHUNKS,
-  NOTE_CHUNK_BOX,
+  CHUNK_BOX,
   chunksWidth,
-  placeSnapshotNotes,
-  snapshotNoteRow,
-  type SnapshotNote,
+  placeSnapshotLabels,
+  layOutChunkRow,
+  type SnapshotLabel,
   snapshotTransfersKey,
-  NOTE_TITLE_FONT_SIZE,
+  TITLE_FONT_SIZE,
 } from './snapshot-notes.ts';
 import { type StageCluster, snapshotInFlightTo } from './status-lines.ts';
 import { stageText } from '../text.ts';
 
 /** Places the labels of snapshot transfers, and returns an arrangement that reserves their space. */
-export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster, selection: Selection) {
+export function useSnapshotLabels(stageLayout: StageLayout, cluster: StageCluster, selection: Selection) {
   const transfersKey = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
-    const notes = transfersKey === '' ? NONE : placeSnapshotNotes(transfersKey, arrangement);
-    if (notes.length === 0) return { snapshots: NONE, arrangement };
+    const notes = transfersKey === '' ? NONE : placeSnapshotLabels(transfersKey, stageLayout);
+    if (notes.length === 0) return { snapshotLabels: NONE, stageLayout };
     return {
-      snapshots: notes,
-      arrangement: { ...arrangement, occupiedBoxes: [...arrangement.occupiedBoxes, ...notes.map(({ box }) => box)] },
+      snapshotLabels: notes,
+      stageLayout: { ...stageLayout, occupiedBoxes: [...stageLayout.occupiedBoxes, ...notes.map(({ box }) => box)] },
     };
-  }, [transfersKey, arrangement]);
+  }, [transfersKey, stageLayout]);
 }
 
-const NONE: readonly SnapshotNote[] = [];
+const NONE: readonly SnapshotLabel[] = [];
 
 interface SnapshotTransfersProps {
-  readonly snapshots: readonly SnapshotNote[];
+  readonly snapshotLabels: readonly SnapshotLabel[];
   readonly cluster: StageCluster;
   /** The server whose perspective is shown, or 0 for none. Transfers from other servers are dimmed. */
   readonly viewAs: number;
 }
 
-export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotTransfersProps) {
-  return snapshots.map((note) => {
-    const { from, to, totalChunks } = note;
-    const { part = totalChunks, arrived = totalChunks } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
+export function SnapshotTransfers({ snapshotLabels, cluster, viewAs }: SnapshotTransfersProps) {
+  return snapshotLabels.map((label) => {
+    const { from, to, totalChunks } = label;
+    const { chunkNumber = totalChunks, receivedChunks = totalChunks } =
+      snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
-    const unknown = viewAs !== 0 && viewAs !== from;
-    return <Snapshot key={`${from} ${to}`} {...{ note, part, arrived, unknown }} term={currentTerm} />;
+    const isDimmed = viewAs !== 0 && viewAs !== from;
+    return <Snapshot key={`${from} ${to}`} {...{ label, chunkNumber, receivedChunks, isDimmed }} term={currentTerm} />;
   });
 }
 
-interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
-  readonly note: SnapshotNote;
+interface SnapshotProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
+  readonly label: SnapshotLabel;
   /** The number of the chunk being sent, starting at 1. */
-  readonly part: number;
+  readonly chunkNumber: number;
   readonly term: number;
   /** Whether to dim the transfer, because the user is viewing as a server that didn't send it. */
-  readonly unknown: boolean;
+  readonly isDimmed: boolean;
 }
 
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
-const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
-  const { box, last: lastIncludedIndex, totalChunks, isBrief } = note;
-  // `then` is the x of the word "then", which precedes the entries.
-  const { then, laterEntries } = isBrief ? NO_LATER_ENTRIES : snapshotNoteRow(note);
-  const { height } = NOTE_CHUNK_BOX;
+const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, term, isDimmed }: SnapshotProps) {
+  const { box, lastIncludedIndex, totalChunks, isBrief } = label;
+  const { thenX, laterEntries } = isBrief ? NO_LATER_ENTRIES : layOutChunkRow(label);
+  const { height } = CHUNK_BOX;
   const baselineY = height - 4;
   return (
     <g
       className={styles.snapshot}
       data-term={termColorSlot(term)}
-      data-unknown={unknown || undefined}
+      data-unknown={isDimmed || undefined}
       textAnchor="start"
       transform={`translate(${box.left} ${box.top})`}
     >
-      <text className={styles.title} y={NOTE_TITLE_FONT_SIZE * 0.95} fontSize={NOTE_TITLE_FONT_SIZE}>
-        {isBrief ? stageText.part(part, totalChunks) : stageText.snapshot(lastIncludedIndex, part, totalChunks)}
+      <text className={styles.title} y={TITLE_FONT_SIZE * 0.95} fontSize={TITLE_FONT_SIZE}>
+        {isBrief
+          ? stageText.shortSnapshotTitle(chunkNumber, totalChunks)
+          : stageText.snapshotTitle(lastIncludedIndex, chunkNumber, totalChunks)}
       </text>
       <g transform="translate(0 25)">
-        <SnapshotChunks arrived={arrived} totalChunks={totalChunks} />
+        <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
         {laterEntries.length > 0 && (
-          <text className={styles.then} x={then} y={baselineY} fontSize={NOTE_ENTRY_FONT_SIZE}>
+          <text className={styles.then} x={thenX} y={baselineY} fontSize={ENTRY_FONT_SIZE}>
             {stageText.then}
           </text>
         )}
         {laterEntries.map(({ x, width, text }) => (
           <g key={text} transform={`translate(${x} 0)`}>
             <rect className={styles.entry} width={width} height={height} rx="3" />
-            <text
-              className={styles.index}
-              x={width / 2}
-              y={baselineY}
-              fontSize={NOTE_ENTRY_FONT_SIZE}
-              textAnchor="middle"
-            >
+            <text className={styles.index} x={width / 2} y={baselineY} fontSize={ENTRY_FONT_SIZE} textAnchor="middle">
               {text}
             </text>
           </g>
@@ -103,31 +99,30 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
   );
 });
 
-const NO_LATER_ENTRIES = { then: 0, laterEntries: [] };
+const NO_LATER_ENTRIES = { thenX: 0, laterEntries: [] };
 
 interface SnapshotChunksProps {
-  /** The number of chunks that have arrived. */
-  readonly arrived: number;
+  readonly receivedChunks: number;
   readonly totalChunks: number;
 }
 
 /** Draws a box for each chunk, or one progress bar if there are many. Received chunks have a check mark. */
-export function SnapshotChunks({ arrived, totalChunks }: SnapshotChunksProps) {
-  const { width, height, gap } = NOTE_CHUNK_BOX;
+export function SnapshotChunks({ receivedChunks, totalChunks }: SnapshotChunksProps) {
+  const { width, height, gap } = CHUNK_BOX;
   if (totalChunks <= MAX_DRAWN_CHUNKS)
-    return range(totalChunks).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
+    return range(totalChunks).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(receivedChunks - i)} />);
   const barWidth = chunksWidth(totalChunks);
   return (
     <>
       <rect className={styles.part} width={barWidth} height={height} rx="3" />
-      <rect className={styles.arrived} width={(barWidth * arrived) / totalChunks} height={height} rx="3" />
+      <rect className={styles.arrived} width={(barWidth * receivedChunks) / totalChunks} height={height} rx="3" />
     </>
   );
 }
 
 /** `state` is 1 if the chunk has arrived, 0 if it is next, and -1 otherwise. */
 function Chunk({ x, state }: { readonly x: number; readonly state: number }) {
-  const { width: w, height: h } = NOTE_CHUNK_BOX;
+  const { width: w, height: h } = CHUNK_BOX;
   return (
     <g transform={`translate(${x} 0)`}>
       <rect

@@ -8,16 +8,16 @@ import {
   boxesOverlap,
   boxContains,
   distanceToBox,
-  segmentMeetsBox,
+  segmentIntersectsBox,
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { actions, live, type State, type TimelineMessage, useStore } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import styles from './notes.module.css';
 import { isElecting } from './tokens.tsx';
@@ -45,7 +45,7 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
   // -1 skips the query if there are no candidates or playback is fast.
   const queryTime = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
   // Changes when another run or branch is shown, which requires a new query.
-  const { epoch } = useStoreFields('epoch');
+  const { historyVersion } = useStoreFields('historyVersion');
   const [requests, setRequests] = useState(NONE);
 
   useEffect(() => {
@@ -67,13 +67,13 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
     return () => {
       isCurrent = false;
     };
-  }, [candidates, queryTime, epoch]);
+  }, [candidates, queryTime, historyVersion]);
   return queryTime >= 0 ? requests : NONE;
 }
 
 const idsOf = (requests: readonly TimelineMessage[]): string => requests.map(({ id }) => id).join();
 
-export interface UnansweredNote {
+export interface IgnoredRequestMark {
   readonly from: number;
   readonly to: number;
   readonly term: number;
@@ -82,9 +82,9 @@ export interface UnansweredNote {
   readonly dot: Point;
 }
 interface UnansweredLayout {
-  readonly notes: readonly UnansweredNote[];
+  readonly marks: readonly IgnoredRequestMark[];
   readonly label: NoReplyLabel | null;
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
 }
 interface NoReplyLabel {
   /** The center of the text's baseline. */
@@ -96,10 +96,10 @@ const DOT_RADIUS = 6.5;
 const FONT_SIZE = 13.5;
 
 /** Places a dot for each ignored request and one shared label. The returned arrangement reserves their space. */
-export function placeUnanswered(requests: readonly TimelineMessage[], arrangement: Arrangement): UnansweredLayout {
-  if (requests.length === 0 || arrangement.ring.mode === 'grid') return { notes: NO_NOTES, label: null, arrangement };
-  const notes = requests.flatMap(({ from, to, kind, term }): UnansweredNote[] => {
-    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, arrangement);
+export function placeUnanswered(requests: readonly TimelineMessage[], stageLayout: StageLayout): UnansweredLayout {
+  if (requests.length === 0 || stageLayout.ring.mode === 'grid') return { marks: NO_MARKS, label: null, stageLayout };
+  const marks = requests.flatMap(({ from, to, kind, term }): IgnoredRequestMark[] => {
+    const route = routeBetween({ from, to, fate: 'arrive', duplicate: false }, stageLayout);
     const dot = route && pointOnRoute(route, route.length - DOT_RADIUS);
     return dot
       ? [
@@ -107,28 +107,32 @@ export function placeUnanswered(requests: readonly TimelineMessage[], arrangemen
             from,
             to,
             term: colorTermOfMessage(kind, term),
-            start: arrangement.ring.mode === 'ring' ? route.from : null,
+            start: stageLayout.ring.mode === 'ring' ? route.from : null,
             dot,
           },
         ]
       : [];
   });
-  const label = notes.map(({ dot }) => placeLabel(dot, notes, arrangement)).find((place) => place !== null) ?? null;
-  const dotBoxes = notes.map(({ dot: { x, y } }) => ({
+  const label = marks.map(({ dot }) => placeLabel(dot, marks, stageLayout)).find((place) => place !== null) ?? null;
+  const dotBoxes = marks.map(({ dot: { x, y } }) => ({
     left: x - DOT_RADIUS,
     right: x + DOT_RADIUS,
     top: y - DOT_RADIUS,
     bottom: y + DOT_RADIUS,
   }));
-  const occupiedBoxes = [...arrangement.occupiedBoxes, ...dotBoxes, ...(label ? [label.box] : [])];
-  return { notes, label, arrangement: { ...arrangement, occupiedBoxes } };
+  const occupiedBoxes = [...stageLayout.occupiedBoxes, ...dotBoxes, ...(label ? [label.box] : [])];
+  return { marks, label, stageLayout: { ...stageLayout, occupiedBoxes } };
 }
-const NO_NOTES: readonly UnansweredNote[] = [];
+const NO_MARKS: readonly IgnoredRequestMark[] = [];
 
-function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): NoReplyLabel | null {
-  const { compact, frame, positions, ring, occupiedBoxes, links } = arrangement;
+function placeLabel(
+  { x, y }: Point,
+  notes: readonly IgnoredRequestMark[],
+  stageLayout: StageLayout,
+): NoReplyLabel | null {
+  const { compact, frame, positions, ring, occupiedBoxes, links } = stageLayout;
   if (compact || ring.mode !== 'ring') return null;
-  const halfWidth = textWidth(stageText.noAnswer, FONT_SIZE, true) / 2;
+  const halfWidth = textWidth(stageText.noReply, FONT_SIZE, true) / 2;
   const offset = halfWidth + DOT_RADIUS + 6;
   const places = [
     { x, y: y - DOT_RADIUS - 7 },
@@ -143,11 +147,11 @@ function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangeme
     const isFree =
       boxContains(frame, box) &&
       occupiedBoxes.every((text) => !boxesOverlap(text, box)) &&
-      positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
+      positions.slice(1).every((token) => distanceToBox(token, box) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
       notes.every(
-        ({ start, dot }) => distanceToBox(dot, box) >= DOT_RADIUS && !(start && segmentMeetsBox(start, dot, box)),
+        ({ start, dot }) => distanceToBox(dot, box) >= DOT_RADIUS && !(start && segmentIntersectsBox(start, dot, box)),
       ) &&
-      links.every(({ a, b }) => !segmentMeetsBox(a, b, box));
+      links.every(({ a, b }) => !segmentIntersectsBox(a, b, box));
     if (isFree) return { at, box };
   }
   return null;
@@ -155,12 +159,12 @@ function placeLabel({ x, y }: Point, notes: readonly UnansweredNote[], arrangeme
 
 /** Drawn in the network layer, because a candidate can't know that its request was ignored. */
 export const UnansweredRequests = memo(function UnansweredRequests({
-  notes,
+  marks,
   label,
-}: Omit<UnansweredLayout, 'arrangement'>) {
+}: Omit<UnansweredLayout, 'stageLayout'>) {
   return (
     <>
-      {notes.map(({ from, to, term, start, dot }) => (
+      {marks.map(({ from, to, term, start, dot }) => (
         <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
           {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
           {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
@@ -169,7 +173,7 @@ export const UnansweredRequests = memo(function UnansweredRequests({
       ))}
       {label && (
         <text className={styles.noAnswer} x={label.at.x} y={label.at.y} textAnchor="middle">
-          {stageText.noAnswer}
+          {stageText.noReply}
         </text>
       )}
     </>

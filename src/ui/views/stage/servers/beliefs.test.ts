@@ -15,15 +15,18 @@ const knowledge: ServerKnowledge = {
 test('describes what a server believes and when it last heard, longest text first', () => {
   const beliefs = beliefsOf(knowledge, 1_288_000);
   expect(beliefs.get(1)).toEqual({
-    role: ['Leader of term 3, according to S3', 'Leader of term 3', 'Leader, term 3?', 'Leader?'],
-    line: ['last heard 12 ms ago', '12 ms ago'],
+    roleVariants: ['Leader of term 3, according to S3', 'Leader of term 3', 'Leader, term 3?', 'Leader?'],
+    statusVariants: ['last heard 12 ms ago', '12 ms ago'],
   });
-  expect(beliefs.get(4)!.role).toContain('Candidate, term 4?');
+  expect(beliefs.get(4)!.roleVariants).toContain('Candidate, term 4?');
   expect(beliefs.has(3)).toBe(false);
 });
 
 test('reports a server that was never heard from as unknown', () =>
-  expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['No messages received', 'Unknown'], line: [] }));
+  expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({
+    roleVariants: ['No messages received', 'Unknown'],
+    statusVariants: [],
+  }));
 
 test('labels each server with its most significant difference in the compared branch', () => {
   const comparison: BranchComparisonResult = {
@@ -36,11 +39,11 @@ test('labels each server with its most significant difference in the compared br
       { what: 'leaderId', servers: [3, 5], a: 0, b: 4 },
       { what: 'messages', servers: [], a: 1, b: 3 },
     ],
-    same: [],
+    equalFields: [],
     divergesAt: 1_288_000,
     aEndsAt: null,
     bEndsAt: null,
-    atEnds: [],
+    finalDifferences: [],
   };
   const lines = firstDifferencesOf(comparison);
   expect([...lines.keys()].sort()).toEqual([3, 4, 5]);

@@ -1,5 +1,5 @@
 /** Label text for what a server believes about the others, and for how the compared branch differs. */
-import { formatSpan } from '../../../../narration/index.ts';
+import { formatDuration } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
 import { lastKnownStateText } from '../../../../narration/state/knowledge.ts';
 import { plainText } from '../../../../narration/core/parts.ts';
@@ -8,8 +8,8 @@ import { stageText } from '../text.ts';
 
 /** A server's believed role and when it was last heard from. Each is a list of alternative texts, longest first. */
 export interface ServerBelief {
-  readonly role: readonly string[];
-  readonly line: readonly string[];
+  readonly roleVariants: readonly string[];
+  readonly statusVariants: readonly string[];
 }
 
 const NO_EVENT = -1;
@@ -20,17 +20,17 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
     knowledge.others.map((lastContact) => {
       const beliefText = capitalize(plainText(lastKnownStateText(lastContact)));
       if (lastContact.event === NO_EVENT)
-        return [lastContact.server, { role: [beliefText, stageText.unknownRole], line: [] }];
-      const elapsedText = formatSpan(Math.max(0, now - lastContact.at));
+        return [lastContact.server, { roleVariants: [beliefText, stageText.unknownRole], statusVariants: [] }];
+      const elapsedText = formatDuration(Math.max(0, now - lastContact.at));
       return [
         lastContact.server,
         {
-          role: [
+          roleVariants: [
             stageText.accordingTo(beliefText, knowledge.server),
             beliefText,
             ...stageText.believedRole(lastContact.role, lastContact.term),
           ],
-          line: stageText.heard(elapsedText),
+          statusVariants: stageText.lastHeard(elapsedText),
         },
       ];
     }),

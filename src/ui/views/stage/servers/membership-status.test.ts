@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { scene, makeServer, sceneServers } from '../../../testing/scene.ts';
+import { sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { type StageCluster, roleLabel, serverStatusLines } from './status-lines.ts';
 
-type Members = State['members'];
+type Members = State['membership'];
 
 /** Returns the test cluster with one server replaced and the given membership state. */
 const cluster = (changedServer: ServerState, members: Partial<Members> = {}): StageCluster => ({
-  ...scene,
-  network: { ...scene.network, cuts: [] },
-  servers: sceneServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
-  members: { ...scene.members, ...members },
+  ...sampleState,
+  network: { ...sampleState.network, cuts: [] },
+  servers: sampleServers.map((server, id) => (id === changedServer.id ? changedServer : server)),
+  membership: { ...sampleState.membership, ...members },
 });
 const labelsOf = (changedServer: ServerState, members?: Partial<Members>) => {
   const state = cluster(changedServer, members);
@@ -20,8 +20,7 @@ const labelsOf = (changedServer: ServerState, members?: Partial<Members>) => {
 
 test('labels a learner as a learner and a non-voter', () => {
   const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [5] };
-  // `standing` is the server's membership status, and `now` is the current configuration.
-  expect(labelsOf(makeServer(5, { standing: 'learner' }), { now: configuration })).toEqual([
+  expect(labelsOf(makeServer(5, { nonVoterStatus: 'learner' }), { current: configuration })).toEqual([
     'Learner',
     'receives all entries',
     'not a voter',
@@ -30,19 +29,19 @@ test('labels a learner as a learner and a non-voter', () => {
 
 test('shows a new server’s catch-up round, and a removed server’s usual status', () => {
   const configuration = { voters: [1, 2, 3, 4], outgoing: [], learners: [] };
-  const wanted = [{ ...configuration, voters: [1, 2, 3, 4, 5] }];
-  const catchUp = { servers: [5], round: 2, upTo: 7 };
-  // `wanted` lists the requested configurations, and `waitsFor` is the rule that blocks them: catch-up (MC-7).
-  const change = { leader: 1, wanted, catchUp, waitsFor: 'MC-7' } as const;
-  const nonMember = makeServer(5, { standing: 'none' });
-  expect(labelsOf(nonMember, { now: configuration, change })).toEqual([
+  const requestedConfigurations = [{ ...configuration, voters: [1, 2, 3, 4, 5] }];
+  const catchUp = { servers: [5], round: 2, targetIndex: 7 };
+  // `waitsFor` is the rule that blocks the change: catch-up (MC-7).
+  const change = { leader: 1, requestedConfigurations, catchUp, waitsFor: 'MC-7' } as const;
+  const nonMember = makeServer(5, { nonVoterStatus: 'none' });
+  expect(labelsOf(nonMember, { current: configuration, change })).toEqual([
     'New server',
     'catching up, round 2',
     'not a voter',
   ]);
-  expect(labelsOf(nonMember, { now: configuration })).toEqual(['Non-member', 'following S1', undefined]);
+  expect(labelsOf(nonMember, { current: configuration })).toEqual(['Non-member', 'following S1', undefined]);
   // The Candidate role takes priority over the Non-member label.
-  expect(labelsOf(makeServer(5, { standing: 'none', role: 'candidate' }), { now: configuration })).toEqual([
+  expect(labelsOf(makeServer(5, { nonVoterStatus: 'none', role: 'candidate' }), { current: configuration })).toEqual([
     'Candidate',
     'has 0 votes, needs 3',
     'non-member',
@@ -51,9 +50,9 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
 
 test('shows which configurations each server is in during joint consensus', () => {
   const configuration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-  expect(labelsOf(makeServer(2, { standing: 'outgoing' }), { now: configuration })[1]).toBe('only in C_old');
-  expect(labelsOf(makeServer(3), { now: configuration })[1]).toBe('in C_old and C_new');
-  expect(labelsOf(makeServer(5), { now: configuration })[1]).toBe('only in C_new');
-  const leader = makeServer(1, { role: 'leader', standing: 'outgoing', matchIndex: [0, 5, 5, 5, 5, 5] });
-  expect(labelsOf(leader, { now: configuration })).toEqual(['Leader', 'only in C_old, will step down', undefined]);
+  expect(labelsOf(makeServer(2, { nonVoterStatus: 'outgoing' }), { current: configuration })[1]).toBe('only in C_old');
+  expect(labelsOf(makeServer(3), { current: configuration })[1]).toBe('in C_old and C_new');
+  expect(labelsOf(makeServer(5), { current: configuration })[1]).toBe('only in C_new');
+  const leader = makeServer(1, { role: 'leader', nonVoterStatus: 'outgoing', matchIndex: [0, 5, 5, 5, 5, 5] });
+  expect(labelsOf(leader, { current: configuration })).toEqual(['Leader', 'only in C_old, will step down', undefined]);
 });

@@ -1,4 +1,4 @@
-/** Label text and token styles for servers that aren't ordinary voters (MC-2, LN-1). */
+/** Label text and icon styles for servers that aren't ordinary voters (MC-2, LN-1). */
 import { range } from 'd3';
 import {
   type PlannedConfiguration,
@@ -9,44 +9,50 @@ import { configurationKnownTo, quorumOf } from '../../../../narration/index.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
 
-type Membership = Pick<State, 'members'>;
+type Membership = Pick<State, 'membership'>;
 
-/** A learner's token has a dotted ring, and a non-member's token is pale. */
-export type TokenStyle = 'learner' | 'nonMember' | undefined;
+/** A learner's icon has a dotted ring, and a non-member's icon is pale. */
+export type MembershipStyle = 'learner' | 'nonMember' | undefined;
 
-export function tokenStyleOf({ standing }: ServerState): TokenStyle {
-  // `standing` is the server's membership status, where 'none' is a non-member.
-  return standing === 'none' ? 'nonMember' : standing === 'learner' ? 'learner' : undefined;
+export function membershipStyleOf({ nonVoterStatus }: ServerState): MembershipStyle {
+  return nonVoterStatus === 'none' ? 'nonMember' : nonVoterStatus === 'learner' ? 'learner' : undefined;
 }
 
 /** Returns the label that replaces "Follower" for a learner or a non-member, or '' to use the role. */
-export function membershipLabel({ id, role, standing }: ServerState, { members }: Membership): string {
+export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { membership }: Membership): string {
   if (role !== 'follower') return '';
-  if (standing === 'learner') return stageText.standing.learner;
-  if (standing !== 'none') return '';
-  const { voters, learners } = plannedConfiguration(members);
-  return [...voters, ...learners].includes(id) ? stageText.standing.joins : stageText.standing.none;
+  if (nonVoterStatus === 'learner') return stageText.membership.learner;
+  if (nonVoterStatus !== 'none') return '';
+  const { voters, learners } = plannedConfiguration(membership);
+  return [...voters, ...learners].includes(id) ? stageText.membership.newServer : stageText.membership.none;
 }
 
 /** Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. */
-export function membershipLine({ id, role, standing }: ServerState, { members }: Membership): readonly string[] {
-  const { now: configuration, change } = members;
-  if (change?.catchUp?.servers.includes(id)) return stageText.standing.catchesUp(change.catchUp.round);
-  if (standing === 'learner') return stageText.standing.learns;
-  if (standing === 'none') return role === 'follower' ? [] : [stageText.standing.none.toLowerCase()];
+export function membershipLine(
+  { id, role, nonVoterStatus }: ServerState,
+  { membership }: Membership,
+): readonly string[] {
+  const { current: configuration, change } = membership;
+  if (change?.catchUp?.servers.includes(id)) return stageText.membership.catchingUp(change.catchUp.round);
+  if (nonVoterStatus === 'learner') return stageText.membership.learnerStatus;
+  if (nonVoterStatus === 'none') return role === 'follower' ? [] : [stageText.membership.none.toLowerCase()];
   // During joint consensus, `outgoing` is C_old and `voters` is C_new. Otherwise, `outgoing` is empty.
   if (configuration.outgoing.length === 0) return [];
-  if (!configuration.outgoing.includes(id)) return stageText.standing.isNew;
-  if (configuration.voters.includes(id)) return stageText.standing.isBoth;
-  return role === 'leader' ? stageText.standing.leaves : stageText.standing.isOld;
+  if (!configuration.outgoing.includes(id)) return stageText.membership.onlyInNew;
+  if (configuration.voters.includes(id)) return stageText.membership.inOldAndNew;
+  return role === 'leader' ? stageText.membership.leaderWillStepDown : stageText.membership.onlyInOld;
 }
 
 /**
  * Returns the voters in a server's configuration and the size of its quorum. During joint consensus, it uses C_new.
  */
-export function quorumAt(cluster: Membership & Pick<State, 'unsafe' | 'size'>, id: number) {
+export function quorumKnownTo(cluster: Membership & Pick<State, 'disabledRules' | 'serverCount'>, id: number) {
   const { voters } = configurationKnownTo(cluster, id).configuration;
-  return { voters, total: voters.length, needed: quorumOf({ size: voters.length, unsafe: cluster.unsafe }) };
+  return {
+    voters,
+    voterCount: voters.length,
+    quorumSize: quorumOf({ serverCount: voters.length, disabledRules: cluster.disabledRules }),
+  };
 }
 
 /** Returns a label for each server that the chosen membership change would affect. */
@@ -58,6 +64,6 @@ export const plannedChangeLabels = (
   new Map(
     range(1, size + 1).flatMap((id) => {
       const kind = memberKindOf(draft, id);
-      return kind === memberKindOf(currentPlan, id) ? [] : [[id, stageText.standing.planned[kind]] as const];
+      return kind === memberKindOf(currentPlan, id) ? [] : [[id, stageText.membership.planned[kind]] as const];
     }),
   );

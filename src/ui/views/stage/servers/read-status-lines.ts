@@ -5,13 +5,15 @@ import type { ServerState } from '../../../store/index.ts';
 type Line = readonly string[];
 
 /** Returns the lines in order of importance. Most servers have none. */
-export function readStatusLines({ reads, lease, clockRate }: ServerState, now: number): readonly Line[] {
-  // `clockRate` is set only for a drifting clock. `lease.ends` is the lease's expiry time.
+export function readStatusLines({ pendingReads, lease, clockRate }: ServerState, now: number): readonly Line[] {
+  // `clockRate` is set only for a drifting clock.
   const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate}%`, `clock ${clockRate}%`];
-  return [reads && readsLine(reads), lease && leaseLine(lease.ends - now), clock].filter((line) => line !== undefined);
+  return [pendingReads && readsLine(pendingReads), lease && leaseLine(lease.endsAt - now), clock].filter(
+    (line) => line !== undefined,
+  );
 }
 
-function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['reads']>): Line {
+function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['pendingReads']>): Line {
   // `waitsFor` is what the oldest pending read is waiting for.
   const awaitedText = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
     waitsFor

@@ -1,10 +1,10 @@
 /** Places the label of each snapshot transfer next to its link, if there is room. */
 import { placeLinkLabel } from '../../../geometry/stage/link-labels.ts';
 import type { Box } from '../../../geometry/plane.ts';
-import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { Selection } from '../../../store/index.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
 import { type StageCluster, snapshotInFlightTo } from './status-lines.ts';
 import { stageText } from '../text.ts';
 
@@ -13,12 +13,12 @@ export interface StageSnapshotTransfer {
   readonly from: number;
   readonly to: number;
   /** The last index that the snapshot covers. */
-  readonly last: number;
+  readonly lastIncludedIndex: number;
   readonly totalChunks: number;
   /** The leader's last log index. The entries after the snapshot are sent once it is installed. */
-  readonly lastIndex: number;
+  readonly leaderLastIndex: number;
 }
-export interface SnapshotNote extends StageSnapshotTransfer {
+export interface SnapshotLabel extends StageSnapshotTransfer {
   readonly box: Box;
   /** Whether there is room for only a short title and the chunks. */
   readonly isBrief: boolean;
@@ -30,43 +30,50 @@ const MAX_SERVERS = 5;
 /** Serializes the current transfers, so that equal transfers compare as equal. Returns '' if there are none. */
 export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'network'>, selection: Selection): string {
   const { servers } = cluster;
-  // `sending` is set only on a leader that is sending a snapshot.
-  if (!servers.some((leader) => leader?.sending)) return '';
+  if (!servers.some((leader) => leader?.outgoingSnapshots)) return '';
   const selectedServer = selection.kind === 'server' ? selection.server : 0;
   const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
   return receivers
     .flatMap((server) => {
       const transfer = snapshotInFlightTo(server, cluster);
       return transfer
-        ? [[transfer.from, server.id, transfer.last, transfer.total, servers[transfer.from]!.lastIndex].join(' ')]
+        ? [
+            [
+              transfer.from,
+              server.id,
+              transfer.lastIncludedIndex,
+              transfer.totalChunks,
+              servers[transfer.from]!.lastIndex,
+            ].join(' '),
+          ]
         : [];
     })
     .join('\n');
 }
 
-const readSnapshot = (line: string): StageSnapshotTransfer => {
-  const [from, to, lastIncludedIndex, totalChunks, lastIndex] = line.split(' ').map(Number) as [
+const parseTransfer = (line: string): StageSnapshotTransfer => {
+  const [from, to, lastIncludedIndex, totalChunks, leaderLastIndex] = line.split(' ').map(Number) as [
     number,
     number,
     number,
     number,
     number,
   ];
-  return { from, to, last: lastIncludedIndex, totalChunks, lastIndex };
+  return { from, to, lastIncludedIndex, totalChunks, leaderLastIndex };
 };
 
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
-export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
-  const { frame, ring, positions, occupiedBoxes, links } = arrangement;
-  const notes: SnapshotNote[] = [];
+export function placeSnapshotLabels(snapshots: string, stageLayout: StageLayout): readonly SnapshotLabel[] {
+  const { frame, ring, positions, occupiedBoxes, links } = stageLayout;
+  const notes: SnapshotLabel[] = [];
   const stage = {
     frame,
     links,
-    centre: ring.centre,
-    tokens: positions.slice(1),
-    reach: ring.radius * TOKEN_CLEARANCE_RADII,
+    center: ring.center,
+    serverPositions: positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
   };
-  for (const snapshot of snapshots.split('\n').filter(Boolean).map(readSnapshot)) {
+  for (const snapshot of snapshots.split('\n').filter(Boolean).map(parseTransfer)) {
     const endpoints = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
     const obstacles = [...occupiedBoxes, ...notes.map(({ box }) => box)];
     for (const isBrief of [false, true]) {
@@ -75,7 +82,7 @@ export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement):
         ...endpoints,
         width: widthOf(snapshot, isBrief),
         height: HEIGHT,
-        texts: obstacles,
+        occupiedBoxes: obstacles,
       });
       if (!box) continue;
       notes.push({ ...snapshot, box, isBrief });
@@ -85,27 +92,27 @@ export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement):
   return notes;
 }
 
-export const NOTE_TITLE_FONT_SIZE = 15;
-export const NOTE_ENTRY_FONT_SIZE = 13;
-export const NOTE_CHUNK_BOX = { width: 22, height: 17, gap: 4 };
+export const TITLE_FONT_SIZE = 15;
+export const ENTRY_FONT_SIZE = 13;
+export const CHUNK_BOX = { width: 22, height: 17, gap: 4 };
 const HEIGHT = 44;
 /** More chunks than this are drawn as one progress bar. */
 export const MAX_DRAWN_CHUNKS = 8;
 const MAX_DRAWN_ENTRIES = 3;
 
 function widthOf(snapshot: StageSnapshotTransfer, isBrief: boolean): number {
-  const { last: lastIncludedIndex, totalChunks } = snapshot;
+  const { lastIncludedIndex, totalChunks } = snapshot;
   const title = isBrief
-    ? stageText.part(totalChunks, totalChunks)
-    : stageText.snapshot(lastIncludedIndex, totalChunks, totalChunks);
+    ? stageText.shortSnapshotTitle(totalChunks, totalChunks)
+    : stageText.snapshotTitle(lastIncludedIndex, totalChunks, totalChunks);
   return Math.max(
-    textWidth(title, NOTE_TITLE_FONT_SIZE, true),
-    isBrief ? chunksWidth(totalChunks) : snapshotNoteRow(snapshot).width,
+    textWidth(title, TITLE_FONT_SIZE, true),
+    isBrief ? chunksWidth(totalChunks) : layOutChunkRow(snapshot).width,
   );
 }
 
 export const chunksWidth = (totalChunks: number): number =>
-  Math.min(totalChunks, MAX_DRAWN_CHUNKS) * (NOTE_CHUNK_BOX.width + NOTE_CHUNK_BOX.gap) - NOTE_CHUNK_BOX.gap;
+  Math.min(totalChunks, MAX_DRAWN_CHUNKS) * (CHUNK_BOX.width + CHUNK_BOX.gap) - CHUNK_BOX.gap;
 
 interface EntryBox {
   readonly x: number;
@@ -114,21 +121,21 @@ interface EntryBox {
 }
 
 /** Lays out the row below the title: the chunks, the word "then", and the entries after the snapshot. */
-export function snapshotNoteRow({ last: lastIncludedIndex, totalChunks, lastIndex }: StageSnapshotTransfer) {
+export function layOutChunkRow({ lastIncludedIndex, totalChunks, leaderLastIndex }: StageSnapshotTransfer) {
   const chunksEnd = chunksWidth(totalChunks);
-  const count = Math.max(0, lastIndex - lastIncludedIndex);
+  const count = Math.max(0, leaderLastIndex - lastIncludedIndex);
   const texts =
     count > MAX_DRAWN_ENTRIES
-      ? [stageText.entries(lastIncludedIndex + 1, lastIndex)]
+      ? [stageText.indexRange(lastIncludedIndex + 1, leaderLastIndex)]
       : Array.from({ length: count }, (_, i) => `${lastIncludedIndex + 1 + i}`);
   // The x of the word "then".
-  const then = chunksEnd + 9;
-  let end = count === 0 ? chunksEnd : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
+  const thenX = chunksEnd + 9;
+  let end = count === 0 ? chunksEnd : thenX + textWidth(stageText.then, ENTRY_FONT_SIZE) + 7;
   const laterEntries = texts.map((text): EntryBox => {
-    const width = Math.max(NOTE_CHUNK_BOX.width, textWidth(text, NOTE_ENTRY_FONT_SIZE, true) + 8);
+    const width = Math.max(CHUNK_BOX.width, textWidth(text, ENTRY_FONT_SIZE, true) + 8);
     const x = end;
-    end += width + NOTE_CHUNK_BOX.gap;
+    end += width + CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { then, laterEntries, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
+  return { thenX, laterEntries, width: count === 0 ? end : end - CHUNK_BOX.gap };
 }

@@ -12,18 +12,17 @@ import { canWin } from '../../../../narration/state/cluster-status.ts';
 import { quorumStatusForServer, quorumStatusForCluster, isCut } from '../../../../narration/state/cluster-view.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { readStatusLines } from './read-status-lines.ts';
-import { tokenStyleOf, quorumAt, membershipLine, membershipLabel } from './membership-status.ts';
+import { membershipStyleOf, quorumKnownTo, membershipLine, membershipLabel } from './membership-status.ts';
 import { stageText } from '../text.ts';
 
-export type StageCluster = Pick<State, 'servers' | 'size' | 'members' | 'network' | 'logs' | 'unsafe'>;
+export type StageCluster = Pick<State, 'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
 /** Returns a server's main label. Being down, paused or a non-voter takes priority over the role. */
-export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lines']): string {
+export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lineCount']): string {
   if (server.status === 'down') return stageText.down;
-  // A stalled server is paused, but its clock keeps running.
-  if (server.status === 'paused') return server.stalled ? stageText.stalled : stageText.paused;
-  const standing = membershipLabel(server, cluster);
-  if (standing !== '') return standing;
+  if (server.status === 'paused') return server.isPausedWithClockRunning ? stageText.stalled : stageText.paused;
+  const membershipText = membershipLabel(server, cluster);
+  if (membershipText !== '') return membershipText;
   // A slot with only one line is also narrow.
   return lines === 1 && server.role === 'preCandidate' ? stageText.preVote : stageText.role[server.role];
 }
@@ -33,13 +32,13 @@ export interface ServerStatusContext {
   /** The current time, used for leases. */
   readonly now?: number;
   /** The number of status lines that fit in the label slot. */
-  readonly lines?: 1 | 2;
+  readonly lineCount?: 1 | 2;
   /** How many servers have recently replied to this leader, or undefined without CheckQuorum. */
-  readonly heard?: number | undefined;
+  readonly recentReplyCount?: number | undefined;
   /** The candidates that this server ignores because of leader stickiness. */
-  readonly ignores?: readonly number[];
+  readonly ignoredCandidates?: readonly number[];
   /** The label that this server's incoming snapshot already has on its link, if any. */
-  readonly note?: { readonly isBrief: boolean } | undefined;
+  readonly snapshotLabel?: { readonly isBrief: boolean } | undefined;
 }
 
 /** Alternative texts, longest first. The first that fits is shown. */
@@ -58,53 +57,59 @@ export function serverStatusLines(
   const isBusy = server.status !== 'up' || server.votes.length > 0;
   if (isBusy) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
-  const [shortRoleLine] = roleLines(server, cluster, { ...context, lines: 1 });
-  return secondReadLine || context.lines !== 2 ? [firstReadLine, secondReadLine ?? []] : [shortRoleLine, firstReadLine];
+  const [shortRoleLine] = roleLines(server, cluster, { ...context, lineCount: 1 });
+  return secondReadLine || context.lineCount !== 2
+    ? [firstReadLine, secondReadLine ?? []]
+    : [shortRoleLine, firstReadLine];
 }
 
 function roleLines(server: ServerState, cluster: StageCluster, context: ServerStatusContext): readonly [Line, Line] {
-  // `since` is when the status last changed, and `inbox` counts the messages queued at a paused server.
-  const { status, role, since, inbox, snapshotIndex } = server;
-  if (status === 'down') return [stageText.crashedAt(`${formatClock(since)} s`), []];
-  if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
+  const { status, role, statusChangedAt, queuedInputCount, snapshotIndex } = server;
+  if (status === 'down') return [stageText.crashedAt(`${formatClock(statusChangedAt)} s`), []];
+  if (status === 'paused') return [stageText.pausedSince(`${formatClock(statusChangedAt)} s`, queuedInputCount), []];
   if (role === 'preCandidate') return [stageText.preVoteFor(server.currentTerm + 1), []];
-  const standing = membershipLine(server, cluster);
-  const { total, needed } = quorumAt(cluster, server.id);
-  if (role === 'candidate') return [votesLine(server, cluster), standing];
-  const logStart = snapshotIndex === 0 ? [] : stageText.logBegins(snapshotIndex + 1);
-  const { ignores = [], heard } = context;
+  const membershipText = membershipLine(server, cluster);
+  const { voterCount, quorumSize } = quorumKnownTo(cluster, server.id);
+  if (role === 'candidate') return [votesLine(server, cluster), membershipText];
+  const logStart = snapshotIndex === 0 ? [] : stageText.logStartsAt(snapshotIndex + 1);
+  const { ignoredCandidates = [], recentReplyCount } = context;
   if (role === 'follower') {
     const line = followerLine(server, cluster, context);
-    const secondLine = ignores.length > 0 ? stageText.ignores(ignores) : logStart;
-    if (standing.length === 0) return [line, secondLine];
-    return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : secondLine];
+    const secondLine = ignoredCandidates.length > 0 ? stageText.ignoring(ignoredCandidates) : logStart;
+    if (membershipText.length === 0) return [line, secondLine];
+    return [membershipText, membershipStyleOf(server) ? stageText.membership.notVoting : secondLine];
   }
   // The target of a leadership transfer, or 0 for none.
   const { transferee = 0 } = server;
-  if (heard === undefined) {
+  if (recentReplyCount === undefined) {
     const line = transferee === 0 ? leaderLine(server, cluster) : stageText.transferring(transferee);
     // The group captions already show the counts for C_old and C_new.
-    if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? stageText.needsBoth : []];
-    return standing.length === 0 ? [line, logStart] : [standing, line];
+    if (isJoint(cluster)) return [membershipText, isCommitting(server, cluster) ? stageText.needsBothMajorities : []];
+    return membershipText.length === 0 ? [line, logStart] : [membershipText, line];
   }
   // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
-  const isStillCounting = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
-  const countLine = isStillCounting ? stageText.newCount(heard, total) : stageText.quorumCount(heard, total, needed);
+  const isStillCounting = recentReplyCount < quorumSize && whyLeaderIsIsolated(cluster, server) === '';
+  const countLine = isStillCounting
+    ? stageText.quorumCheckInProgress(recentReplyCount, voterCount)
+    : stageText.quorumCount(recentReplyCount, voterCount, quorumSize);
   if (transferee !== 0) return [stageText.transferring(transferee), countLine];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), countLine];
-  if (context.lines !== 2) return [countLine, []];
-  return isStillCounting ? stageText.newCountLines(heard, total) : stageText.quorumCountLines(heard, total, needed);
+  if (context.lineCount !== 2) return [countLine, []];
+  return isStillCounting
+    ? stageText.quorumCheckInProgressLines(recentReplyCount, voterCount)
+    : stageText.quorumCountLines(recentReplyCount, voterCount, quorumSize);
 }
 
 /** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
 function votesLine(server: ServerState, cluster: StageCluster): Line {
-  const { configuration, agreed } = pendingElection(cluster, server);
-  if (configuration.outgoing.length === 0) return stageText.votes(agreed.length, quorumAt(cluster, server.id).needed);
-  const [oldVotes, newVotes] = quorumRows(configuration, agreed).map((row) => row.agreed.length);
-  return stageText.votesOfBoth(oldVotes!, newVotes!);
+  const { configuration, agreeingServers } = pendingElection(cluster, server);
+  if (configuration.outgoing.length === 0)
+    return stageText.votes(agreeingServers.length, quorumKnownTo(cluster, server.id).quorumSize);
+  const [oldVotes, newVotes] = quorumRows(configuration, agreeingServers).map((row) => row.agreeingServers.length);
+  return stageText.jointVotes(oldVotes!, newVotes!);
 }
 
-const isJoint = ({ members }: StageCluster): boolean => members.now.outgoing.length > 0;
+const isJoint = ({ membership }: StageCluster): boolean => membership.current.outgoing.length > 0;
 
 /** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
 const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
@@ -112,19 +117,23 @@ const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
 
 function leaderLine(server: ServerState, cluster: StageCluster): Line {
   if (whyLeaderIsIsolated(cluster, server) !== '')
-    return isOvertaken(server, cluster) ? stageText.staleAndIsolated : stageText.cannotCommit;
+    return hasStaleTerm(server, cluster) ? stageText.staleAndIsolated : stageText.cannotCommit;
   const progress = leaderCommitProgress(cluster, server);
   switch (progress.needs) {
     case 'nothing':
       return server.commitIndex === 0 ? stageText.nothingCommitted : stageText.committed(server.commitIndex);
     case 'unknown':
       return stageText.uncommitted(server.lastIndex - server.commitIndex);
-    case 'ownEntry':
+    case 'currentTermEntry':
       return stageText.needsOwnEntry;
-    case 'copies':
-      return stageText.replicas(progress.next.index, progress.next.agreed, progress.next.needed);
-    case 'answers':
-      return stageText.awaitsReplies(progress.next.index);
+    case 'replicas':
+      return stageText.replicas(
+        progress.nextToCommit.index,
+        progress.nextToCommit.agreedCount,
+        progress.nextToCommit.needed,
+      );
+    case 'replies':
+      return stageText.awaitsReplies(progress.nextToCommit.index);
   }
 }
 
@@ -132,25 +141,39 @@ function leaderLine(server: ServerState, cluster: StageCluster): Line {
  * Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined if there is none.
  */
 export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageCluster, 'servers' | 'network'>) {
-  const { id, currentTerm, receiving, snapshotIndex } = server;
-  const leader = cluster.servers.find((other) => other?.sending && other.currentTerm >= currentTerm);
-  const transfer = leader?.sending?.find(({ to }) => to === id);
+  const { id, currentTerm, incomingSnapshot, snapshotIndex } = server;
+  const leader = cluster.servers.find((other) => other?.outgoingSnapshots && other.currentTerm >= currentTerm);
+  const transfer = leader?.outgoingSnapshots?.find(({ to }) => to === id);
   if (!leader || !transfer || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
-  // `last` is the snapshot's last index, and `part` is the current chunk. Sizes are in characters.
-  const { last, part, of: total, size } = transfer;
-  const receivedChunks = receiving?.last === last ? Math.ceil(receiving.size / size) : 0;
-  return { from: leader.id, last, part, total, arrived: snapshotIndex >= last ? total : receivedChunks };
+  const { last: lastIncludedIndex, chunkNumber, chunkCount: totalChunks, chunkSize } = transfer;
+  const receivedChunks =
+    incomingSnapshot?.lastIncludedIndex === lastIncludedIndex
+      ? Math.ceil(incomingSnapshot.receivedLength / chunkSize)
+      : 0;
+  return {
+    from: leader.id,
+    lastIncludedIndex,
+    chunkNumber,
+    totalChunks,
+    receivedChunks: snapshotIndex >= lastIncludedIndex ? totalChunks : receivedChunks,
+  };
 }
 
-function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
+function followerLine(
+  server: ServerState,
+  cluster: StageCluster,
+  { snapshotLabel, lineCount }: ServerStatusContext,
+): Line {
   const { leaderId, votedFor, currentTerm, id } = server;
   const leader = cluster.servers[leaderId];
   const snapshot = snapshotInFlightTo(server, cluster);
   if (snapshot) {
-    const { last, part, total } = snapshot;
-    if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
+    const { lastIncludedIndex, chunkNumber, totalChunks } = snapshot;
+    if (snapshotLabel?.isBrief === false) return stageText.logEndsAt(server.lastIndex);
     // The chunks are already drawn next to the link, or on the second line.
-    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, total);
+    return snapshotLabel || lineCount === 2
+      ? stageText.receivingSnapshot(lastIncludedIndex)
+      : stageText.receivingChunk(chunkNumber, totalChunks);
   }
   const hearsLeader =
     leader?.role === 'leader' &&
@@ -158,8 +181,8 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
     leader.currentTerm === currentTerm &&
     !isCut(cluster, leaderId, id);
   if (hearsLeader) return stageText.following(leaderId);
-  if (currentTerm < highestTerm(cluster)) return stageText.stillIn(currentTerm);
-  if (leaderId !== 0) return stageText.lost(leaderId);
+  if (currentTerm < highestTerm(cluster)) return stageText.stillInTerm(currentTerm);
+  if (leaderId !== 0) return stageText.lostContact(leaderId);
   return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waitingForLeader;
 }
 
@@ -167,7 +190,7 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
  * Whether some server has a higher term. That doesn't depose the leader by itself, because candidates on a minority
  * side keep increasing their terms.
  */
-function isOvertaken(leader: ServerState, cluster: StageCluster): boolean {
+function hasStaleTerm(leader: ServerState, cluster: StageCluster): boolean {
   return leader.currentTerm < highestTerm(cluster);
 }
 
@@ -182,25 +205,27 @@ export function partitionSideLine(side: readonly number[], cluster: StageCluster
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
   // Each server uses its own configuration, which may differ from the newest leader's.
-  if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leads(leader.id);
+  if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leaderCanCommit(leader.id);
   if (shortfallOf(quorumStatusForCluster(cluster, side)) > 0) {
-    if (leader) return stageText.side.stillLeads(leader.id);
-    return runningServers.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
+    if (leader) return stageText.side.leaderCannotCommit(leader.id);
+    return runningServers.some((server) => canWin(cluster, server))
+      ? stageText.side.canElect
+      : stageText.side.cannotElect;
   }
   const runningQuorum = quorumStatusForCluster(
     cluster,
     runningServers.map(({ id }) => id),
   );
   const shortfall = shortfallOf(runningQuorum);
-  if (shortfall > 0) return stageText.side.needs(shortfall);
-  if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
+  if (shortfall > 0) return stageText.side.needsMoreServers(shortfall);
+  if (leader && !hasStaleTerm(leader, cluster)) return stageText.side.leaderCannotCommit(leader.id);
   const lacksQuorum = ({ id }: ServerState) =>
     shortfallOf(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
-  if (runningServers.every(lacksQuorum)) return stageText.side.cannot;
-  return runningQuorum.agreed === runningQuorum.needed && side.length > 3
+  if (runningServers.every(lacksQuorum)) return stageText.side.cannotElect;
+  return runningQuorum.agreedCount === runningQuorum.needed && side.length > 3
     ? stageText.side.canElectIfAll(runningQuorum.needed)
     : stageText.side.canElect;
 }
 
-const shortfallOf = ({ agreed, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
-  Math.max(0, needed - agreed);
+const shortfallOf = ({ agreedCount, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
+  Math.max(0, needed - agreedCount);

@@ -10,39 +10,39 @@ import {
 } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { ServerState } from '../../../store/index.ts';
-import { type Arrangement, serverClearance, timerRingRadius } from '../layout/arrangement.ts';
+import { type StageLayout, serverClearance, timerRingRadius } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import { QuorumRing } from './QuorumRing.tsx';
 import styles from './servers.module.css';
-import type { TokenStyle } from './membership-status.ts';
+import type { MembershipStyle } from './membership-status.ts';
 
-interface PlaceProps {
+interface ServerShapeProps {
   readonly id: number;
   readonly x: number;
   readonly y: number;
   readonly radius: number;
   /** Whether the server needs the wider timer ring. */
-  readonly isWide: boolean;
+  readonly hasWideTimerRing: boolean;
   readonly role: GlyphRole;
   readonly status: GlyphStatus;
   /** The style for a learner or a non-member. */
-  readonly look: TokenStyle;
+  readonly membershipStyle: MembershipStyle;
   /** Whether to dim the server, because the user is viewing as a different one. */
   readonly isDimmed: boolean;
 }
 
-interface TokenProps extends PlaceProps {
+interface ServerIconProps extends ServerShapeProps {
   readonly term: number;
   /** The letter of the server's partition side, or '' for none. */
-  readonly letter: string;
+  readonly sideLetter: string;
 }
 
 /** Draws a server. The shape shows its role, and the bullet shows its term. */
-export const ServerToken = memo(function ServerToken(props: TokenProps) {
-  const { id, x, y, radius: r, isWide, role, status, term, letter, look, isDimmed } = props;
+export const ServerIcon = memo(function ServerToken(props: ServerIconProps) {
+  const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membershipStyle, isDimmed } = props;
   const isDown = status === 'down';
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
-  const outlineScale = role === 'leader' && isWide ? 0.92 : 1;
+  const outlineScale = role === 'leader' && hasWideTimerRing ? 0.92 : 1;
   const isDiamond = isElecting(role) && !isDown;
   // Move the bullet down if it would cover the server's name, as a three-digit term would.
   const lowersBullet = isDiamond || term > 99;
@@ -52,7 +52,7 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
       data-term={termColorSlot(term)}
       data-role={role}
       data-status={status}
-      data-look={look}
+      data-look={membershipStyle}
       data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
@@ -85,11 +85,11 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
         x={(isDiamond ? 1.02 : 0.82) * r}
         y={(lowersBullet ? 1.02 : 0.82) * r}
       />
-      {letter !== '' && (
+      {sideLetter !== '' && (
         <g transform={`translate(${-0.95 * r} ${-r})`}>
           <rect className={styles.letterBox} x="-9.5" y="-9.5" width="19" height="19" rx="4" />
           <text className={styles.letter} y="4.8">
-            {letter}
+            {sideLetter}
           </text>
         </g>
       )}
@@ -97,16 +97,16 @@ export const ServerToken = memo(function ServerToken(props: TokenProps) {
   );
 });
 
-interface TokenBackdropProps extends PlaceProps {
+interface ServerBackdropProps extends ServerShapeProps {
   readonly term: number;
   /** Whether the server is inside a group outline. */
   readonly isInsideOutline: boolean;
   /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
-  readonly ring: 'none' | 'selected' | 'caught' | 'differs';
-  /** How many of the `total` voters have recently replied to this leader. 0 means that the leader has no timer. */
+  readonly highlight: 'none' | 'selected' | 'caught' | 'differs';
+  /** How many voters have recently replied to this leader. 0 means that the leader has no timer. */
   readonly replyCount: number;
-  readonly total: number;
-  readonly needed: number;
+  readonly voterCount: number;
+  readonly quorumSize: number;
   readonly animator: StageAnimator;
 }
 
@@ -114,27 +114,27 @@ interface TokenBackdropProps extends PlaceProps {
  * Draws what is under a server: a circle that hides the links, the highlight and the election timer. Timers animate on
  * every frame, so they are in a separate layer to avoid repainting the text.
  */
-export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropProps) {
+export const ServerBackdrop = memo(function TokenBackdrop(props: ServerBackdropProps) {
   const {
     id,
     x,
     y,
     radius: r,
-    isWide,
+    hasWideTimerRing,
     role,
     status,
     term,
     isInsideOutline,
-    ring,
-    look,
+    highlight,
+    membershipStyle,
     isDimmed,
     replyCount,
-    total,
-    needed,
+    voterCount,
+    quorumSize,
     animator,
   } = props;
-  const reach = timerRingRadius(isWide);
-  const timer = { id, radius: r * reach, width: r * 0.13, animator };
+  const ringScale = timerRingRadius(hasWideTimerRing);
+  const timer = { id, radius: r * ringScale, width: r * 0.13, animator };
   return (
     <g
       className={styles.ground}
@@ -142,14 +142,16 @@ export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropPro
       data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
-      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (reach + 0.2)} />
-      {ring !== 'none' && <circle className={styles[ring]} r={r * (reach + 0.32)} />}
-      {status !== 'down' && role !== 'leader' && look !== 'learner' && <Timer {...timer} />}
-      {look === 'learner' && <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />}
+      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (ringScale + 0.2)} />
+      {highlight !== 'none' && <circle className={styles[highlight]} r={r * (ringScale + 0.32)} />}
+      {status !== 'down' && role !== 'leader' && membershipStyle !== 'learner' && <Timer {...timer} />}
+      {membershipStyle === 'learner' && (
+        <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />
+      )}
       {status !== 'down' && role === 'leader' && replyCount > 0 && (
         // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>
-          <QuorumRing {...timer} replyCount={replyCount} total={total} needed={needed} />
+          <QuorumRing {...timer} replyCount={replyCount} voterCount={voterCount} quorumSize={quorumSize} />
         </g>
       )}
     </g>
@@ -181,7 +183,7 @@ function Timer({
       {ARCS.map(({ arc, length, thickness }) => (
         <circle
           key={arc}
-          ref={(element) => animator.timer(id, arc, element)}
+          ref={(element) => animator.setTimerArc(id, arc, element)}
           className={styles.timer}
           r={radius}
           strokeWidth={width * thickness}
@@ -232,21 +234,21 @@ export function useThrottledRoles(servers: readonly ServerState[], playing: bool
 
 /** Returns the arrangement with wide timer rings for candidates, and for leaders that have a timer. */
 export function useTimerRingLayout(
-  arrangement: Arrangement,
+  stageLayout: StageLayout,
   servers: readonly ServerState[],
   roles: readonly GlyphRole[],
 ) {
   // A string, so that equal lists compare as equal.
   const wideServerIds = useMemo(() => {
-    // A leader has a timer with CheckQuorum (`heard` is set) and during a leadership transfer.
-    const isWide = ({ id, status, heard, transferee }: ServerState) =>
-      status !== 'down' && (isElecting(roles[id]) || heard !== undefined || transferee !== undefined);
+    // A leader has a timer with CheckQuorum (`respondedServers` is set) and during a leadership transfer.
+    const isWide = ({ id, status, respondedServers, transferee }: ServerState) =>
+      status !== 'down' && (isElecting(roles[id]) || respondedServers !== undefined || transferee !== undefined);
     return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
   }, [servers, roles]);
   return useMemo(
     () =>
-      wideServerIds === '' ? arrangement : { ...arrangement, wideRingServers: wideServerIds.split(' ').map(Number) },
-    [arrangement, wideServerIds],
+      wideServerIds === '' ? stageLayout : { ...stageLayout, wideRingServers: wideServerIds.split(' ').map(Number) },
+    [stageLayout, wideServerIds],
   );
 }
 
@@ -269,14 +271,14 @@ const ICON_HALF_SIZE = 11;
 /** Draws an icon for a pending disk write next to its server, on the side opposite the label. */
 export const DiskWrites = memo(function DiskWrites(props: {
   readonly servers: readonly ServerState[];
-  readonly arrangement: Arrangement;
+  readonly stageLayout: StageLayout;
 }) {
-  const { positions, ring, slots } = props.arrangement;
-  return props.servers.map(({ id, status, writesUnderWay }) => {
+  const { positions, ring, labelSlots } = props.stageLayout;
+  return props.servers.map(({ id, status, pendingWriteCount }) => {
     const at = positions[id];
-    if (!at || status === 'down' || writesUnderWay === 0) return null;
-    const reach = serverClearance(props.arrangement, id) + 0.1 * ring.radius + ICON_HALF_SIZE;
-    const x = slots[id]?.anchor === 'end' ? at.x + reach : at.x - reach;
+    if (!at || status === 'down' || pendingWriteCount === 0) return null;
+    const iconOffset = serverClearance(props.stageLayout, id) + 0.1 * ring.serverRadius + ICON_HALF_SIZE;
+    const x = labelSlots[id]?.anchor === 'end' ? at.x + iconOffset : at.x - iconOffset;
     return (
       <g key={id} className={styles.write} transform={`translate(${x} ${at.y})`}>
         <circle r={ICON_HALF_SIZE * 1.5} />

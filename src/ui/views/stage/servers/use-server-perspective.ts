@@ -15,13 +15,17 @@ export interface ServerPerspective {
 }
 
 export function useServerPerspective(): ServerPerspective {
-  const { viewAs, comparedBranch, clock } = useStoreFields('viewAs', 'comparedBranch', 'clock');
-  const beliefs = useWorkerQuery(fetchBeliefs, viewAs === 0 ? null : viewAs);
+  const { viewAsServer, comparedBranch, clock } = useStoreFields('viewAsServer', 'comparedBranch', 'clock');
+  const beliefs = useWorkerQuery(fetchBeliefs, viewAsServer === 0 ? null : viewAsServer);
   const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
-  const beliefTime = viewAs === 0 ? 0 : clock;
+  const beliefTime = viewAsServer === 0 ? 0 : clock;
   return useMemo(
-    () => ({ viewAs, beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS, diffLabels: diffLabels ?? NO_DIFF_LABELS }),
-    [viewAs, beliefs, diffLabels, beliefTime],
+    () => ({
+      viewAs: viewAsServer,
+      beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS,
+      diffLabels: diffLabels ?? NO_DIFF_LABELS,
+    }),
+    [viewAsServer, beliefs, diffLabels, beliefTime],
   );
 }
 

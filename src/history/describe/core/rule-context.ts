@@ -1,17 +1,17 @@
 /** The data of one event that rule readers inspect, and helpers for writing those readers. */
-import { receiversOf } from '../../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { Facts, Fired } from '../../../raft/core/reports.ts';
 import { lastIndex, type Log } from '../../../raft/core/log.ts';
 import { isCatchUpStep } from '../../../raft/membership/catch-up.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
-import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { Index, Leader, Options, Server, ServerId } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import type { Happening } from '../happening.ts';
+import type { EventOutcome } from '../outcome.ts';
 import type { RunCommand, SimEvent } from '../../../sim/state/types.ts';
 
-export interface EventScene {
+export interface RuleContext {
   readonly before: Server;
   readonly after: Server;
   /** The server before the log compaction in this event; null if there was none. */
@@ -20,22 +20,22 @@ export interface EventScene {
   readonly command: RunCommand | null;
   /** The last log index on disk if the event completed a disk write; otherwise 0. */
   readonly written: Index;
-  readonly fired: readonly Fired[];
-  readonly happenings: readonly Happening[];
+  readonly firedRules: readonly Fired[];
+  readonly outcomes: readonly EventOutcome[];
   readonly options: Options;
 }
 
-export type FactReader = (scene: EventScene, reportedFacts: Facts) => Facts | undefined;
+export type FactReader = (context: RuleContext, reportedFacts: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
 /** Returns the rule's report, or undefined if the rule did not fire. */
-export const reportOf = ({ fired }: Pick<EventScene, 'fired'>, rule: RuleId): Fired | undefined =>
-  fired.find((report) => report.rule === rule);
-export const didRuleAct = (scene: Pick<EventScene, 'fired'>, rule: RuleId): boolean =>
-  reportOf(scene, rule)?.verdict === 'acted';
+export const reportOf = ({ firedRules }: Pick<RuleContext, 'firedRules'>, rule: RuleId): Fired | undefined =>
+  firedRules.find((report) => report.rule === rule);
+export const didRuleAct = (context: Pick<RuleContext, 'firedRules'>, rule: RuleId): boolean =>
+  reportOf(context, rule)?.verdict === 'acted';
 
 /** Returns a log that still contains `index`. The event may have compacted an entry right after committing it. */
-export const logContainingIndex = ({ after, uncompacted }: EventScene, index: Index): Log =>
+export const logContainingIndex = ({ after, uncompacted }: RuleContext, index: Index): Log =>
   (index < after.persistent.log.base.index && uncompacted !== null ? uncompacted : after).persistent.log;
 
 export const leaderRoleIn = ({ volatile }: Server): Leader | null =>
@@ -48,37 +48,41 @@ export function recipientsOf(
     after,
     envelope,
     command,
-    fired,
+    firedRules,
     options,
-  }: Pick<SimEvent, 'before' | 'after' | 'envelope' | 'command' | 'fired' | 'options'>,
+  }: Pick<SimEvent, 'before' | 'after' | 'envelope' | 'command' | 'firedRules' | 'options'>,
   leader: Leader,
 ): readonly ServerId[] {
   if (command?.name === 'transfer') return [Number(command.args['to'])];
   const isResponse =
     envelope?.body.type === 'AppendEntriesResponse' || envelope?.body.type === 'InstallSnapshotResponse';
   // A response that advances a membership change makes the leader send to the other servers too.
-  const affectsMembership = fired.some((report) => configurationStepOf(report) !== undefined || isCatchUpStep(report));
-  const beginsRound = roundsOf(after!).round > roundsOf(before!).round;
+  const affectsMembership = firedRules.some(
+    (report) => configurationStepOf(report) !== undefined || isCatchUpStep(report),
+  );
+  const beginsRound = heartbeatRoundsOf(after!).round > heartbeatRoundsOf(before!).round;
   return isResponse && !affectsMembership && !beginsRound
     ? [envelope.from]
-    : receiversOf(after!, leader, options).filter((id) => id !== after!.id);
+    : replicationTargetsOf(after!, leader, options).filter((id) => id !== after!.id);
 }
 
 /** Returns a reader that runs only for messages of the given type. */
 export function onMessage<Type extends Envelope['body']['type']>(
   type: Type,
-  read: (body: Body<Type>, scene: EventScene, reportedFacts: Facts) => Facts | undefined,
+  read: (body: Body<Type>, context: RuleContext, reportedFacts: Facts) => Facts | undefined,
 ): FactReader {
-  return (scene, reportedFacts) =>
-    scene.envelope?.body.type === type ? read(scene.envelope.body as Body<Type>, scene, reportedFacts) : undefined;
+  return (context, reportedFacts) =>
+    context.envelope?.body.type === type
+      ? read(context.envelope.body as Body<Type>, context, reportedFacts)
+      : undefined;
 }
 
 export const onRequestVote = (
-  read: (request: Body<'RequestVoteRequest'>, scene: EventScene) => Facts | undefined,
+  read: (request: Body<'RequestVoteRequest'>, context: RuleContext) => Facts | undefined,
 ): FactReader => onMessage('RequestVoteRequest', read);
 
 export const onAppendEntries = (
-  read: (request: Body<'AppendEntriesRequest'>, scene: EventScene) => Facts | undefined,
+  read: (request: Body<'AppendEntriesRequest'>, context: RuleContext) => Facts | undefined,
 ): FactReader => onMessage('AppendEntriesRequest', read);
 
 /** Returns a reader that reports the sender of the message as the fact `name`. */
@@ -88,7 +92,7 @@ export const senderFactReader: (name: string) => FactReader =
     envelope === null ? undefined : { [name]: envelope.from };
 
 /** Reads the index and term of the entry that a leader has just appended. */
-export function newestEntry({ after }: EventScene): Facts {
+export function newestEntryFacts({ after }: RuleContext): Facts {
   const { log, currentTerm } = after.persistent;
   return { index: lastIndex(log), term: currentTerm };
 }

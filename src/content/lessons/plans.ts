@@ -1,20 +1,20 @@
 /** The lesson plans. A plan's time beyond the length of its lessons is for polls and discussion. */
-import type { Lesson, Playlist } from './types.ts';
+import type { Lesson, LessonPlan } from './types.ts';
 
-const CLASSES: readonly Playlist[] = [
+const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'one-class',
     title: 'Class 1: Core Raft',
     goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
     minutes: 50,
-    lessons: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
+    lessonIds: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
   },
   {
     id: 'two-classes',
     title: 'Core Raft in two classes',
     goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
     minutes: 100,
-    lessons: [
+    lessonIds: [
       ...['normal-election', 'split-vote', 'log-replication', 'leader-crashes', 'minority-partition'],
       ...['figure-7', 'figure-8', 'figure-8-rule', 'lost-promises', 'sizes'],
     ],
@@ -24,14 +24,14 @@ const CLASSES: readonly Playlist[] = [
     title: 'Class 2: Availability and snapshots',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     minutes: 50,
-    lessons: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
+    lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
   },
   {
     id: 'third-class',
     title: 'Class 3: Membership changes',
     goal: 'This class covers joint consensus, the single-server change bug found in 2015, and how to add, replace and remove servers.',
     minutes: 50,
-    lessons: [
+    lessonIds: [
       ...['two-majorities', 'both-must-agree', 'bug-of-2015'],
       ...['a-new-server', 'replacing-a-server', 'removing-the-leader'],
     ],
@@ -41,24 +41,24 @@ const CLASSES: readonly Playlist[] = [
     title: 'Class 4: Client interaction',
     goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
     minutes: 50,
-    lessons: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
+    lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
   },
   {
     id: 'two-minutes',
     title: 'Membership changes in two minutes',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     minutes: 2,
-    lessons: ['members-in-two-minutes'],
+    lessonIds: ['members-in-two-minutes'],
   },
 ];
 
-export const createPlaylists = (lessons: readonly Lesson[]): readonly Playlist[] => [
-  ...CLASSES,
+export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPlan[] => [
+  ...CLASS_PLANS,
   {
     id: 'self-study',
     title: 'Self-study course',
     goal: 'This plan includes every lesson in order, from the introduction to client interaction.',
     minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
-    lessons: lessons.map(({ id }) => id),
+    lessonIds: lessons.map(({ id }) => id),
   },
 ];

@@ -1,16 +1,16 @@
-/** The descriptions of the broken rules. They are separate from `raft/mutants` to keep them out of the first download. */
+/** The descriptions of the disabled rules. They are separate from `raft/mutants` to keep them out of the first download. */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Mutant } from '../../raft/mutants/define.ts';
 import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
 
-interface BrokenRuleDescription {
+interface DisabledRuleDescription {
   /** What servers do instead, as a sentence without a period. */
   readonly label: string;
   /** What the correct rule requires, and why. */
   readonly help: string;
 }
 
-const DESCRIPTIONS: Readonly<Record<MutantId, BrokenRuleDescription>> = {
+const DESCRIPTIONS: Readonly<Record<MutantId, DisabledRuleDescription>> = {
   forgetsVote: {
     label: 'A restarted server forgets its vote',
     help: 'A server must keep votedFor on stable storage. If it forgets its vote, it can vote twice in one term, and two leaders can be elected.',
@@ -185,15 +185,15 @@ const DESCRIPTIONS: Readonly<Record<MutantId, BrokenRuleDescription>> = {
   },
 };
 
-export interface BrokenRuleText extends Omit<Mutant, 'change'>, BrokenRuleDescription {
+export interface DisabledRuleText extends Omit<Mutant, 'ruleOverride'>, DisabledRuleDescription {
   readonly id: MutantId;
 }
 
-export function brokenRuleText(id: MutantId): BrokenRuleText {
-  const { change: _, ...mutant } = MUTANTS[id];
+export function disabledRuleText(id: MutantId): DisabledRuleText {
+  const { ruleOverride: _, ...mutant } = MUTANTS[id];
   return { id, ...mutant, ...DESCRIPTIONS[id] };
 }
 
-/** Returns the ways in which a rule can be broken. Most rules have none. */
-export const mutantsOfRule = (rule: RuleId): readonly BrokenRuleText[] =>
-  MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(brokenRuleText);
+/** Returns the ways in which a rule can be disabled. Most rules have none. */
+export const waysToDisableRule = (rule: RuleId): readonly DisabledRuleText[] =>
+  MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(disabledRuleText);

@@ -2,15 +2,15 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import { MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
 
-export const ruleBrokenBy = (id: MutantId): RuleId => MUTANTS[id].rule;
+export const catalogRuleOf = (id: MutantId): RuleId => MUTANTS[id].rule;
 
 /**
  * Returns a summary such as "Rule off: election restriction (RV-3)". This is in the first download, so it avoids the
  * rule catalog.
  */
-export function brokenRulesSummary(ids: readonly MutantId[]): string {
+export function disabledRulesSummary(ids: readonly MutantId[]): string {
   const [firstId] = ids;
   if (firstId === undefined) return '';
-  if (ids.length === 1) return `Rule off: ${MUTANTS[firstId].short} (${MUTANTS[firstId].rule})`;
-  return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].short).join(', ')}`;
+  if (ids.length === 1) return `Rule off: ${MUTANTS[firstId].requirementName} (${MUTANTS[firstId].rule})`;
+  return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].requirementName).join(', ')}`;
 }

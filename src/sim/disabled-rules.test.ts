@@ -1,4 +1,4 @@
-/** Tests that broken rules are part of the run and of the world's state, whether set at the start or by a command. */
+/** Tests that disabled rules are part of the run and of the world's state, whether set at the start or by a command. */
 import { describe, expect, test } from 'vitest';
 import { rulesWith } from '../raft/mutants/index.ts';
 import { rules } from '../raft/core/rules.ts';
@@ -32,7 +32,7 @@ import { settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 import { MS } from './util/time.ts';
 
-const runWithBrokenRules = (unsafe: unknown): unknown => ({
+const runWithDisabledRules = (unsafe: unknown): unknown => ({
   ...defaultRun(1),
   options: { ...defaultRun(1).options, unsafe },
 });
@@ -42,18 +42,18 @@ const countViolations = (run: Run): number => {
   return world.violations.length;
 };
 
-describe('broken rules in a run’s options', () => {
+describe('disabled rules in a run’s options', () => {
   const parseProblem = (unsafe: unknown): string => {
-    const parsed = parseRun(runWithBrokenRules(unsafe));
+    const parsed = parseRun(runWithDisabledRules(unsafe));
     return parsed.ok ? '' : parsed.problem;
   };
 
   test('are parsed into registry order without duplicates, and an empty list is omitted', () => {
-    const run = runWithBrokenRules(['commitsByCount', 'forgetsVote']);
+    const run = runWithDisabledRules(['commitsByCount', 'forgetsVote']);
     const parsed = parseRun(JSON.parse(JSON.stringify(run)));
     expect(parsed).toMatchObject({ ok: true, run: { options: { unsafe: ['forgetsVote', 'commitsByCount'] } } });
-    expect(parseRun(runWithBrokenRules([]))).toEqual({ ok: true, run: defaultRun(1) });
-    expect(parseRun(runWithBrokenRules(['forgetsVote', 'forgetsVote']))).toMatchObject({
+    expect(parseRun(runWithDisabledRules([]))).toEqual({ ok: true, run: defaultRun(1) });
+    expect(parseRun(runWithDisabledRules(['forgetsVote', 'forgetsVote']))).toMatchObject({
       run: { options: { unsafe: ['forgetsVote'] } },
     });
   });
@@ -74,14 +74,14 @@ describe('broken rules in a run’s options', () => {
 
   test('determine the rules that the world uses', () => {
     expect(createWorld(defaultRun(1)).options.rules).toBe(rules);
-    const { options, unsafe } = createWorld(runWithBrokenRules(['halfIsEnough']) as Run);
+    const { options, disabledRules } = createWorld(runWithDisabledRules(['halfIsEnough']) as Run);
     expect(options.rules).toEqual(rulesWith(['halfIsEnough']));
-    expect(unsafe).toEqual(['halfIsEnough']);
+    expect(disabledRules).toEqual(['halfIsEnough']);
   });
 
   test('cause a violation that the same run does not have with the rule on', () => {
     for (let seed = 1; seed <= 400; seed++) {
-      const { run } = simulateFaultRun(seed, { unsafe: ['votesTwice'] });
+      const { run } = simulateFaultRun(seed, { extraDisabledRules: ['votesTwice'] });
       if (countViolations(run) === 0) continue;
       const { unsafe: _, ...safeOptions } = run.options;
       expect(countViolations({ ...run, options: safeOptions })).toBe(0);
@@ -98,8 +98,8 @@ describe('switching a rule during a run', () => {
   test('marks turning it off as a fault and turning it on as an action, and rejects a switch that changes nothing', () => {
     const world = settledWorld();
     const switchRule = (args: CommandInput<'setRule'>) => {
-      const { refusal, marks } = executeCommand(world, 'setRule', args);
-      return refusal === null ? marks & (EventMark.userAction | EventMark.fault) : commandRejectionText(refusal);
+      const { rejection, marks } = executeCommand(world, 'setRule', args);
+      return rejection === null ? marks & (EventMark.userAction | EventMark.fault) : commandRejectionText(rejection);
     };
     expect(switchRule(turnOn)).toBe('The current-term commit rule (CM-1) is already on.');
     expect(switchRule(turnOff)).toBe(EventMark.userAction | EventMark.fault);
@@ -112,17 +112,17 @@ describe('switching a rule during a run', () => {
   test('rejects turning off two rules that affect the same decision', () => {
     const world = settledWorld();
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
-    const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
-    expect(commandRejectionText(refusal!)).toBe(
+    const { rejection } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    expect(commandRejectionText(rejection!)).toBe(
       'The comparison of log lengths (RV-3) is already off, and these two rules cannot be off at the same time. Turn that rule back on first.',
     );
-    expect(world.unsafe).toEqual(['comparesTerm']);
+    expect(world.disabledRules).toEqual(['comparesTerm']);
   });
 
   test('changes the state hash', () => {
     const [a, b] = [settledWorld(), settledWorld()];
     expect(stateHash(a)).toBe(stateHash(b));
-    b.unsafe = ['commitsByCount'];
+    b.disabledRules = ['commitsByCount'];
     expect(stateHash(a)).not.toBe(stateHash(b));
   });
 
@@ -139,17 +139,17 @@ describe('switching a rule during a run', () => {
     advance(history, 60_000 * MS);
     return history;
   }
-  const brokenRulesAt = (history: History, ms: number): World['unsafe'] => {
+  const disabledRulesAt = (history: History, ms: number): World['disabledRules'] => {
     seekTime(history, ms * MS);
-    expect(history.world.options.rules).toEqual(rulesWith(history.world.unsafe));
-    return history.world.unsafe;
+    expect(history.world.options.rules).toEqual(rulesWith(history.world.disabledRules));
+    return history.world.disabledRules;
   };
 
   test('restores the rules of that time when seeking, and replays to the same state', () => {
     const history = historyWithRuleOff();
     expect(history.checkpoints.length).toBeGreaterThan(3);
     const finalHash = stateHash(history.world);
-    expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => brokenRulesAt(history, ms))).toEqual([
+    expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => disabledRulesAt(history, ms))).toEqual([
       [],
       ['halfIsEnough'],
       ['halfIsEnough'],
@@ -168,19 +168,19 @@ describe('switching a rule during a run', () => {
     const branches = createBranches(historyWithRuleOff());
     seekTime(shownHistory(branches), 20_000 * MS);
     issueOnBranch(branches, 'crash', { server: 1 });
-    expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
+    expect(shownHistory(branches).world.disabledRules).toEqual(['halfIsEnough']);
     issueOnBranch(branches, 'setRule', { rule: 'halfIsEnough', state: 'on' });
-    expect(shownHistory(branches).world.unsafe).toEqual([]);
+    expect(shownHistory(branches).world.disabledRules).toEqual([]);
     showBranch(branches, 1);
-    expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
+    expect(shownHistory(branches).world.disabledRules).toEqual(['halfIsEnough']);
   });
 
-  test('explains a later violation with the step that only the broken rule allowed', async () => {
+  test('explains a later violation with the step that only the disabled rule allowed', async () => {
     const { explain } = await import('../history/explain/index.ts');
     const history = createHistory({ ...defaultRun(1, 3), clock: 'manual' });
     advance(history, 0);
     const deliver = (from: number, to: number) => {
-      const { id } = history.world.held.find((message) => message.from === from && message.to === to)!;
+      const { id } = history.world.heldMessages.find((message) => message.from === from && message.to === to)!;
       return issueCommand(history, 'deliver', { message: id }).id;
     };
     issueCommand(history, 'timeout', { server: 1 });

@@ -6,7 +6,11 @@ import { step } from '../../raft/step.ts';
 import type { Log } from '../../raft/core/log.ts';
 import type { Options, Step } from '../../raft/core/types.ts';
 import { Cluster, type ClusterEvent } from '../../raft/testing/cluster.ts';
-import { type SafetyCounterexample, SAFETY_COUNTEREXAMPLES, write } from '../../raft/testing/safety-counterexamples.ts';
+import {
+  type SafetyCounterexample,
+  SAFETY_COUNTEREXAMPLES,
+  writeAndReplicate,
+} from '../../raft/testing/safety-counterexamples.ts';
 import { termsOf } from '../../raft/testing/logs.ts';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
@@ -19,31 +23,29 @@ import { ruleSentence } from './rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
-// A broken rule is never described as obeyed. Each step is compared with what the published rules do for the same server
+// A disabled rule is never described as obeyed. Each step is compared with what the published rules do for the same server
 // and the same input.
 
-/** A scripted run. `off` is the id of the rule that is broken in it. */
-type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
-const EXTRA_RUNS: readonly Run[] = [
+type ScriptedRun = Pick<SafetyCounterexample, 'disabledRule' | 'setup' | 'run'>;
+const EXTRA_RUNS: readonly ScriptedRun[] = [
   {
-    off: 'wantsLongerLog',
+    disabledRule: 'wantsLongerLog',
     setup: { servers: 3, logs: ['1', '1', ''] },
     run: (cluster) => {
-      cluster.timeout(1);
-      // Delivers messages between S1 and S2 until none are left.
-      cluster.talk(1, 2);
+      cluster.fireElectionTimer(1);
+      cluster.exchangeMessages(1, 2);
     },
   },
   {
-    off: 'timerHearsRefusals',
+    disabledRule: 'timerHearsRefusals',
     setup: { servers: 3 },
     run: (cluster) => {
-      for (const id of [1, 2]) cluster.timeout(id);
+      for (const id of [1, 2]) cluster.fireElectionTimer(id);
       cluster.deliver(1, 2);
     },
   },
   {
-    off: 'commitsByCount',
+    disabledRule: 'commitsByCount',
     setup: { servers: 3, logs: ['1', '1', '1'] },
     run: (cluster) => {
       cluster.elect(1, 2);
@@ -51,76 +53,76 @@ const EXTRA_RUNS: readonly Run[] = [
     },
   },
   {
-    off: 'ignoresTermOfReplies',
+    disabledRule: 'ignoresTermOfReplies',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, 2);
       cluster.elect(2, 3);
-      cluster.client(1);
-      cluster.talk(1, 3);
+      cluster.sendWrite(1);
+      cluster.exchangeMessages(1, 3);
     },
   },
   {
-    off: 'lowersCommitIndex',
+    disabledRule: 'lowersCommitIndex',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, 2);
-      write(cluster, 1, 3);
-      cluster.heartbeat(1);
-      const delayedMessage = cluster.take((message) => message.to === 2);
-      for (let i = 0; i < 2; i++) write(cluster, 1, 2, 3);
-      cluster.heartbeat(1);
+      writeAndReplicate(cluster, 1, 3);
+      cluster.sendHeartbeats(1);
+      const delayedMessage = cluster.removeMessages((message) => message.to === 2);
+      for (let i = 0; i < 2; i++) writeAndReplicate(cluster, 1, 2, 3);
+      cluster.sendHeartbeats(1);
       cluster.deliver(1, 2);
-      cluster.arrive(delayedMessage);
+      cluster.deliverMessages(delayedMessage);
     },
   },
   {
-    off: 'refusesBelowSnapshot',
+    disabledRule: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, 2);
-      write(cluster, 1, 2);
-      cluster.client(1);
-      const delayedMessage = cluster.take((message) => message.to === 2);
+      writeAndReplicate(cluster, 1, 2);
+      cluster.sendWrite(1);
+      const delayedMessage = cluster.removeMessages((message) => message.to === 2);
       cluster.replicate(1, 2);
-      cluster.heartbeat(1);
+      cluster.sendHeartbeats(1);
       cluster.deliver(1, 2);
       cluster.compact(2);
-      cluster.arrive(delayedMessage);
+      cluster.deliverMessages(delayedMessage);
     },
   },
   {
-    off: 'preVoteNamesOwnTerm',
+    disabledRule: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
     run: (cluster) => {
-      cluster.timeout(1);
+      cluster.fireElectionTimer(1);
       cluster.deliver(1, 2);
     },
   },
   {
-    off: 'timerHearsPreVotes',
+    disabledRule: 'timerHearsPreVotes',
     setup: { servers: 3, logs: ['1', '', ''], options: { preVote: true } },
     run: (cluster) => {
-      for (const id of [1, 2]) cluster.timeout(id);
+      for (const id of [1, 2]) cluster.fireElectionTimer(id);
       cluster.deliver(1, 3);
       cluster.deliver(2, 1);
     },
   },
   {
-    off: 'leadsUnheard',
+    disabledRule: 'leadsUnheard',
     setup: { servers: 3, options: { checkQuorum: true } },
     run: (cluster) => {
       cluster.elect(1, 2);
-      cluster.timeout(1);
+      cluster.fireElectionTimer(1);
     },
   },
   {
-    off: 'ignoresSuccessor',
+    disabledRule: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
       cluster.elect(1, 2);
       for (const id of [2, 3]) cluster.replicate(1, id);
-      cluster.transfer(1, 2);
+      cluster.transferLeadership(1, 2);
       cluster.deliver(1, 2);
       for (const id of [1, 3]) cluster.deliver(2, id);
     },
@@ -128,11 +130,11 @@ const EXTRA_RUNS: readonly Run[] = [
 ];
 const RUNS = [...SAFETY_COUNTEREXAMPLES, ...EXTRA_RUNS];
 
-test('every broken rule has a run, except fixed timeouts and the membership and client rules', () => {
+test('every disabled rule has a run, except fixed timeouts and the membership and client rules', () => {
   const expectedRules = MUTANT_IDS.filter(
     (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[MUTANTS[id].rule].box),
   );
-  expect(RUNS.map(({ off: brokenRule }) => brokenRule).sort()).toEqual(expectedRules.sort());
+  expect(RUNS.map(({ disabledRule }) => disabledRule).sort()).toEqual(expectedRules.sort());
 });
 /**
  * The rules in these groups are checked in whole runs, by membership/broken-rules.test.ts and clients/clients.test.ts.
@@ -149,7 +151,7 @@ function describeClusterEvent(
     server,
     before,
     after,
-    fired: ruleFirings,
+    firedRules: ruleFirings,
   };
   switch (input.type) {
     case 'message': {
@@ -159,7 +161,7 @@ function describeClusterEvent(
     case 'timeout':
       return describeEvent({ ...event, timer: input.timer });
     case 'written':
-      return describeEvent({ ...event, kind: 'written', written: input.lastIndex });
+      return describeEvent({ ...event, kind: 'written', writtenIndex: input.lastIndex });
     case 'restart':
       return describeEvent({
         ...event,
@@ -177,40 +179,37 @@ const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): s
     typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
   );
 
-test.each(RUNS)(
-  '$off: every deviation from the published rule is described as one',
-  ({ off: brokenRule, setup, run }) => {
-    const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([brokenRule]) } });
-    run(cluster);
-    let deviationCount = 0;
-    for (const clusterEvent of cluster.history) {
-      const { before, input } = clusterEvent;
-      const row = describeClusterEvent(clusterEvent, cluster.options);
-      const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
-      const brokenRuleTexts = row.fired
-        .filter((firing) => firing.off)
-        .map((firing) => plainText(ruleSentence(firing, row)));
-      const actualStep = serializeStep(step(before, input, cluster.options));
-      const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
-      expect(brokenRuleTexts.length > 0, `${brokenRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
-        actualStep !== publishedStep,
-      );
-      if (actualStep === publishedStep) continue;
-      deviationCount++;
-      for (const text of brokenRuleTexts) {
-        expect(text).toMatch(/\. The [^.]* is turned off\.$/);
-        expect(text).not.toMatch(/undefined|NaN|S0/);
-      }
-      // The event's reason doesn't mention the broken rule in these cases: a denied vote is explained by why it was
-      // denied, and a client's request is explained without the disk.
-      if (brokenRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
-      expect(reasons.some((reason) => brokenRuleTexts.includes(reason))).toBe(true);
+test.each(RUNS)('$off: every deviation from the published rule is described as one', ({ disabledRule, setup, run }) => {
+  const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+  run(cluster);
+  let deviationCount = 0;
+  for (const clusterEvent of cluster.history) {
+    const { before, input } = clusterEvent;
+    const row = describeClusterEvent(clusterEvent, cluster.options);
+    const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
+    const disabledRuleTexts = row.firedRules
+      .filter((firing) => firing.isViolated)
+      .map((firing) => plainText(ruleSentence(firing, row)));
+    const actualStep = serializeStep(step(before, input, cluster.options));
+    const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
+    expect(disabledRuleTexts.length > 0, `${disabledRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
+      actualStep !== publishedStep,
+    );
+    if (actualStep === publishedStep) continue;
+    deviationCount++;
+    for (const text of disabledRuleTexts) {
+      expect(text).toMatch(/\. The [^.]* is turned off\.$/);
+      expect(text).not.toMatch(/undefined|NaN|S0/);
     }
-    expect(deviationCount).toBeGreaterThan(0);
-  },
-);
+    // The event's reason doesn't mention the disabled rule in these cases: a denied vote is explained by why it was
+    // denied, and a client's request is explained without the disk.
+    if (disabledRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
+    expect(reasons.some((reason) => disabledRuleTexts.includes(reason))).toBe(true);
+  }
+  expect(deviationCount).toBeGreaterThan(0);
+});
 
-test('no rule is reported as off in random runs of correct Raft', () => {
+test('no rule is reported as violated in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const random = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
@@ -222,7 +221,7 @@ test('no rule is reported as off in random runs of correct Raft', () => {
       const event = runsCommand
         ? executeCommand(world, definition.id, randomArgs(world, definition, random))
         : takeEvent(world);
-      if (event !== null) expect(describeEvent(event).fired.filter((firing) => firing.off)).toEqual([]);
+      if (event !== null) expect(describeEvent(event).firedRules.filter((firing) => firing.isViolated)).toEqual([]);
     }
   }
 });

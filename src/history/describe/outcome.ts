@@ -1,4 +1,4 @@
-/** Happenings: structured descriptions of what an event did. `narration` turns them into sentences. */
+/** Event outcomes: structured descriptions of what an event did. `narration` turns them into sentences. */
 import type { Facts } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
@@ -6,7 +6,7 @@ import type { ChangeBlocker, ConfigurationStep } from '../../raft/membership/cha
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { CommandRejection } from '../../sim/commands/rejections.ts';
 import type { CommandName } from '../../sim/index.ts';
-import type { ClientHappening, ServingHappening } from './client-happening.ts';
+import type { ClientOutcome, RequestHandlingOutcome } from './client-outcome.ts';
 import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from '../../sim/state/types.ts';
 
 /**
@@ -15,36 +15,40 @@ import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from 
 export interface CountedGroup {
   readonly group?: 'old' | 'new';
 }
-/** `without` is set if the leader does not count itself, because it is no longer a voter (MC-9). */
+/** `excludesLeader` is set if the leader does not count itself, because it is no longer a voter (MC-9). */
 export interface QuorumCheck extends CountedGroup {
-  readonly heard: number;
+  readonly responseCount: number;
   readonly needed: number;
-  readonly without?: true;
+  readonly excludesLeader?: true;
 }
 
 /**
- * One thing that happened in an event, as plain data. Every event has one or more, most important first. `first` and
- * `last` are log indexes, `needed` is the size of a majority, and `of` is the total number of voters or chunks.
+ * One thing that happened in an event, as plain data. Every event has one or more, most important first. `needed` is
+ * the size of a majority.
  */
-export type Happening =
+export type EventOutcome =
   | { readonly what: 'boots' }
   /**
-   * After `waited` without a heartbeat, the server started `term` and voted for itself. `again` means that it was
+   * After `waited` without a heartbeat, the server started `term` and voted for itself. `isRepeat` means that it was
    * already a candidate.
    */
   | {
       readonly what: 'startsElection';
       readonly term: Term;
       readonly waited: Micros;
-      readonly again: boolean;
+      readonly isRepeat: boolean;
       /** The leader whose TimeoutNow started the election (LT-3). */
-      readonly asked?: ServerId;
+      readonly timeoutNowSender?: ServerId;
       /** Set if the election follows a majority of pre-votes (PV-4). */
-      readonly preVoted?: true;
+      readonly followsPreVote?: true;
     }
-  /** `alone` is set if the leader has no other servers to send to. */
-  | { readonly what: 'sendsHeartbeats'; readonly term: Term; readonly entries: number; readonly alone?: true }
-  | { readonly what: 'votes'; readonly candidate: ServerId; readonly term: Term; readonly again: boolean }
+  | {
+      readonly what: 'sendsHeartbeats';
+      readonly term: Term;
+      readonly entryCount: number;
+      readonly hasNoFollowers?: true;
+    }
+  | { readonly what: 'votes'; readonly candidate: ServerId; readonly term: Term; readonly isRepeat: boolean }
   | {
       readonly what: 'deniesVote';
       readonly candidate: ServerId;
@@ -58,82 +62,96 @@ export type Happening =
       readonly granted: boolean;
       readonly votes: number;
       readonly needed: number;
-      readonly of: number;
+      readonly voterCount: number;
       readonly term: Term;
     } & CountedGroup)
-  /** `both` is set if the winner has majorities in both C_old and C_new. */
+  /** `isJointConsensus` is set if the winner has majorities in both C_old and C_new. */
   | {
       readonly what: 'becomesLeader';
       readonly term: Term;
       readonly votes: number;
-      readonly of: number;
-      readonly both?: true;
+      readonly voterCount: number;
+      readonly isJointConsensus?: true;
     }
-  /** The server saw a higher term, adopted it and cleared its vote (TM-1). `was` is its previous role. */
+  /** The server saw a higher term, adopted it and cleared its vote (TM-1). */
   | {
       readonly what: 'adoptsTerm';
       readonly term: Term;
       readonly from: ServerId;
-      readonly was: RoleName;
+      readonly previousRole: RoleName;
     }
   | {
       readonly what: 'followsLeader';
       readonly leader: ServerId;
       readonly term: Term;
-      readonly was: Exclude<RoleName, 'leader'>;
+      readonly previousRole: Exclude<RoleName, 'leader'>;
     }
   | {
-      readonly what: 'hearsHeartbeat';
+      readonly what: 'receivesHeartbeat';
       readonly leader: ServerId;
       readonly term: Term;
       /** Set if the server never starts elections, and so has no election timer to reset (LN-1). */
-      readonly untimed?: true;
+      readonly hasNoElectionTimer?: true;
     }
-  | { readonly what: 'stores'; readonly leader: ServerId; readonly first: Index; readonly last: Index }
+  | { readonly what: 'storesEntries'; readonly leader: ServerId; readonly firstIndex: Index; readonly lastIndex: Index }
   /** The follower already had every entry in the request, because of a duplicate or an overlap (AE-8). */
-  | { readonly what: 'alreadyHasEntries'; readonly leader: ServerId; readonly last: Index }
+  | { readonly what: 'alreadyHasEntries'; readonly leader: ServerId; readonly lastIndex: Index }
   | { readonly what: 'rejectsEntries'; readonly leader: ServerId; readonly rule: RuleId; readonly facts: Facts }
-  | { readonly what: 'removes'; readonly first: Index; readonly last: Index; readonly terms: readonly Term[] }
+  | {
+      readonly what: 'deletesEntries';
+      readonly firstIndex: Index;
+      readonly lastIndex: Index;
+      readonly terms: readonly Term[];
+    }
   | ({
-      readonly what: 'countsCopy';
+      readonly what: 'countsReplica';
       readonly from: ServerId;
       readonly index: Index;
       readonly copies: number;
       readonly needed: number;
       /** Set if this replica does not count, because its server is a learner (LN-1) or is not a member. */
-      readonly as?: 'learner' | 'none';
+      readonly nonVoterStatus?: 'learner' | 'none';
     } & CountedGroup)
-  | { readonly what: 'lowersNextIndex'; readonly follower: ServerId; readonly nextIndex: Index; readonly was: Index }
+  | {
+      readonly what: 'lowersNextIndex';
+      readonly follower: ServerId;
+      readonly nextIndex: Index;
+      readonly previousNextIndex: Index;
+    }
   | {
       readonly what: 'commits';
-      readonly first: Index;
-      readonly last: Index;
+      readonly firstIndex: Index;
+      readonly lastIndex: Index;
       readonly copies: number;
-      readonly of: number;
-      /** The term of entry `last`. It is the leader's current term unless that commit rule is off. */
+      readonly voterCount: number;
+      /** The term of entry `lastIndex`. It is the leader's current term unless that commit rule is disabled. */
       readonly term: Term;
       /** Set if majorities of both C_old and C_new store the entry. */
-      readonly both?: true;
+      readonly isJointConsensus?: true;
     }
-  | { readonly what: 'learnsCommit'; readonly first: Index; readonly last: Index; readonly leader: ServerId }
+  | { readonly what: 'learnsCommit'; readonly firstIndex: Index; readonly lastIndex: Index; readonly leader: ServerId }
   /**
    * The entry is on a majority but is from an earlier term, so the leader cannot commit it by counting (Figure 8,
    * CM-1).
    */
-  | { readonly what: 'mustNotCommit'; readonly index: Index; readonly term: Term; readonly copies: number }
-  /** `members` is set for a configuration entry, which has no command. */
-  | { readonly what: 'applies'; readonly index: Index; readonly command: string; readonly members?: Configuration }
+  | { readonly what: 'cannotCommitOlderTerm'; readonly index: Index; readonly term: Term; readonly copies: number }
+  /** `configuration` is set for a configuration entry, which has no command. */
+  | {
+      readonly what: 'applies';
+      readonly index: Index;
+      readonly command: string;
+      readonly configuration?: Configuration;
+    }
   /**
-   * The election timer expired after `waited`, and the server starts a pre-vote for `term` (PV-1). `was` is its
-   * previous role.
+   * The election timer expired after `waited`, and the server starts a pre-vote for `term` (PV-1).
    */
   | {
       readonly what: 'startsPreVote';
       readonly term: Term;
       readonly waited: Micros;
-      readonly was: Exclude<RoleName, 'leader'>;
+      readonly previousRole: Exclude<RoleName, 'leader'>;
     }
-  | { readonly what: 'wouldVote'; readonly candidate: ServerId; readonly term: Term }
+  | { readonly what: 'grantsPreVote'; readonly candidate: ServerId; readonly term: Term }
   | {
       readonly what: 'deniesPreVote';
       readonly candidate: ServerId;
@@ -147,7 +165,7 @@ export type Happening =
       readonly granted: boolean;
       readonly votes: number;
       readonly needed: number;
-      readonly of: number;
+      readonly voterCount: number;
       readonly term: Term;
     } & CountedGroup)
   /**
@@ -161,11 +179,11 @@ export type Happening =
    */
   | { readonly what: 'losesLeaderContact'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
   /**
-   * The result of CheckQuorum (CQ-1). `heard` counts the servers that responded since the last check, including the
-   * leader.
+   * The result of CheckQuorum (CQ-1). `responseCount` counts the servers that responded since the last check, including
+   * the leader.
    */
   | ({ readonly what: 'checksQuorum' } & QuorumCheck)
-  | ({ readonly what: 'resigns'; readonly term: Term } & QuorumCheck)
+  | ({ readonly what: 'stepsDownWithoutQuorum'; readonly term: Term } & QuorumCheck)
   /**
    * The steps of a leadership transfer: it starts, the leader sends TimeoutNow, or it times out (LT-1
    * to LT-4).
@@ -174,23 +192,23 @@ export type Happening =
   | { readonly what: 'sendsTimeoutNow'; readonly to: ServerId }
   | { readonly what: 'abortsTransfer'; readonly to: ServerId }
   /** The leader delays a membership change (MC-4, MC-5, LT-1). `index` is the latest configuration entry. */
-  | { readonly what: 'waitsToChange'; readonly rule: ChangeBlocker; readonly index: Index }
-  /** New servers start a round of catching up to entry `upTo`, or finish the last round in time (MC-7). */
+  | { readonly what: 'delaysMembershipChange'; readonly rule: ChangeBlocker; readonly index: Index }
+  /** New servers start a round of catching up to entry `targetIndex`, or finish the last round in time (MC-7). */
   | {
-      readonly what: 'beginsRound' | 'endsRounds';
+      readonly what: 'beginsCatchUpRound' | 'finishesCatchUp';
       readonly servers: readonly ServerId[];
       readonly round: number;
-      readonly upTo: Index;
+      readonly targetIndex: Index;
     }
   /**
-   * The leader aborts the change. `silent` is true if the new servers stopped responding, and false if they were too
-   * slow.
+   * The leader aborts the change. `stoppedResponding` is true if the new servers stopped responding, and false if they
+   * were too slow.
    */
   | {
       readonly what: 'abortsChange';
       readonly servers: readonly ServerId[];
       readonly round: number;
-      readonly silent: boolean;
+      readonly stoppedResponding: boolean;
     }
   /**
    * The leader appends configuration entry `index`. `step` says whether it is a single-server change, C_old,new or
@@ -210,30 +228,44 @@ export type Happening =
   /** The leader steps down because entry `index`, which removes it from the voters, is committed (MC-9). */
   | { readonly what: 'stepsDownAfterRemoval'; readonly index: Index }
   /**
-   * The election timer was forced to expire, but the server is not a voter and starts no election (LN-1). `newcomer` is
-   * a new server that has no configuration yet.
+   * The election timer was forced to expire, but the server is not a voter and starts no election (LN-1). `newServer`
+   * is a new server that has no configuration yet.
    */
-  | { readonly what: 'doesNotCampaign'; readonly because: 'learner' | 'removed' | 'newcomer' }
-  /** A snapshot replaced all entries up to `last` (SN-1). */
-  | { readonly what: 'compacts'; readonly last: Index }
-  /** The follower received a snapshot chunk that is not the last (SN-5). `part` counts from 1. */
-  | { readonly what: 'receivesChunk'; readonly leader: ServerId; readonly last: Index; readonly part: number }
-  /** The follower installed a snapshot that ends at `last` and discarded `removed` entries from its log (SN-8). */
-  | { readonly what: 'installs'; readonly leader: ServerId; readonly last: Index; readonly removed: number }
-  /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
-  | { readonly what: 'needsNoSnapshot'; readonly leader: ServerId; readonly last: Index; readonly rule: RuleId }
+  | { readonly what: 'doesNotCampaign'; readonly because: 'learner' | 'removed' | 'newServer' }
+  /** A snapshot replaced all entries up to `lastIndex` (SN-1). */
+  | { readonly what: 'compacts'; readonly lastIndex: Index }
+  /** The follower received a snapshot chunk that is not the last (SN-5). `chunkNumber` counts from 1. */
+  | {
+      readonly what: 'receivesChunk';
+      readonly leader: ServerId;
+      readonly lastIndex: Index;
+      readonly chunkNumber: number;
+    }
   /**
-   * The leader sends a snapshot chunk because it has compacted entry `next`, which the follower needs (SN-3, SN-5).
+   * The follower installed a snapshot that ends at `lastIndex` and discarded `removedEntryCount` entries from its log
+   * (SN-8).
+   */
+  | {
+      readonly what: 'installsSnapshot';
+      readonly leader: ServerId;
+      readonly lastIndex: Index;
+      readonly removedEntryCount: number;
+    }
+  /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
+  | { readonly what: 'needsNoSnapshot'; readonly leader: ServerId; readonly lastIndex: Index; readonly rule: RuleId }
+  /**
+   * The leader sends a snapshot chunk because it has compacted entry `nextIndex`, which the follower needs (SN-3,
+   * SN-5).
    */
   | {
       readonly what: 'sendsChunk';
       readonly to: ServerId;
-      readonly next: Index;
-      readonly last: Index;
-      readonly part: number;
-      readonly of: number;
+      readonly nextIndex: Index;
+      readonly lastIndex: Index;
+      readonly chunkNumber: number;
+      readonly chunkCount: number;
       /** Whether the leader is resending a chunk that was not acknowledged. */
-      readonly again: boolean;
+      readonly isRepeat: boolean;
     }
   | {
       readonly what: 'appendsCommand';
@@ -243,32 +275,32 @@ export type Happening =
       readonly client: number;
     }
   | { readonly what: 'ignores'; readonly from: ServerId; readonly rule: RuleId; readonly facts: Facts }
-  | { readonly what: 'writesDisk'; readonly last: Index }
-  | ClientHappening
-  | ServingHappening
+  | { readonly what: 'writesDisk'; readonly lastIndex: Index }
+  | ClientOutcome
+  | RequestHandlingOutcome
   | {
       readonly what: 'lost';
       readonly from: ServerId;
       readonly to: ServerId;
       readonly message: MessageKind;
-      readonly why: LossReason;
+      readonly lossReason: LossReason;
       readonly client?: number;
     }
   /** A message or a completed disk write reached a paused server, which will handle it when it resumes. */
   | {
-      readonly what: 'waits';
+      readonly what: 'queuedWhilePaused';
       readonly from: ServerId;
       readonly message: MessageKind | 'write';
       readonly client?: number;
     }
   | {
-      readonly what: 'commanded';
+      readonly what: 'userCommand';
       readonly name: CommandName;
       readonly args: CommandArgs;
-      readonly refusal: CommandRejection | null;
+      readonly rejection: CommandRejection | null;
       /** The message that the command acted on, if any. */
       readonly message?: MessageSummary;
     }
   | { readonly what: 'violates'; readonly violation: Violation };
 
-export type HappeningOf<What extends Happening['what']> = Extract<Happening, { what: What }>;
+export type EventOutcomeOf<What extends EventOutcome['what']> = Extract<EventOutcome, { what: What }>;

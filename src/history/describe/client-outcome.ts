@@ -1,19 +1,18 @@
 /**
- * The happenings of clients and of the servers that respond to them. A `value` of null means that the key has no value,
- * and `way` is the read mode.
+ * The outcomes of clients and of the servers that respond to them. A `value` of null means that the key has no value.
  */
 import type { SkipRule } from '../../raft/clients/sessions.ts';
 import type { Index, ServerId, WaitingRead } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import type { Micros } from '../../sim/state/types.ts';
 
-export type ClientHappening = { readonly client: number } & (
+export type ClientOutcome = { readonly client: number } & (
   | { readonly what: 'clientSends'; readonly to: ServerId; readonly command: string; readonly attempt: number }
   | {
       readonly what: 'clientReads';
       readonly to: ServerId;
       readonly key: string;
-      readonly way: ReadModeId;
+      readonly readMode: ReadModeId;
       readonly attempt: number;
     }
   /** The client requests a session, in which it will then send `command` (CL-2). */
@@ -29,18 +28,18 @@ export type ClientHappening = { readonly client: number } & (
       readonly to: ServerId;
       readonly command: string;
       readonly waited: Micros;
-      readonly as: 'read' | 'numbered' | 'unnumbered';
+      readonly requestKind: 'read' | 'writeWithSession' | 'writeWithoutSession';
     }
   /** The client receives a response that does not carry the result of a pending operation. */
   | {
       readonly what: 'clientHears';
       readonly from: ServerId;
       readonly command: string;
-      readonly answer: 'notLeader' | 'tooLate' | 'unknown' | 'registered' | 'expired';
+      readonly responseKind: 'notLeader' | 'tooLate' | 'unknown' | 'registered' | 'expired';
     }
   /** The final outcome of a write. */
   | {
-      readonly what: 'clientEnds';
+      readonly what: 'clientFinishesWrite';
       readonly command: string;
       readonly outcome: 'done' | 'unknown' | 'gaveUp';
       readonly result: string;
@@ -48,16 +47,16 @@ export type ClientHappening = { readonly client: number } & (
     }
   /** The result of a read. Server `from` had applied its log up to `index`. */
   | {
-      readonly what: 'clientSees';
+      readonly what: 'clientGetsReadResult';
       readonly from: ServerId;
       readonly key: string;
       readonly value: string | null;
       readonly index: Index;
     }
-  | { readonly what: 'clientStopsReading'; readonly key: string; readonly attempts: number }
+  | { readonly what: 'clientAbandonsRead'; readonly key: string; readonly attempts: number }
 );
 
-export type ServingHappening =
+export type RequestHandlingOutcome =
   | {
       readonly what: 'redirectsClient';
       readonly client: number;
@@ -67,53 +66,55 @@ export type ServingHappening =
       readonly transferee?: ServerId;
     }
   | {
-      readonly what: 'answersClient';
+      readonly what: 'respondsToClient';
       readonly client: number;
       readonly command: string;
       readonly status: 'applied' | 'unknown' | 'registered' | 'repeated' | 'expired';
       readonly result: string;
     }
   /**
-   * `by` is the mechanism that allowed the response, which may differ from the read mode that the client requested.
+   * `servedBy` is the mechanism that allowed the response, which may differ from the read mode that the client
+   * requested.
    */
   | {
-      readonly what: 'answersRead';
+      readonly what: 'servesRead';
       readonly client: number;
       readonly key: string;
       readonly value: string | null;
       readonly index: Index;
-      readonly by: ReadModeId | 'applying';
+      readonly servedBy: ReadModeId | 'applying';
     }
   | {
       readonly what: 'rejectsRead';
       readonly client: number;
       readonly leader: ServerId;
-      readonly because: 'notLeader' | 'noReadIndex' | 'tooMany';
+      readonly because: 'notLeader' | 'noReadIndex' | 'tooManyPendingReads';
     }
   /**
    * A read starts waiting or moves to its next phase. `client` is 0 unless the client's request arrived in this event.
    */
   | ({
-      readonly what: 'holdsRead';
+      readonly what: 'queuesRead';
       readonly client: number;
       readonly leader: ServerId;
       /** The reason why a lease read could not use the lease; null for other reads. */
-      readonly noLease: NoLeaseReason | null;
+      readonly noLeaseReason: NoLeaseReason | null;
     } & Omit<WaitingRead, 'request'>)
   /**
-   * A response leaves the oldest read short of a majority (RI-3). `isOld` means that it belongs to an earlier round.
+   * A response leaves the oldest read short of a majority (RI-3). `isFromEarlierRound` means that it belongs to an
+   * earlier round.
    */
   | {
-      readonly what: 'countsRound';
+      readonly what: 'countsHeartbeatResponse';
       readonly from: ServerId;
       readonly round: number;
-      readonly lacking: number;
-      readonly isOld: boolean;
+      readonly missingResponseCount: number;
+      readonly isFromEarlierRound: boolean;
     }
   /** The leader replies to a follower's ReadIndex request (RI-5). `readIndex` is null for a rejection. */
-  | { readonly what: 'answersFollower'; readonly follower: ServerId; readonly readIndex: Index | null }
-  /** The leader extends its lease (LL-1). `until` is a time on the leader's own clock. */
-  | { readonly what: 'renewsLease'; readonly round: number; readonly until: Micros }
+  | { readonly what: 'repliesToReadIndexRequest'; readonly follower: ServerId; readonly readIndex: Index | null }
+  /** The leader extends its lease (LL-1). `leaseUntil` is a time on the leader's own clock. */
+  | { readonly what: 'renewsLease'; readonly round: number; readonly leaseUntil: Micros }
   /** The server ignores candidates although it knows no leader, because a lease may still depend on it (LL-2). */
   | { readonly what: 'honorsLease' }
   /** A session opens (CL-2) or expires (CL-5). Its id is the index of the entry that opened it. */

@@ -1,7 +1,7 @@
 /** The topics of the syllabus, in teaching order. */
-import type { SyllabusPart } from './types.ts';
+import type { SyllabusTopic } from './types.ts';
 
-export const SYLLABUS_PARTS: readonly SyllabusPart[] = [
+export const SYLLABUS_TOPICS: readonly SyllabusTopic[] = [
   {
     id: 'first-steps',
     title: 'Introduction to Raft',

@@ -1,0 +1,69 @@
+/** @module-tag slow */
+/** The text mentions a disabled membership rule exactly when the published rule would have decided differently. */
+import { expect, test } from 'vitest';
+import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { RULES } from '../../raft/catalog/index.ts';
+import { describeEvent } from '../../history/index.ts';
+import { commandDefinition, createWorld, executeCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
+import { deviatesFromStandardRules } from '../../history/testing/rule-violation-oracle.ts';
+import { ruleSentence } from '../events/rule-sentence.ts';
+import { plainText } from '../core/parts.ts';
+import { sentencesOf } from '../events/event-sentence.ts';
+
+const MEMBERSHIP_RULES = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
+
+const COMMAND_NAMES = [
+  'changeMembers',
+  'addServer',
+  'removeServer',
+  'promote',
+  'demote',
+  'timeout',
+  'write',
+  'crash',
+  'restart',
+] as const;
+
+/** Yields the events of a random run. Disk writes take time here, so every event is a single protocol step. */
+function* randomEvents(seed: number, disabledRule: MutantId): Generator<SimEvent> {
+  const random = createRandomSource(seed);
+  const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
+  const randomOptions = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
+  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, unsafe: [disabledRule] } });
+  for (let i = 0; i < 1200; i++) {
+    const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
+    const event =
+      random(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
+    if (event !== null) yield event;
+  }
+}
+
+test.each(MEMBERSHIP_RULES)(
+  '%s: reports the rule as violated exactly when a server deviates from it',
+  (disabledRule) => {
+    let reportCount = 0;
+    for (let seed = 1; seed <= 30 || (reportCount === 0 && seed <= 200); seed++) {
+      for (const event of randomEvents(seed, disabledRule)) {
+        const row = describeEvent(event);
+        const violations = row.firedRules.filter((firing) => firing.isViolated);
+        const deviates = deviatesFromStandardRules(event);
+        // The catch-up rule is an exception: while a change is blocked for another reason, skipping catch-up has no
+        // effect to report yet.
+        if (deviates !== null && (disabledRule !== 'addsBehind' || !deviates))
+          expect(violations.length > 0).toBe(deviates);
+        for (const firing of violations) {
+          reportCount++;
+          expect(firing.rule).toBe(MUTANTS[disabledRule].rule);
+          const text = plainText(ruleSentence(firing, row));
+          expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[disabledRule].requirementName} is turned off.`);
+          expect(text).not.toMatch(/undefined|NaN|S0/);
+          expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
+        }
+      }
+    }
+    expect(reportCount).toBeGreaterThan(0);
+  },
+);

@@ -1,0 +1,51 @@
+/** The headline's second sentence while a leader is replicating its log. */
+import { membersIn } from '../../raft/core/configuration.ts';
+import type { RichText } from '../core/parts.ts';
+import { isBehind, leaderCommitProgress } from './cluster-status.ts';
+import { type ClusterView, configurationKnownTo, serversOf, type ServerView } from './cluster-view.ts';
+import type { StateMessages } from './state-text.ts';
+
+/** Says how far the leader's log is replicated, and what the leader needs to commit more. */
+export function replicationText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
+  const { serverCount } = view;
+  const { id, lastIndex, commitIndex } = leader;
+  if (serversOf(view).every((server) => server.lastIndex === 0)) return strings.noEntries;
+  const progress = leaderCommitProgress(view, leader);
+  switch (progress.needs) {
+    case 'nothing':
+      return followersText(view, leader, strings);
+    case 'unknown':
+      return strings.uncommitted(lastIndex - commitIndex);
+    case 'currentTermEntry':
+      return strings.needsOwnEntry(id, progress.earlierTermEntry, serverCount);
+    case 'replicas': {
+      const { nextToCommit: nextEntry, earlierTermEntry } = progress;
+      return earlierTermEntry === null
+        ? strings.entryReplicas(nextEntry, serverCount)
+        : strings.waitsForOwnTermMajority(id, earlierTermEntry, serverCount, nextEntry);
+    }
+    case 'replies':
+      return strings.awaitingAcknowledgments(progress.nextToCommit, serverCount, id);
+  }
+}
+
+/** Says which followers don't have the leader's whole log yet. */
+function followersText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
+  const { id, lastIndex, lastTerm } = leader;
+  // The leader sends nothing to servers that are not members.
+  const members = membersIn(configurationKnownTo(view, id).configuration);
+  const memberViews = serversOf(view).filter((server) => members.includes(server.id));
+  const mismatched = memberViews.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
+  if (mismatched.length > 0)
+    return mismatched.every((server) => isBehind(view, leader, server))
+      ? strings.followersBehind(
+          mismatched.map((server) => ({ id: server.id, missingEntryCount: lastIndex - server.lastIndex })),
+        )
+      : strings.logsDiffer(
+          mismatched.map((server) => server.id),
+          id,
+        );
+  const stillWriting = memberViews.filter(({ durable }) => durable.lastIndexMatchingMemory < lastIndex);
+  if (stillWriting.length > 0) return strings.writingToDisk(stillWriting.map((server) => server.id));
+  return memberViews.length === view.serverCount ? strings.allServersStored : strings.membersStored;
+}

@@ -1,0 +1,84 @@
+/**
+ * A step in progress. Handlers mutate this context, which is then returned as the step's result and never changed
+ * again. If an input changes nothing, `server` stays the same object.
+ */
+import type { Fired } from './reports.ts';
+import { createServerState, createVolatileState } from './state.ts';
+import type { Clock, Effect, Index, Role, Server, ServerId, Step, Volatile, WaitingRead, WriteId } from './types.ts';
+
+export interface StepContext extends Step {
+  server: Server;
+  effects: readonly Effect[];
+  fired: readonly Fired[];
+  /** The disk write that this step issues, or 0 if the persistent state has not changed. */
+  write: WriteId;
+  readonly clock: Clock | undefined;
+}
+
+const NO_EFFECTS: readonly Effect[] = [];
+const NO_REPORTS: readonly Fired[] = [];
+
+export const createStepContext = (server: Server, clock?: Clock): StepContext => ({
+  server,
+  effects: NO_EFFECTS,
+  fired: NO_REPORTS,
+  write: 0,
+  clock,
+});
+
+export function emitEffect(context: StepContext, effect: Effect): void {
+  context.effects = withItem(context.effects, effect);
+}
+
+/**
+ * Adds a rule report. Reports come as one-element arrays, so the first report of a step needs no allocation. A shared
+ * report is added only once, even if its rule acts for several servers.
+ */
+export function addReport(context: StepContext, fired: readonly Fired[]): void {
+  if (context.fired.length === 0) context.fired = fired;
+  else if (!context.fired.includes(fired[0]!)) context.fired = withItem(context.fired, fired[0]!);
+}
+
+export function changeVolatile(context: StepContext, volatile: Volatile): void {
+  context.server = createServerState(context.server.id, context.server.persistent, volatile);
+}
+
+export function changeRole(context: StepContext, role: Role): void {
+  const { commitIndex, lastApplied, leaderId, role: oldRole, writes, reads } = context.server.volatile;
+  if (role === oldRole) return;
+  changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, writes, reads));
+}
+
+export function changeLeaderId(context: StepContext, leaderId: ServerId): void {
+  const { commitIndex, lastApplied, role, writes, reads } = context.server.volatile;
+  changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, writes, reads));
+}
+
+export function changeCommitAndApplied(context: StepContext, commitIndex: Index, lastApplied: Index): void {
+  const { leaderId, role, writes, reads } = context.server.volatile;
+  changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, writes, reads));
+}
+
+export function changeReads(context: StepContext, waitingReads: readonly WaitingRead[]): void {
+  const { commitIndex, lastApplied, leaderId, role, writes } = context.server.volatile;
+  const reads = waitingReads.length === 0 ? undefined : waitingReads;
+  changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, writes, reads));
+}
+
+/**
+ * Appends an item. Short lists are copied at their exact length, because `push` reserves space for 17 items and the
+ * history keeps thousands of these lists. A list of three or more belongs to this step and grows in place.
+ */
+function withItem<T>(list: readonly T[], item: T): readonly T[] {
+  switch (list.length) {
+    case 0:
+      return [item];
+    case 1:
+      return [list[0]!, item];
+    case 2:
+      return [list[0]!, list[1]!, item];
+    default:
+      (list as T[]).push(item);
+      return list;
+  }
+}
