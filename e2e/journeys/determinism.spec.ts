@@ -5,6 +5,7 @@ import { createSimulationService } from '../../src/workers/simulation/service.ts
 import type { FrameViewport } from '../../src/workers/simulation/frame/types.ts';
 import { expect, test } from '../support/test.ts';
 
+// `logEnd: 0` follows the end of the longest log, and `messageFilterServer: 0` filters out no messages.
 const view: FrameViewport = { logEnd: 0, logColumns: 40, messageFilterServer: 0, inspectedServer: 1, maxMessages: 100 };
 
 /**
@@ -15,18 +16,21 @@ function runWithFaults(): Run {
   const baseRun = defaultRun(20260123, 5);
   // `dials` holds the simulator's settings.
   const { dials } = baseRun.options;
+  // A command's `at` is its time in microseconds, and `after` counts the earlier events at that time.
   const commandAt = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
     at: 1000 * ms,
     after: 0,
     name,
     args,
   });
+  // With a `target` of 0, the client looks for the leader itself.
   const write = (ms: number, value: string, target: number) =>
     commandAt(ms, 'write', { op: 'set', key: 'x', value, target });
   return {
     ...baseRun,
     options: {
       ...baseRun.options,
+      // Loss and duplication are in parts per thousand, and the other two settings are in microseconds.
       dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 },
     },
     commands: [

@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-/** Drives the lesson player. "The replicated log" asks for an option, a log entry and a whole log. */
+/** Drives the lesson player. `open` loads "The replicated log", a lesson with three kinds of question. */
 class Lesson {
   readonly page: Page;
   readonly panel: Locator;

@@ -44,14 +44,14 @@ async function openInNewContext(browser: Browser): Promise<Page> {
 test('a link restores the state, time, branches and view in another browser', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3 });
-  // Reorder the messages, so that the second RequestVote arrives first.
+  // Make the second RequestVote arrive first. The M key selects the next message, and N delivers it.
   await cluster.skipUntilHeadline(/requesting votes|Election/);
   await page.keyboard.press('m');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
   await cluster.skipUntilHeadline(/^S\d is the leader of term/);
   const leader = await cluster.leaderId();
-  // Partition the leader and one follower from the rest, and crash a server on the majority side.
+  // Partition the leader and one follower from the rest (L key), and crash a server on the majority side (C key).
   const [follower, majorityServer] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
   await page.keyboard.press('l');
   for (const id of [leader, follower]) await page.keyboard.press(String(id));
@@ -62,7 +62,7 @@ test('a link restores the state, time, branches and view in another browser', as
   await page.keyboard.press('c');
   await expect(cluster.server(majorityServer)).toHaveAccessibleName(/down/);
   await cluster.stepForward(2);
-  // Create a second branch, in which the partition heals and no server crashes.
+  // Create a second branch, in which the partition heals (H key) and no server crashes.
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
   await expect(cluster.server(majorityServer)).toHaveAccessibleName(/follower/);
   await page.keyboard.press('h');

@@ -75,6 +75,7 @@ describe('run', () => {
     const newClusterLink = '#cluster?seed=1';
     const baseline = await callCli('run', newClusterLink, '--options', 'etcd');
     expect(baseline.out).toContain('Options enabled at the start: etcd\n');
+    // `membersAtApply` is the former name of `configurationAtApply`.
     for (const lastOptions of ['configurationAtApply', 'membersAtApply', 'configurationAtApply,membersAtApply']) {
       const optionList = `preVote,checkQuorum,stickiness,noop,fastBacktrack,${lastOptions}`;
       expect(await callCli('run', newClusterLink, '--options', optionList)).toEqual(baseline);
@@ -164,6 +165,7 @@ describe('check', () => {
 
   test('fails a scenario with an unexpected safety violation', async () => {
     const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
+    // `breaks` lists the safety checks that a scenario expects to be violated.
     const noViolationExpected = files.writeFile(
       'silent.json',
       text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'),
@@ -201,6 +203,7 @@ describe('check', () => {
   });
 });
 
+// The `swarm` command simulates many random runs. A combined run uses all features together.
 describe('swarm', () => {
   test('finds no failures with all rules on', async () => {
     expect(await callCli('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });

@@ -21,11 +21,11 @@ interface CheckedHistory {
   readonly verdict: LinearizabilityVerdict;
 }
 
-/** Returns null if no client read or retried, because the five safety properties are then sufficient. */
+/** Returns null if no client read or retried, because the five safety properties then imply linearizability. */
 export function checkClients(world: World): CheckedHistory | null {
-  const { operations, checkerOperations: recordedHistory } = clientHistory(world);
+  const { operations, checkerOperations } = clientHistory(world);
   if (!operations.some(({ readMode, retries }) => readMode !== null || retries > 0)) return null;
-  return { operations, verdict: checkHistory(recordedHistory) };
+  return { operations, verdict: checkHistory(checkerOperations) };
 }
 
 export function clientLines(world: World): string[] {

@@ -11,6 +11,7 @@ function readRepeated(name: string, ...values: readonly string[]) {
 
 test.each([
   ['logs', ['1 1', '1 1', '', '1'], '1 1\n1 1\n-\n1'],
+  // The values of --unsafe are ids of rules to turn off.
   ['unsafe', ['votesTwice', 'forgetsVote,addsBehind'], 'votesTwice,forgetsVote,addsBehind'],
   ['options', ['preVote', 'noop', 'preVote'], 'preVote,noop'],
 ])('combines the values of a repeated --%s', (name, values, value) => {

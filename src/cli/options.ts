@@ -65,6 +65,7 @@ const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
 
 /** Combines the values of a repeated list option. For any other option, the last value wins, with a warning. */
 function mergeValues(name: string, values: readonly string[], terminal: Terminal): string {
+  // `--logs` has one line for each server, with `-` for an empty log. `--unsafe` lists the rules to turn off.
   if (name === 'logs' && values.length > 1) return values.map((log) => (log.trim() === '' ? '-' : log)).join('\n');
   const distinctValues = [...new Set(values)];
   if (name === 'options' || name === 'unsafe') return distinctValues.join(',');

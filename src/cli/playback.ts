@@ -92,6 +92,7 @@ function playUntil(history: History, end: Moment, onProgress: PlayOverrides['onP
 
 /** Returns the properties that the scenario expects to be violated, at any step or at the end. */
 function expectedViolations({ expect, steps }: Scenario): readonly unknown[] {
+  // A `breaks` expectation lists the safety properties that must be violated.
   return [...expect, ...steps.flatMap((step) => step.expect)]
     .filter(({ name }) => name === 'breaks')
     .flatMap(({ value }) => value);

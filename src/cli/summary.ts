@@ -25,6 +25,7 @@ const MAX_VIOLATIONS = 5;
 
 export function summaryLines(history: History): string[] {
   const { run, events, now } = history.end;
+  // `unsafe` lists the ids of the disabled rules.
   const { servers, unsafe = [] } = run.options;
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
@@ -96,6 +97,7 @@ function leadersOf(history: History): string {
 }
 
 function commitsOf({ end }: History): string {
+  // `committedRecords` has one record per index. It includes entries that a server wrongly treated as committed.
   const lastCommittedIndex =
     toArray(end.ghostState!.committedRecords).findLastIndex(
       ({ isOnlyTreatedAsCommitted }) => !isOnlyTreatedAsCommitted,

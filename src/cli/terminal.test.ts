@@ -43,6 +43,7 @@ describe('input cannot forge a line of output', () => {
     expect(lines.filter((line) => /^\s*ok forged/.test(line))).toEqual([]);
   }
 
+  // Each title names a subcommand and the input that has the forged text. A verb is a scenario step's `do` field.
   test.each<[string, () => string[]]>([
     ['check: a verb', () => ['check', file(scenarioText({}, [{ do: FORGED_TEXT }]))]],
     ['check: a field name', () => ['check', file(scenarioText({ [FORGED_TEXT]: 1 }))]],

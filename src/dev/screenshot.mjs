@@ -25,9 +25,11 @@ await withPage(`${repositoryRoot}/dist`, { width: 1440, height: 900 }, async (pa
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await waitForHeadline(/is the leader of term 1/);
   for (const value of ['3', '8', '5']) await write(value);
+  // The shortcut 0 plays in real time.
   await press('0');
   await page.waitForTimeout(700);
   // Partition the leader and one follower from the majority, which then elects a new leader.
+  // A selects the Auto speed, and L starts a partition, followed by the servers on one side.
   await press('a', 'l', '1', '2', 'Enter');
   await write('4');
   await waitForHeadline(/is the leader of term [2-9]/);

@@ -21,8 +21,10 @@ export {
   stepEvent,
 } from './record/navigation.ts';
 export { isBefore, type Moment } from './record/moment.ts';
+// `worldAt` and `worldAtTime` return the simulator's state at an earlier point.
 export { eventById, eventsBackFrom, eventsFrom, worldAt, worldAtTime } from './record/replay.ts';
 export { forkHistory } from './record/fork.ts';
+// Advances to a given moment within a real-time budget. It is unrelated to a new server's catch-up.
 export { catchUp } from './record/catch-up.ts';
 export { truncateHistory } from './record/truncate.ts';
 export { describeRecordedEvent } from './record/event-rows.ts';
@@ -46,4 +48,5 @@ export { parseMoment } from './record/parse-moment.ts';
 export * from './branches/index.ts';
 export type * from './explain/types.ts';
 export type { EventRow, RuleReport } from './describe/types.ts';
+// A choice is an event that the user can pick next under the manual clock.
 export { listChoices, type NextEventChoice } from './choices/choice-previews.ts';

@@ -1,6 +1,7 @@
 /**
  * Classifies a conflict, for example as a stale read. When the cause is not obvious, it tests a hypothesis by modifying
- * the history and checking it again.
+ * the history and checking it again. An interval's `requestWithResult` is its action with the recorded result, and
+ * `requestOnly` is the action without it. They are the same object if the result is unknown.
  */
 import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -87,6 +88,7 @@ function duplicateCandidates(
 function wroteObservedValue({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
   const observedValue = precondition(read.requestWithResult, ANY_VALUE);
   const { requestWithResult } = write;
+  // `observedValue` is a set of values. If its `rule` is null, the set is exactly its `listedValues`.
   if (observedValue.rule !== null || precedes(read, write)) return false;
   if (requestWithResult.op === 'append')
     return observedValue.listedValues.some((value) => value?.endsWith(requestWithResult.value));

@@ -70,6 +70,7 @@ describe('the definition of linearizability', () => {
     ));
 });
 
+// In a conflict, each number is an index into the history. `sourceWrites` are the writes whose values were read.
 describe('the reported conflict', () => {
   test.each<[string, HistoryOperation[], Partial<HistoryConflict>]>([
     [
@@ -156,6 +157,7 @@ describe('long histories', { timeout: 60_000 }, () => {
         { mix: OPERATION_MIXES[name], operations: 3000, clients: 20, keys: 3, unansweredPercent: 2 },
         seededRandomInt(1),
       );
+      // The first reads from positions 2000 and 1000 onward return values that are at least 200 operations old.
       const staleHistory = withStaleRead(withStaleRead(correctHistory, 2000, 200), 1000, 200);
       const staleReadIndex = staleHistory.findIndex((operation, i) => operation !== correctHistory[i]);
       expect(conflictOf(staleHistory)).toMatchObject({

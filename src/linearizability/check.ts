@@ -1,4 +1,9 @@
-/** A history is linearizable if and only if the history of each key is (Herlihy and Wing call this locality). */
+/**
+ * A history is linearizable if and only if the history of each key is (Herlihy and Wing call this locality).
+ *
+ * A register is the history of one key, and an interval is one operation with the range in which it can take effect.
+ * `points` holds the linearization point of each operation, or null if it has none.
+ */
 import { anomalyOf, findObservedWrites } from './anomaly.ts';
 import { type OperationInterval, IntervalIndex } from './intervals.ts';
 import { StepBudget, defaultBudget } from './budget.ts';
@@ -44,6 +49,7 @@ export function checkHistory(
   const points = pointsOf(history, orders);
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
+    // The search runs backward in time, so an operation's interval closes at its call.
     const { operation, index, closePosition: callPosition } = decision.stuckInterval;
     const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
     return {

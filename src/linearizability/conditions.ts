@@ -1,5 +1,6 @@
 /**
- * Runs the model backward: computes which values a key can have before an action, given the values allowed after it.
+ * Runs the key-value model backward: computes which values a key can have before an action, given the values allowed
+ * after it. An action is an operation on the key, such as put or increment, together with its recorded result.
  */
 import { getOrCreate } from './collections.ts';
 import { incremented, MAX_DIGITS, NOT_A_NUMBER, matchesRecordedResult, valueAfter } from './model.ts';
@@ -17,7 +18,7 @@ export interface ValueCondition {
 
 /**
  * A list of action sequences. A rule admits a value if each sequence turns that value into a non-number, so the empty
- * rule admits every value.
+ * rule admits every value. Rules describe the infinitely many values for which a later increment fails.
  */
 type Rule = readonly (readonly RegisterAction[])[];
 
@@ -36,7 +37,7 @@ export const implies = (a: ValueCondition, b: ValueCondition): boolean =>
 
 const CHARACTERS_PER_STEP = 64;
 
-/** Estimates the cost of computing a precondition for this condition. */
+/** Estimates the cost, in steps of the search budget, of computing a precondition for this condition. */
 export function preconditionCost({ rule, listedValues }: ValueCondition): number {
   const size = 1 + listedValues.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
   return size * (size + Math.floor((listedValues[0]?.length ?? 0) / CHARACTERS_PER_STEP));

@@ -28,6 +28,7 @@ export function decideRegister(
   budget: StepBudget,
 ): RegisterDecision {
   const search = new OrderSearch(register, enforcedIntervals, budget);
+  // First try the most common failure: a result that no write can have produced.
   const { resultWithoutSource } = search.space.readers;
   if (
     resultWithoutSource !== null &&
@@ -91,6 +92,7 @@ function findConflictNear(
 ): readonly OperationInterval[] | null {
   for (let reach = 1; reach < enforced.all.length && budget.stepsLeft > 0; reach *= 2) {
     const suspects = intervalsNear(enforced, stuckState, reach);
+    // The search can stop at this position, because all the suspects have closed by then.
     const horizon = suspects.reduce((last, { closePosition }) => Math.max(last, closePosition), 0);
     const search = new OrderSearch(register, suspects, budget.subBudget(budget.stepsLeft / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;

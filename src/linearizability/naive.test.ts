@@ -58,6 +58,7 @@ const STORE_ACTIONS: readonly RegisterAction[] = [
   { op: 'increment' },
   { op: 'increment', result: '2' },
 ];
+/** A test run with a scaled-up case count also checks histories that are one operation longer. */
 const EXTRA_OPERATIONS = scaledCaseCount(1) > 1 ? 1 : 0;
 const TIMEOUT = scaledCaseCount(60_000);
 

@@ -1,6 +1,10 @@
 /**
  * Tracks which writes each result can have come from, so that the search can immediately discard a move that leaves a
  * result without a source.
+ *
+ * An operation is an interval of search positions, which count backward in time: `openPosition` corresponds to its
+ * return, and `closePosition` to its call. Its `requestWithResult` is the same object as `requestOnly` if the result is
+ * unknown. A `ValueCondition` is a set of values, which is exactly `listedValues` if its `rule` is null.
  */
 import { type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -48,7 +52,10 @@ export class ReaderIndex {
   }[] = [];
   readonly #tracedAppends = new Set<OperationInterval>();
 
-  /** `enforcedIntervals` must be sorted by `closePosition`. */
+  /**
+   * `enforcedIntervals` are the operations that must take effect and return their recorded results. They must be sorted
+   * by `closePosition`.
+   */
   constructor(register: Register, enforcedIntervals: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
     this.#budget = budget;
@@ -78,7 +85,10 @@ export class ReaderIndex {
     let interval = observer;
     const { writes, precondition } = this.#register;
     let observedValues = precondition(interval.requestWithResult, ANY_VALUE);
-    for (let listsAllSources = true, gapCount = 0; observedValues.rule === null && this.#budget.stepsLeft > 0;) {
+    for (
+      let listsAllSources = true, assumedIncrementCount = 0;
+      observedValues.rule === null && this.#budget.stepsLeft > 0;
+    ) {
       this.#budget.spend(preconditionCost(observedValues));
       const lastOverwrite = this.#lastOtherValue(interval, observedValues);
       const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closePosition ?? Infinity);
@@ -99,8 +109,8 @@ export class ReaderIndex {
             lastOverwrite === null || lastOverwrite === observer ? [observer] : [observer, lastOverwrite];
         if (
           !mayComeFromIncrement ||
-          ++gapCount > writes.unansweredIncrementCount ||
-          (gapCount > MAX_RETRACED_INCREMENTS && this.incrementOnlyValues.has(observedValues))
+          ++assumedIncrementCount > writes.unansweredIncrementCount ||
+          (assumedIncrementCount > MAX_RETRACED_INCREMENTS && this.incrementOnlyValues.has(observedValues))
         )
           return;
         this.incrementOnlyValues.add(observedValues);
@@ -121,10 +131,10 @@ export class ReaderIndex {
   #sourcesFor(
     interval: OperationInterval,
     observedValues: ValueCondition,
-    horizon: number,
+    overwritePosition: number,
   ): OperationInterval[] | null {
     const { writes, initial } = this.#register;
-    if (horizon === Infinity && holdsForValue(observedValues, initial)) return null;
+    if (overwritePosition === Infinity && holdsForValue(observedValues, initial)) return null;
     const sources: OperationInterval[] = [];
     for (const group of writes.sourcesOf(observedValues)) {
       this.#budget.spend(MAX_SOURCES);
@@ -134,7 +144,7 @@ export class ReaderIndex {
         sources.push(
           ...(equalWrites?.openBetween(
             interval.openPosition,
-            horizon,
+            overwritePosition,
             (other) => other !== interval,
             MAX_SOURCES + 1,
           ) ?? []),

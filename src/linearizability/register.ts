@@ -1,4 +1,9 @@
-/** The history of one key, indexed once and shared by all searches on that key. */
+/**
+ * The history of one key, indexed once and shared by all searches on that key.
+ *
+ * A search runs backward in time, so an operation's interval opens at its return and closes at its call. An interval is
+ * answered if its operation received a response.
+ */
 import { type OperationInterval, isAnswered } from './intervals.ts';
 import { firstWhere, getOrCreate } from './collections.ts';
 import { createPrecondition, type Precondition } from './conditions.ts';
@@ -12,6 +17,7 @@ export interface Register {
   readonly intervals: readonly OperationInterval[];
   readonly answeredIntervals: readonly OperationInterval[];
   readonly writes: WriteIndex;
+  /** Computes the values that the key can have before an action, given those that it can have afterward. */
   readonly precondition: Precondition;
 }
 
@@ -61,6 +67,7 @@ export function createRegister(
   };
 }
 
+/** Whether the value is a number in a nonstandard form, such as 007 or -0. */
 const isPadded = (value: RegisterValue | undefined): boolean => /^(-0|0\d)/.test(value ?? '');
 
 /** Returns a map key that is equal for equal requests. */

@@ -1,6 +1,10 @@
 /**
  * The states of the search and the moves between them. The search builds an order backward, from the last operation to
  * the first.
+ *
+ * Positions number the calls from the latest to the earliest. An operation's interval is the range of positions at
+ * which it can take effect: it opens at the operation's return and closes at its call. A reader is an operation whose
+ * result reveals a value, and its sources are the writes that could have produced that value.
  */
 import { type OperationInterval, IntervalIndex, byClosePosition } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -112,6 +116,7 @@ export class OrderSearchSpace {
   placeImpliedRead(state: OrderSearchState): OrderSearchState | null {
     const { condition } = state;
     if (condition === ANY_VALUE) return null;
+    // A condition whose `rule` is null allows exactly its `listedValues`. With a rule, those are the exceptions.
     const isImplied = ({ requestWithResult }: OperationInterval): boolean =>
       condition.rule === null
         ? condition.listedValues.every((value) => matchesRecordedResult(requestWithResult, value))

@@ -1,4 +1,10 @@
-/** The writes to one key, indexed by the values that they can produce. */
+/**
+ * The writes to one key, indexed by the values that they can produce.
+ *
+ * An operation is an interval of search positions, which count backward in time, so it opens at its return and closes
+ * at its call. Its `requestOnly` is its action without the result. A `ValueCondition` is a set of values, which is
+ * exactly `listedValues` if its `rule` is null.
+ */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
 import { type ValueCondition, holdsForValue } from './conditions.ts';
@@ -59,11 +65,11 @@ export class WriteIndex {
   /**
    * Returns false only if the writes from `position` onward, excluding those already placed, cannot satisfy the condition.
    */
-  canReach(condition: ValueCondition, position: number, takenIntervals: readonly OperationInterval[]): boolean {
+  canReach(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
     if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.all.length - group.countClosedBefore(position);
-      for (const { requestOnly } of takenIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;
+      for (const { requestOnly } of placedIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;
       if (group !== this.increments || this.#bySuffix.size > 0) return remainingWrites > 0;
       return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });
@@ -74,6 +80,7 @@ export class WriteIndex {
     return this.#nonIncrements.openBetween(from, to, () => true, 1).length === 0;
   }
 
+  /** Returns the fewest increments that reach `number` from a lower initial or written value. */
   #incrementsTo(number: number): number {
     const firstHigherIndex = firstWhere(this.#incrementBases.length, (i) => this.#incrementBases[i]! >= number);
     return number - (this.#incrementBases[firstHigherIndex - 1] ?? -Infinity);

@@ -16,6 +16,7 @@ export const BOUNDS: readonly BoundDefinition[] = [
   { id: 'term', label: 'Highest term', min: 1, max: 9_999_999 },
   { id: 'writes', label: 'Client writes', min: 0, max: 999, allowsInfinity: true },
   { id: 'crashes', label: 'Crashes', min: 0, max: 99, allowsInfinity: true },
+  // The number of messages that may stay in flight between steps. With 0, each is delivered or lost immediately.
   { id: 'messagesInFlight', label: 'Messages in flight', min: 0, max: 4 },
   { id: 'snapshots', label: 'Snapshots', min: 0, max: 9 },
   { id: 'changes', label: 'Membership changes', min: 0, max: 4 },

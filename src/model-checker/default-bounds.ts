@@ -45,6 +45,7 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
       const snapshots = expectsAny('lastIncludedIndex') ? 1 : defaults.snapshots;
       return {
         ...defaults,
+        // `store` is the expectation about the contents of the key-value store.
         writes: expectsAny('store') ? 0 : defaults.writes,
         snapshots,
         // `changes` bounds membership changes. `goesBy` is the former name of the `configuration` expectation.

@@ -2,8 +2,8 @@
 import { messagesInFlight, type World } from '../sim/index.ts';
 
 /**
- * Compared with the search's own estimate. This leaves the rest of a gigabyte for the program and the garbage
- * collector.
+ * The limit on the search's estimate of its memory use. This leaves the rest of a gigabyte for the program and the
+ * garbage collector.
  */
 export const MAX_SEARCH_BYTES = 800_000_000;
 

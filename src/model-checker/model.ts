@@ -16,6 +16,7 @@ export const newServersWithin = ({ changes }: ModelCheckBounds): number => (chan
 export function modelFromWorld(
   world: World,
   bounds: ModelCheckBounds,
+  // `requirements` is what the model must track in order to recognize the goal.
   { goal: _goal, assumptions: _assumptions, extraBounds, ...requirements }: SearchTarget,
 ): RaftModel<unknown> {
   const newServerCount = newServersWithin(bounds);
@@ -23,6 +24,7 @@ export function modelFromWorld(
     const isDown = status === 'down';
     const startingServer = isDown ? { ...server, persistent: diskState } : withWaitingClients(server, world);
     return {
+      // The search ignores the reads and heartbeat rounds from before its start.
       server: withoutRounds(startingServer),
       isDown,
       outbox: [],
@@ -56,7 +58,7 @@ export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
   return modelMessage === null || 'request' in modelMessage.message ? null : withoutRound(modelMessage);
 }
 
-/** Removes the leader's pending requests that no client is waiting for anymore, and session registrations. */
+/** Keeps only the leader's pending requests that a client is still waiting for and that don't register a session. */
 function withWaitingClients(server: Server, world: World): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return server;

@@ -16,10 +16,11 @@ import type { ModelChoice, WitnessRun, NextOutcome } from './types.ts';
 
 const CATEGORY_ORDER: readonly NextOutcome['category'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
 
-const spaceOf = (preparedWorld: World): StateSpace<unknown> =>
+const stateSpaceOf = (preparedWorld: World): StateSpace<unknown> =>
   new StateSpace(
     modelFromWorld(
       preparedWorld,
+      // Start from the bounds that allow only elections, and lift the limits on terms, writes and crashes.
       { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
       { observer: NO_GHOST_STATE, goal: {} },
     ),
@@ -28,7 +29,7 @@ const spaceOf = (preparedWorld: World): StateSpace<unknown> =>
 /**
  * A server that is down has already lost its volatile state (PS-4), so compare with its state just after a restart.
  */
-function differencesAt({ server, isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
+function differencesOfNode({ server, isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
   if (!isDown) return serverDifferences(server, after.server);
   if (after.isDown) return [];
   return [
@@ -41,14 +42,14 @@ function differencesAt({ server, isDown }: ModelNode, after: ModelNode): readonl
 export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly NextOutcome[] }> {
   const problem = sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
-  const space = spaceOf(prepareWorld(world).world);
+  const space = stateSpaceOf(prepareWorld(world).world);
   const stepsFrom = (state: StateRow) => successors(space, state).filter(({ step }) => step.after !== step.before);
   const outcomes = new Map<string, NextOutcome>();
 
   function recordOutcomes(...run: readonly ModelStep[]): void {
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
-      for (const { category, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
+      for (const { category, description } of differencesOfNode(run[0]!.before.nodes[i]!, node)) {
         const change = `S${server.id} ${description}`;
         const { runCount = 0, steps = run.map((step) => describeStep(step, world.options)) } =
           outcomes.get(change) ?? {};
@@ -71,5 +72,5 @@ export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly
 /** Replays the steps of an outcome from `listNextOutcomes` in the simulator. */
 export function playSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
   const preparedWorld = prepareWorld(world);
-  return replaySteps(preparedWorld, followWholeScript(spaceOf(preparedWorld.world), choices).run);
+  return replaySteps(preparedWorld, followWholeScript(stateSpaceOf(preparedWorld.world), choices).run);
 }

@@ -8,7 +8,7 @@ import { StateSpace } from './engine/state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './engine/initial-cluster.ts';
 import { defaultRun, type Run } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
-import { prepareWorld, worldAfter } from './replay/manual-world.ts';
+import { prepareWorld, worldAfterLastCommand } from './replay/manual-world.ts';
 import { modelFromWorld } from './model.ts';
 import { replaySteps } from './replay/replay.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
@@ -41,7 +41,9 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   };
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
   if (script.length === 0) return initialRun;
-  const preparedWorld = prepareWorld(worldAfter(initialRun));
+  // Follow the script in the model, starting from the world in which all servers have booted, and then replay it in the
+  // simulator. `observesDeliveries` keeps obsolete messages in flight.
+  const preparedWorld = prepareWorld(worldAfterLastCommand(initialRun));
   const space = new StateSpace(
     modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {
       observer: NO_GHOST_STATE,

@@ -7,7 +7,7 @@ import { MUTANT_IDS } from '../raft/mutants/index.ts';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
-import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfter } from './index.ts';
+import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfterLastCommand } from './index.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -29,7 +29,7 @@ test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule i
     return;
   }
   const { run, query, bounds } = necessity.problem;
-  const witness = findRun(worldAfter(run), query, bounds);
+  const witness = findRun(worldAfterLastCommand(run), query, bounds);
   expect(witness.steps).toHaveLength(necessity.steps);
   const world = replayFromStart(witness);
   if (query.kind === 'staleRead')
@@ -40,13 +40,14 @@ test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule i
   }
 });
 
+// The levels of the "Break it" game are rule ids. The last level, Figure 8, is left out.
 test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
   '%s: with the rule on, the same search finds nothing',
   (rule) => {
     const necessity = getRuleNecessity(rule);
     if (necessity.kind !== 'search') throw new Error('A level needs a search.');
     const { run, query, bounds } = withAllRules(necessity.problem);
-    expect(checkQuery(worldAfter(run), query, bounds).result?.kind).toBe('none');
+    expect(checkQuery(worldAfterLastCommand(run), query, bounds).result?.kind).toBe('none');
   },
 );
 

@@ -1,6 +1,7 @@
 /**
  * Shows why each rule that can be turned off is needed: a search that finds a violation, or the reason why no search
- * can.
+ * can. The ids are released names: `loyalty` means leader stickiness, `successor` means the target of a leadership
+ * transfer, and `snapshotParts` is the number of chunks in a snapshot.
  */
 import { campaign, clientWrite } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/scripted-steps.ts';
@@ -71,7 +72,10 @@ const COMMON_BUG_TESTS = 'raft/paper/traps.test.ts';
 const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
-/** Keyed by the id of the disabled rule. In the bounds, `changes` counts membership changes. */
+/**
+ * Keyed by the id of the disabled rule, which describes the faulty behavior. The bounds are upper limits, and `changes`
+ * counts membership changes. `campaign(server, ...voters)` runs an election.
+ */
 const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),

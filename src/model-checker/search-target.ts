@@ -4,6 +4,10 @@ import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
+/**
+ * `observer` maintains the ghost state, and `namedServers` are the servers that the query refers to by id. Each
+ * `observes...` flag says that the goal can depend on that kind of event. `excludesStep` prunes steps from the search.
+ */
 type ModelFields =
   | 'observer'
   | 'namedServers'

@@ -37,7 +37,7 @@ import {
   type ModelCheckQuery,
   walkSteps,
   listNextOutcomes,
-  worldAfter,
+  worldAfterLastCommand,
 } from './index.ts';
 import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
 import { buildRun } from './problems.ts';
@@ -49,7 +49,8 @@ function runningWorld(preset: PresetId = 'paper', servers = 3): World {
   advanceTo(world, 1_000_000);
   return world;
 }
-const withLogs = (...logs: string[]) => worldAfter(buildRun({ servers: logs.length, logs }));
+// `worldAfterLastCommand` returns the world after a run's last command. Logs are written as the terms of their entries.
+const withLogs = (...logs: string[]) => worldAfterLastCommand(buildRun({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
 const resultKindOf = (...args: Parameters<typeof checkQuery>) => checkQuery(...args).result?.kind;
@@ -84,7 +85,9 @@ describe('entries and elections', () => {
   });
 
   test('a committed entry is lost only with a disabled rule', () => {
-    const world = worldAfter(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+    const world = worldAfterLastCommand(
+      buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]),
+    );
     expect(resultKindOf(world, { kind: 'committedEntryLost' }, { term: 2 })).toBe('none');
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(
@@ -113,6 +116,8 @@ describe('entries and elections', () => {
 });
 
 describe('conditions', () => {
+  // Some conditions have former names: `clientHears` (requestEnds), `asksFirst` (startsPreVote), `leaderResigns`
+  // (quorumCheckFails) and `networkParts` (networkPartitions).
   const ARGS: Partial<Record<ConditionName, CommandArgs>> = {
     termReaches: { term: 4 },
     commits: { index: 2 },
@@ -125,7 +130,7 @@ describe('conditions', () => {
     leaderResigns: () => runningWorld('etcd'),
     logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
-    violation: () => worldAfter(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
+    violation: () => worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
   };
 
   test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])(
@@ -143,7 +148,7 @@ describe('conditions', () => {
     },
   );
 
-  test('"without" excludes the runs in which another condition becomes true', () => {
+  test('`excludedCondition` excludes the runs in which another condition becomes true', () => {
     const worldWithS3Behind = withLogs('1', '1', '');
     const witness = findRun(worldWithS3Behind, {
       kind: 'winsElection',
@@ -202,7 +207,7 @@ test.each([
 ])('finds a run that produces the logs %s', (text, isShortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
   const { run, query, bounds } = problemForLogs(logs);
-  const startResult = startModelCheck(worldAfter(run), query, bounds, isShortest ? {} : { maxStates: 1 });
+  const startResult = startModelCheck(worldAfterLastCommand(run), query, bounds, isShortest ? {} : { maxStates: 1 });
   const result = startResult.ok ? startResult.search.advance(Infinity).result : null;
   expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.isShortest]).toEqual([
     logs,
@@ -215,12 +220,14 @@ test.each(Object.keys(CLAIMS) as ClaimId[])(
   (id) => {
     const { run, query, bounds, kind } = problemForClaim(id);
     const searchBounds = kind === 'reachable' ? bounds : { ...bounds, steps: 4 };
-    expect(resultKindOf(worldAfter(run), query, searchBounds)).toBe(kind === 'reachable' ? 'found' : 'none');
+    expect(resultKindOf(worldAfterLastCommand(run), query, searchBounds)).toBe(kind === 'reachable' ? 'found' : 'none');
   },
 );
 
-test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
-  const world = worldAfter(buildRun({ servers: 3, logs: ['1', '2', ''], disabledRules: ['commitsByCount'] }));
+test('violating State Machine Safety takes a longer run than violating the commit rule', () => {
+  const world = worldAfterLastCommand(
+    buildRun({ servers: 3, logs: ['1', '2', ''], disabledRules: ['commitsByCount'] }),
+  );
   const violationsInShortestRun = (property: CheckId | 'any') => {
     const query: ModelCheckQuery = { kind: 'violatesProperty', property };
     const witness = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
@@ -236,11 +243,12 @@ test('State Machine Safety takes a longer run than the commit rule: two differen
 });
 
 test('taking the first step of the found run each time reaches the goal in the minimum number of steps', () => {
-  const world = worldAfter(buildRun({ servers: 3, disabledRules: ['countsLateVotes'] }));
+  const world = worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['countsLateVotes'] }));
   const query: ModelCheckQuery = { kind: 'violatesProperty', property: 'any' };
   const bounds = { ...defaultBoundsFor(world, query), messagesInFlight: 1 };
   const chosenSteps: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
+    // `walkSteps` replays the chosen steps, and lists the possible next ones.
     const [walkResult, startResult] = [
       walkSteps(world, query, bounds, chosenSteps),
       startModelCheck(world, query, bounds, { takenSteps: chosenSteps }),
@@ -269,7 +277,7 @@ test('next outcomes are grouped by their effect, and can be replayed', () => {
 });
 
 test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
-  const world = worldAfter(buildRun({ servers: 3 }, campaign(1, 2)));
+  const world = worldAfterLastCommand(buildRun({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
   const outcomeList = listNextOutcomes(world);
   const changesAtS1 = outcomeList.ok

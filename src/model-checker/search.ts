@@ -31,7 +31,8 @@ export interface ModelCheckOptions {
 }
 
 /**
- * If the planner has found a run for a `logs` query, the search looks for a shorter run in at most this many states.
+ * A `logs` query asks for a run that produces given logs, and a planner can often build one without searching. The
+ * search then looks for a shorter run in at most this many states.
  */
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
@@ -50,7 +51,7 @@ export function startModelCheck(
     return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...remainingSteps]), isShortest };
   };
 
-  function resultAfter(states: number): ModelCheckResult | null {
+  function exploreStates(states: number): ModelCheckResult | null {
     for (let remainingStates = states; remainingStates > 0; remainingStates -= STATES_PER_LIMIT_CHECK) {
       const outcome = search.advance(Math.min(remainingStates, STATES_PER_LIMIT_CHECK));
       if (outcome !== null) return outcome.kind === 'found' ? foundResult(outcome.run, true) : outcome;
@@ -63,7 +64,7 @@ export function startModelCheck(
 
   let result: ModelCheckResult | null = null;
   const advance: ModelCheck['advance'] = (stateCount) => {
-    result ??= resultAfter(stateCount);
+    result ??= exploreStates(stateCount);
     const { stateCount: states, depth, depthFraction } = search;
     return { stateCount: states, depth, depthFraction, result };
   };

@@ -22,6 +22,7 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   voteSplits: 'cluster',
   candidateTimesOut: 'server',
   twoLeaders: 'cluster',
+  // A leader steps down because of CheckQuorum.
   leaderResigns: 'server',
   // The target of a leadership transfer starts its election.
   successorStarts: 'server',
@@ -33,6 +34,7 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   snapshotInstalled: 'server',
   // A majority stores an entry from an earlier term, so commitIndex must wait.
   waitsForOwnTerm: 'server',
+  // A membership change is committed.
   membersChange: 'server',
   becomesVoter: 'server',
   messageArrives: 'messages',
@@ -47,6 +49,7 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
 export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
   ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'configuration', 'committed'] as const),
+  // `store` is the state machine. `holds` and `breaks` list the safety properties that hold and that are violated.
   ...(['store', 'holds', 'breaks'] as const),
 ] satisfies readonly ExpectationName[];
 
@@ -86,6 +89,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
 }
 
 function whyConditionUnsupported({ name, args }: NamedCondition): string | null {
+  // `networkParts` is the condition that the network is partitioned.
   if (name === 'networkParts' || name === 'networkHeals') {
     return 'The model checker does not model partitions directly. It can drop any message, so it can reproduce the effect of any partition.';
   }

@@ -68,7 +68,7 @@ export type QueryGoal =
   | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly isNegated?: boolean }
   /** Whether the servers can have logs with these terms, starting with S1. */
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
-  /** Whether a run proves a `reachable` claim or refutes a `unreachable` claim. See `claims/`. */
+  /** Whether a run proves a `reachable` claim or refutes an `unreachable` claim. See `claims/`. */
   | { readonly kind: 'claim'; readonly claim: ClaimId };
 
 /** The limits of a search. Actions are counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
@@ -98,9 +98,9 @@ export interface ModelCheckProblem {
 }
 
 export interface ModelCheck {
-  /** The query with its open details filled in from the start, such as the term of an entry. */
+  /** The query with its omitted details, such as the term of an entry, filled in from the starting state. */
   readonly query: ModelCheckQuery;
-  /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
+  /** Facts about the starting state that the user needs to interpret the answer, each one or two sentences long. */
   readonly notes: readonly string[];
   /** One sentence for each simplification of the starting state. Show these with every "no". */
   readonly assumptions: readonly string[];

@@ -8,6 +8,7 @@ import type { Configuration, ServerId } from './core/types.ts';
 
 const IDS = [1, 2, 3, 4, 5, 6];
 const someServers = fc.subarray(IDS, { minLength: 1 });
+// During joint consensus, `voters` is C_new and `outgoing` is C_old. Otherwise, `outgoing` is empty.
 const configurations = fc.record({ voters: someServers, outgoing: fc.subarray(IDS) });
 
 /** A reference implementation: whether `servers` contains a majority of each group. */

@@ -13,6 +13,7 @@ import { type Index, NOBODY, type ServerId } from './core/types.ts';
  * leader's term. A server that is missing from `matchIndex` counts as having no entries.
  */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
+  // The 0 is the lower bound of the result, and NOBODY means that no particular server is counting.
   majorityIndexOfAllGroups(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
 
 /**
@@ -25,13 +26,13 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 export function voteResult(members: ConfigurationSpec, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
   const configuration = configurationFromSpec(members);
   const [deniedVote, missingVote, grantedVote] = [0, 1, 2];
-  const slots: ValuesByServer = Object.fromEntries(
+  const voteByServer: ValuesByServer = Object.fromEntries(
     allVotersIn(configuration).map((server) => [
       server,
       votes[server] === undefined ? missingVote : votes[server] ? grantedVote : deniedVote,
     ]),
   );
   const hasQuorumAt = (threshold: number) =>
-    hasQuorum(countQuorum(slots, threshold, rules.groups(configuration), NOBODY, rules));
+    hasQuorum(countQuorum(voteByServer, threshold, rules.groups(configuration), NOBODY, rules));
   return hasQuorumAt(grantedVote) ? 'won' : hasQuorumAt(missingVote) ? 'pending' : 'lost';
 }

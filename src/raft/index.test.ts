@@ -8,6 +8,7 @@ test('the package exports every released value', () => {
       'NOBODY',
       'RULES',
       'append',
+      // The deprecated name of `bootNewServer`.
       'bootNewcomer',
       'bootServer',
       'committedIndex',
@@ -24,7 +25,9 @@ test('the package exports every released value', () => {
       'registerClient',
       'rules',
       'rulesWith',
+      // Returns a command's client id and sequence number.
       'serialOf',
+      // The deprecated name of `serverFromSpec`.
       'serverGiven',
       'snapshotOf',
       'step',

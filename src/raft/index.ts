@@ -1,6 +1,9 @@
 /**
  * Raft as a pure function: `step(server, input, options)`. To start a server, create it with `bootServer` and step it
  * with a `start` or `restart` input.
+ *
+ * `Fired` is the report of one rule in a step, and `Facts` are the values that the rule looked at. A mutant disables
+ * one rule. A `RuleBox` is a group of rules in the catalog, and a `Serial` is a session id with a sequence number.
  */
 export { configurationOf, majorityOf, nextConfiguration, votersOf } from './core/configuration.ts';
 export { committedIndex, type VoteResult, voteResult } from './decisions.ts';

@@ -3,6 +3,10 @@
  *
  * A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
  * prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
+ * The last argument of `installSnapshotInput` is the snapshot's last index and term. A step's `fired` holds its rule
+ * reports.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

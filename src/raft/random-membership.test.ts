@@ -17,6 +17,7 @@ const servers = fc.constantFrom(2, 3, 4, 5);
 
 interface Variant {
   readonly noop: boolean;
+  /** Whether a configuration takes effect when it is applied instead of when it is appended. */
   readonly membersAtApply?: boolean;
   readonly disabledRules?: readonly MutantId[];
 }
@@ -70,9 +71,13 @@ test.each([
 });
 
 test.each([
+  // Skips joint consensus.
   'switchesDirectly',
+  // Merges C_old and C_new into one group with a single majority.
   'countsUnion',
+  // Counts only C_new during joint consensus.
   'newMembersDecide',
+  // Starts a change before the previous one is committed.
   'changesAgainAtOnce',
   'countsRemovedLeader',
 ] as const)('random runs detect the disabled rule %s', (disabledRule) => {

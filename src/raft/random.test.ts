@@ -22,6 +22,7 @@ test('the five safety properties hold in any order of events', () => {
 test('the five safety properties hold during membership changes, whether they take effect on append or on apply', () => {
   fc.assert(
     fc.property(randomMembershipSteps, fc.constantFrom(1, 2, 3, 4), anyOptions, (steps, servers, options) => {
+      // The last argument is the number of new servers that can be added.
       expect([...randomRun(steps, servers, options, 2).safetyOracle.violations]).toEqual([]);
     }),
     { numRuns: scaledCaseCount(200) },
@@ -43,6 +44,8 @@ test('each server’s state is internally consistent after every event', () => {
 
 function violatedInvariants({ persistent: { currentTerm, log }, volatile }: Server): string[] {
   const problems: string[] = [];
+  // These are sequence numbers of disk writes: the last one issued, the last one completed, and the last ones that
+  // changed the term and the log.
   const { issued, written, term, log: logWrite } = volatile.writes;
   if (volatile.lastApplied !== volatile.commitIndex) problems.push('not applied');
   if (volatile.commitIndex > lastIndex(log)) problems.push('committed beyond the log');

@@ -79,6 +79,7 @@ export function serverFromSpec(spec: ServerSpec, options: Options): Server {
 
 function roleFromSpec(spec: ServerSpec, lastLogIndex: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
+  // By server id: 1 for a granted vote, and 0 for no reply.
   const ballots = perServerArray(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
   if (role === 'candidate') return createCandidateRole(ballots);
   if (role === 'preCandidate') return createPreCandidateRole(ballots);

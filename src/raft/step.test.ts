@@ -7,9 +7,11 @@ import { ELECTION_TIMEOUT, messageFrom, HEARTBEAT_TIMEOUT, leader } from './test
 
 const options = defaultOptions(3);
 
+// A successful reply in term 1 with matchIndex 1. The zeros are prevLogIndex, conflictTerm and conflictIndex.
 const ack = messageFrom(2, appendEntriesResponse(1, true, 1, 0, 0, 0));
 const command = { type: 'clientRequest', request: 1, command: { name: 'x' } } as const;
 
+// `extras` holds a leader's state for extensions, such as leadership transfer and membership changes.
 test.each([command, ack, HEARTBEAT_TIMEOUT, ELECTION_TIMEOUT, { type: 'transfer', to: 2 } as const])(
   'a leader state without `extras`, from an older version, behaves like a current one',
   (input) => {

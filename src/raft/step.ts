@@ -37,6 +37,7 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
       handleClientRequest(context, input.request, input.command, options);
       break;
     case 'read':
+      // `way` is the read mode, and `seen` is the highest log index that the client has seen.
       handleRead(context, input.request, input.way, input.seen ?? 0, options);
       break;
     case 'compact':
@@ -49,6 +50,7 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
       changeMembership(context, input.voters, input.learners, options);
       break;
     case 'written':
+      // `write` is the sequence number of the disk write that has completed.
       handleWriteCompleted(context, input.write, input.lastIndex, options);
       break;
     case 'start':

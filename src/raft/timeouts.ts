@@ -21,11 +21,13 @@ export function handleTimeout(context: StepContext, timer: TimerKind, options: O
       if (role.name === 'leader') sendHeartbeats(context, options);
       break;
     case 'silence':
+      // This timer lasts the minimum election timeout. It times a catch-up round, or a lack of contact with the leader.
       if (role.name === 'leader') handleCatchUpTimeout(context, role, options);
       else handleSilenceTimeout(context, options);
       break;
     case 'election':
       if (role.name === 'leader') handleLeaderElectionTimeout(context, role, options);
+      // `campaigns` is false for a leader. The `false` passed to `campaign` means no leadership transfer.
       if (!options.rules.campaigns(role.name)) return;
       if (!canCampaign(context.server, options)) addReport(context, CANNOT_CAMPAIGN);
       else if (options.preVote === true) preCampaign(context, options);

@@ -11,7 +11,7 @@ import {
   type Run,
   type RunCommand,
   stateHash,
-  takeEvent,
+  processNextEvent,
 } from './index.ts';
 import { runWith } from './testing/fixtures.ts';
 import { randomCommandHistory } from '../history/testing/random-histories.ts';
@@ -96,6 +96,7 @@ describe('random streams', () => {
   });
 
   test('a different seed gives different arrival times', () => {
+    // `runWith` takes the settings, the number of servers and the seed.
     expect(arrivals(runWith({}, 5, 2))).not.toEqual(arrivals(runWith({}, 5, 1)));
   });
 });
@@ -108,6 +109,7 @@ test('a run with faults has the state hash recorded for simulator version 1', ()
   const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1500 * MS, after: 0, name: 'crash', args: { server: 1 } },
+    // `setDial` changes a setting.
     { at: 1600 * MS, after: 0, name: 'setDial', args: { dial: 'diskLatency', value: 3 * MS } },
     { at: 2500 * MS, after: 0, name: 'partition', args: { sides: [[2, 3]] } },
     { at: 2600 * MS, after: 0, name: 'write', args: { op: 'increment', key: 'x', value: '', target: 2 } },
@@ -129,6 +131,6 @@ test('a run with faults has the state hash recorded for simulator version 1', ()
 
 test('a run with InstallSnapshot has its recorded state hash', () => {
   const world = createWorld(runWith({ compactAfter: 5, loss: 150, writeRate: 20 }, 5, 3));
-  while (world.now < 20_000 * MS) takeEvent(world);
+  while (world.now < 20_000 * MS) processNextEvent(world);
   expect([world.events, stateHash(world)]).toEqual([5974, 3834091255]);
 });

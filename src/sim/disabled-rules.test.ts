@@ -32,6 +32,9 @@ import { settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 import { MS } from './util/time.ts';
 
+// The option `unsafe` lists the disabled rules. Each id names the bug that replaces a rule: for example, with
+// `commitsByCount` a leader commits entries from earlier terms by counting replicas, and with `losesTail` a restart
+// loses the last log entry.
 const runWithDisabledRules = (unsafe: unknown): unknown => ({
   ...defaultRun(1),
   options: { ...defaultRun(1).options, unsafe },

@@ -17,6 +17,7 @@ import { nodeOf, type World } from './state/world.ts';
 const TIMER_BY_DUE_KIND = {
   [ScheduledKind.electionTimer]: 'election',
   [ScheduledKind.heartbeatTimer]: 'heartbeat',
+  // The 'silence' timer measures the minimum election timeout since a server last heard from a leader.
   [ScheduledKind.minElectionTimer]: 'silence',
 } as const;
 
@@ -27,12 +28,12 @@ export function nextEventTime(world: World): Micros {
 }
 
 /** Processes the next event or command in (time, sequence) order and returns it. Returns null if there is none. */
-export function takeEvent(world: World): SimEvent | null {
-  return takeEventDueBy(world, Infinity) ? world.currentEvent : null;
+export function processNextEvent(world: World): SimEvent | null {
+  return processNextEventDueBy(world, Infinity) ? world.currentEvent : null;
 }
 
 /** Processes the next event if it is due by `time`, and leaves it in `world.currentEvent`. Returns false if there is none. */
-export function takeEventDueBy(world: World, time: Micros): boolean {
+export function processNextEventDueBy(world: World, time: Micros): boolean {
   dropStaleEntries(world);
   const { queue } = world;
   const dueTime = nextDueTime(world);
@@ -102,7 +103,7 @@ function dispatchEvent(world: World, kind: ScheduledKind, data: number, envelope
  */
 export function advanceTo(world: World, time: Micros, budget = Infinity): number {
   let processedCount = 0;
-  while (processedCount < budget && takeEventDueBy(world, time)) processedCount++;
+  while (processedCount < budget && processNextEventDueBy(world, time)) processedCount++;
   if (processedCount < budget || nextEventTime(world) > time) passTimeTo(world, time);
   return processedCount;
 }

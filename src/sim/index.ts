@@ -5,7 +5,7 @@ export type { World } from './state/world.ts';
 export { forkWorld, linkIndex, nodeOf } from './state/world.ts';
 export type { DiskWrite, SimNode, ServerStatus, ServerTimer } from './state/node.ts';
 export { createWorld, defaultRun, type WorldOptions } from './world-factory.ts';
-export { advanceTo, nextEventTime, takeEvent } from './event-loop.ts';
+export { advanceTo, nextEventTime, processNextEvent } from './event-loop.ts';
 export { executeCommand, commandRejection } from './command-handlers/execution.ts';
 export {
   commandDefinition,
@@ -71,12 +71,13 @@ export { stateHash } from './analysis/state-hash.ts';
 export { messageKind, messageTerm } from './network/message-kind.ts';
 export { parseRun } from './run-parser.ts';
 export { checkName, checkOf, CHECKS, namedViolationSentence, violationSentence } from './checks/index.ts';
+// An early check is stricter than the five safety properties, so it can fail while they all still hold.
 export { isEarlyCheck, mainViolation } from './checks/severity.ts';
 export type { CheckDefinition } from './checks/definitions.ts';
 export {
   type Commitment,
   commitmentAt,
-  entryHeldAt,
+  entryAtEvenIfCompacted,
   isCommitted,
   willBeOverwritten,
   isOnMajority,

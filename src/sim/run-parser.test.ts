@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createWorld, defaultRun, parseRun, type Run, takeEvent } from './index.ts';
+import { createWorld, defaultRun, parseRun, type Run, processNextEvent } from './index.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 import { randomCommandHistory } from '../history/testing/random-histories.ts';
 
@@ -88,7 +88,7 @@ describe('an invalid run is rejected with an error message', () => {
     fc.assert(
       fc.property(fc.constantFrom(...Object.keys(defaultRun(1))), fc.anything(), (field, value) => {
         const parsed = parseRun(runWithFields({ [field]: value }));
-        if (parsed.ok) expect(takeEvent(createWorld(parsed.run))!.kind).toBe('boot');
+        if (parsed.ok) expect(processNextEvent(createWorld(parsed.run))!.kind).toBe('boot');
         else expect(parsed.problem).toMatch(/\.$/);
       }),
     );

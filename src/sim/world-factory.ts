@@ -50,7 +50,9 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
+  // Every server boots at time 0, in order of id.
   ids.forEach((id, position) => enqueue(queue, 0, position, ScheduledKind.boot, id, null));
+  // `unsafe` is the stored name of the list of disabled rules.
   const disabledRules = sortDisabledRules([...(run.options.unsafe ?? []), ...extraDisabledRules]);
   const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
@@ -96,6 +98,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
 const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };
 
 function optionsOf(runOptions: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
+  // The maximum number of entries in an AppendEntries, and the number of chunks in a snapshot.
   const { maxEntries, snapshotParts } = runOptions;
   const options = { ...OPTIONS_TEMPLATE, voters, maxEntries, rules, ...optionValuesOf({ options: runOptions }) };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };

@@ -169,6 +169,7 @@ test.describe('on a touch screen', () => {
     await page.goto('#lessons');
     await expect(page.getByRole('heading', { level: 1, name: 'Lessons' })).toBeVisible();
     await checkAllSizes('the list of lessons', 'dialog[open]');
+    // These are the ids of three lesson steps that ask a question.
     for (const step of ['the-cut', 'a-write-to-s1', 'whole-again']) {
       await page.goto(`#lesson/losing-a-leader/${step}`);
       await expect(page.getByRole('button', { name: 'Submit answer' })).toBeVisible();

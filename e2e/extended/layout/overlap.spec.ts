@@ -62,6 +62,7 @@ for (const servers of [3, 5, 9])
     await expect(cluster.button(/^Client, sent x=1 to S\d/)).toBeVisible();
     // The client has a label too.
     await expectLegible(page, servers + 1, 'write');
+    // L starts a partition, a digit puts that server on one side, and Enter applies it.
     for (const key of ['l', String(leader), 'Enter']) await page.keyboard.press(key);
     await expect(cluster.button(/^Undo isolate S\d/)).toBeVisible();
     await expectLegible(page, servers + 1, 'partition');
@@ -127,8 +128,10 @@ test('nothing overlaps text in Figure 8', async ({ page }) => {
 const extensionScenarios = [
   { name: 'install-snapshot', steps: 6, expectedText: 'InstallSnapshot, chunk 1 of 4', labels: 5 },
   { name: 'back-with-prevote', steps: 4, expectedText: 'PreVote for term 2', labels: 6 },
+  // This scenario has a one-way partition and leader stickiness.
   { name: 'deaf-leader-loyal-voters', steps: 4, expectedText: 'ignoring S1', labels: 5 },
   { name: 'leadership-transfer', steps: 3, expectedText: 'transferring to S2', labels: 6 },
+  // This scenario has joint consensus. “Cold” is C_old, whose subscript the page draws.
   { name: 'other-members', steps: 2, expectedText: 'Cold: only 1 of 3', labels: 6 },
 ] as const;
 

@@ -23,6 +23,7 @@ test('a tap selects a server, the bottom sheet runs its actions, and a long pres
   await expect(cluster.server(leader)).toHaveAccessibleName(/down/);
 
   await cluster.longPress(leader);
+  // The name of the menu item may end with its keyboard shortcut.
   await page.getByRole('menuitem', { name: /^Restart( C)?$/ }).tap();
   await expect(cluster.server(leader)).not.toHaveAccessibleName(/down/);
 });

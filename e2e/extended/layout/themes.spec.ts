@@ -74,6 +74,7 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
   });
 
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+  // A number key selects that server.
   await page.keyboard.press('2');
   for (const name of SIDE_PANEL_TABS)
     await test.step(name, async () => {
@@ -167,6 +168,7 @@ test('accessible in both themes: the space-time diagram, with a selection and fr
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+  // The E key switches to the space-time diagram.
   await page.keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   await expect(diagram.getByRole('gridcell').first()).toBeAttached();
@@ -174,6 +176,7 @@ test('accessible in both themes: the space-time diagram, with a selection and fr
   await page.keyboard.press('Shift+ArrowLeft');
   await cluster.tab('Events').click();
   await cluster.eventList.getByRole('row').first().getByRole('button').first().click();
+  // `data-story` is set while the diagram highlights the causal chain of the selected event.
   await expect(diagram.locator('[data-story]')).toHaveCount(1);
   await expectAccessible(page);
   await page.keyboard.press('3');

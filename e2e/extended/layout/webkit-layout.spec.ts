@@ -16,6 +16,7 @@ test('the outline of an empty log cell lies inside its SVG element', async ({ pa
 
 test('the footer of a lesson does not reach into the padding of the scrolling element', async ({ page }) => {
   await page.goto('./#lesson/an-ordered-log');
+  // `data-leads` marks the footer, which holds the navigation buttons.
   const footer = page.getByRole('complementary', { name: 'Lesson' }).locator('[data-leads]');
   const overlap = await footer.evaluate((element) => {
     let scroller = element;

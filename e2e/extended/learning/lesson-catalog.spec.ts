@@ -62,6 +62,7 @@ test('a quiz question is answered, explained, exported and deleted; accessible i
   await quiz.getByRole('button', { name: 'Export as CSV' }).click();
   const table = await readFile(await (await download).path(), 'utf8');
   expect(table.split('\r\n')[0]).toBe('\uFEFFwhen,question,given,right,misconception');
+  // A question is identified by its quiz item and its variant number, as in q01/1.
   expect(table.split('\r\n')[1]).toMatch(/,q\d+\/1,/);
 
   await quiz.getByRole('button', { name: 'Show an example run' }).click();

@@ -37,6 +37,7 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await presentation.advanceTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
     expect(await presentation.findSmallText()).toEqual([]);
     await presentation.button(/^A: /).click();
+    // A digit counts one vote for the answer with that number, and U undoes the last vote.
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
     await expect(presentation.root.getByText('3 votes')).toBeVisible();
     // Going back a step by accident and then forward again keeps the votes.
@@ -99,6 +100,7 @@ test('a question in the presentation gives nothing away; votes can be typed, and
   const headline = presentation.root.getByRole('heading', { level: 1 });
   await expect(headline).toHaveText('Replicating and committing an entry');
   for (const spoiler of await presentation.root.locator('[data-spoiler]').all()) await expect(spoiler).toBeHidden();
+  // `data-beyond` marks the part of the timeline after the playhead.
   const placeholder = await presentation.root
     .locator('[data-beyond]')
     .evaluate((element) => getComputedStyle(element, '::after').content);
@@ -117,7 +119,7 @@ test('a question in the presentation gives nothing away; votes can be typed, and
 
   await page.keyboard.press('3');
   await expect(presentation.root.getByText('1 vote')).toBeVisible();
-  // Clicking a server focuses it, but actions on the server are blocked while the question is open.
+  // Clicking a server (`data-thing`) focuses it, but C can't crash the server while the question is open.
   await presentation.root.locator('[data-thing]').first().click();
   await page.keyboard.press('c');
   await expect(presentation.root.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();

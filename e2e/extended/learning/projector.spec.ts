@@ -131,6 +131,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     for (const key of ['1', '2', 'Enter']) await page.keyboard.press(key);
     await expect(presentation.root.getByText(/^Majority side: 3 of 5/)).toBeVisible();
     expect(await presentation.findSmallText()).toEqual([]);
+    // E shows the space-time diagram.
     await page.keyboard.press('e');
     await expect(
       presentation.root.locator('[data-picture="spaceTime"], [data-shows="spaceTime"]').first(),
@@ -325,6 +326,7 @@ test('the QR code links to the current state, exiting restores the page, and a s
 });
 
 test('a notification that is taller than the headline starts on screen', async ({ page }) => {
+  // The misspelled preset causes a long error notification.
   await page.goto('./#cluster?options=etdc');
   const notice = page.getByRole('list', { name: 'Notifications' }).filter({ visible: true }).getByRole('listitem');
   await expect(notice).toContainText('not “etdc”');

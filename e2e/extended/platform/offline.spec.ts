@@ -190,6 +190,7 @@ async function beginUpdate(): Promise<() => Promise<void>> {
   const integrity = `sha256-${createHash('sha256').update(updatedHtml).digest('base64')}`;
   const script = join(folder, 'sw.js');
   const text = await readFile(script, 'utf8');
+  // The minified script lists each file as [path, hash], and the path of index.html is empty.
   const updatedScript = text
     .replace(/(\[``,`)sha256-[^`]*/, (_, start: string) => start + integrity)
     .replace(/(version:`)[0-9a-f]{16}/, '$1newer');

@@ -32,6 +32,7 @@ test('menus take the focus while they are open and restore it when they close', 
       await expect(cluster.server(3)).toBeFocused();
     }
 
+    // The period key opens the menu of the focused server or message.
     await page.keyboard.press('.');
     await expectAccessible(page);
     const center = await cluster.centerOf(3);

@@ -29,7 +29,7 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   await expect(cluster.clock).toHaveText(`${time} s`);
   expect(`${time} s`).not.toBe(electionTime);
   await expect(grid.getByRole('gridcell', { selected: true })).toContainText(`${time} s`);
-  // Unrelated events are dimmed.
+  // `data-story` is set while the causal chain of the selected event is highlighted and other events are dimmed.
   await expect(diagram.locator('[data-story]')).toHaveCount(1);
   await expect(cluster.headline).toHaveText(/^Space-time: /);
 

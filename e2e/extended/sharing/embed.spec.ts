@@ -83,6 +83,7 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
   await server.dblclick();
   await expect(server).toHaveAccessibleName(/down/);
 
+  // In the full app, these keys open the Share and Keyboard shortcuts dialogs.
   await page.keyboard.press('s');
   await page.keyboard.press('?');
   await expect(frame.getByRole('dialog')).toHaveCount(0);
@@ -149,6 +150,7 @@ test('the parameters set autoplay, a time range, the theme and the view', async 
 });
 
 test('an embedded library scenario switches views, plays to its end and restarts', async ({ page }) => {
+  // `view=round` is deliberately invalid.
   const frame = await embed(page, '&view=round#figure-8?at=0.05&view=space-time');
   await expect(frame.getByText('Figure 8 without the commit rule')).toBeVisible();
   await expect(clockOf(frame)).toHaveText('0.050 s');

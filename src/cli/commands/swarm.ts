@@ -20,7 +20,7 @@ import {
   namedViolationSentence,
   parseRun,
   type Run,
-  takeEvent,
+  processNextEvent,
 } from '../../sim/index.ts';
 import { simulateFaultRun, type RandomRunResult, type RandomRunOptions } from '../../sim/random-runs/fault-runs.ts';
 import { optionsFlagHelp } from '../option-help.ts';
@@ -157,6 +157,7 @@ function oneOf<Value extends string>(option: string, text: string, allowed: read
   return match;
 }
 
+/** A failure that can be traced to one event, with its description. */
 interface Finding {
   readonly event: EventId;
   readonly sentence: string;
@@ -165,6 +166,7 @@ interface Finding {
 function findingIn(outcome: RandomRun): Finding | null {
   const [violation] = outcome.violations;
   if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
+  // Only combined runs have `pausedActivity`: the first event in which a paused server acted.
   const pausedActivity = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
   if (pausedActivity !== null)
     return { event: pausedActivity.event, sentence: `S${pausedActivity.server} took an action while it was paused.` };
@@ -224,7 +226,7 @@ function linkTo({ run, events, now }: RandomRunResult, finding: Finding | null):
 
 function momentAfter(run: Run, events: number): { events: number; now: number } {
   const world = createWorld(run);
-  while (world.events < events) takeEvent(world);
+  while (world.events < events) processNextEvent(world);
   return { events, now: world.now };
 }
 

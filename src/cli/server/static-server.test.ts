@@ -14,8 +14,8 @@ let address = '';
 beforeAll(async () => {
   mkdirSync(files.path('page/assets'), { recursive: true });
   files.writeFile('page/index.html', 'the page');
-  files.writeFile('page/assets/a.js', 'a part');
-  files.writeFile('secret.txt', 'not of the page');
+  files.writeFile('page/assets/a.js', 'a script');
+  files.writeFile('secret.txt', 'outside the served folder');
   address = await startServer(0);
 });
 afterAll(() => {
@@ -26,7 +26,7 @@ afterAll(() => {
 test.each([
   ['', 'the page', 'text/html; charset=utf-8'],
   ['?embed', 'the page', 'text/html; charset=utf-8'],
-  ['assets/a.js', 'a part', 'text/javascript; charset=utf-8'],
+  ['assets/a.js', 'a script', 'text/javascript; charset=utf-8'],
 ])('serves /%s with the right content type', async (path, text, type) => {
   const response = await fetch(address + path);
   expect([response.status, await response.text(), response.headers.get('content-type')]).toEqual([200, text, type]);

@@ -1,5 +1,10 @@
 import type { GlossarySection } from './types.ts';
 
+/**
+ * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. Ids are released names:
+ * `deaf-leader` is about a leader that can send but not receive, `loyal-voters` about leader stickiness, and
+ * `half-of-the-links` about partial connectivity.
+ */
 export const availability: GlossarySection = {
   title: 'Availability',
   entries: [

@@ -1,5 +1,9 @@
 import type { GlossarySection } from './types.ts';
 
+/**
+ * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. `mostSessions` is the
+ * session limit, and `lease-without-loyalty` shows leases without leader stickiness.
+ */
 export const clients: GlossarySection = {
   title: 'Client interaction',
   entries: [

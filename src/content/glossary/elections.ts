@@ -1,5 +1,9 @@
 import type { GlossarySection } from './types.ts';
 
+/**
+ * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. The step `whole-again` is
+ * the one in which a partition heals.
+ */
 export const elections: GlossarySection = {
   title: 'Leader election',
   entries: [

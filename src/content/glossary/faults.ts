@@ -1,3 +1,4 @@
+/** Each item of `links` is a kind and an id. `question/` names a quiz item, and `act/` names a command or a setting. */
 import type { GlossarySection } from './types.ts';
 
 export const faults: GlossarySection = {

@@ -1,3 +1,6 @@
+/**
+ * The glossary's entries on log replication. `links` has the ids of related lessons, scenarios, quiz items and rules.
+ */
 import type { GlossarySection } from './types.ts';
 
 export const replication: GlossarySection = {

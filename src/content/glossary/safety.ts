@@ -1,3 +1,6 @@
+/**
+ * The glossary entries about safety. Each of `links` is a kind and an id. The kind `act` means a command or a setting.
+ */
 import type { GlossarySection } from './types.ts';
 
 export const safety: GlossarySection = {

@@ -1,5 +1,9 @@
 import type { GlossarySection } from './types.ts';
 
+/**
+ * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. The lesson `what-may-go`
+ * is about which entries a server can discard.
+ */
 export const snapshots: GlossarySection = {
   title: 'Snapshots and log compaction',
   entries: [

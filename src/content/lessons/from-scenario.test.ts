@@ -13,6 +13,7 @@ function loadAsLesson(name: string) {
   const parseResult = readScenario(text);
   if (!parseResult.ok) throw new Error(name);
   const { result } = runScenarioWithHistory(parseResult.scenario);
+  // `story` lists the scenario's notes and questions, and `markers` maps each label in the scenario to its moment.
   const { story, markers, end } = result;
   const moments = new Map<string, Moment>([...Object.entries(markers), ['end', end]]);
   story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));
@@ -42,5 +43,6 @@ test('a question about the deciding vote plays until the leader is elected', () 
 test('the question in Figure 8 comes before S1 advances commitIndex by counting replicas', () => {
   const { lesson, momentAt } = loadAsLesson('figure-8');
   const { startMarker } = lesson.steps.find(({ question }) => question !== undefined)!;
+  // 'counted' labels the event in which S1 advances commitIndex.
   expect(isBefore(momentAt(startMarker!), momentAt('counted'))).toBe(true);
 });

@@ -1,4 +1,8 @@
-/** Builds a lesson from the notes and questions of a scenario, for a presentation or for a link to a question. */
+/**
+ * Builds a lesson from the notes and questions of a scenario, for a presentation or for a link to a question.
+ *
+ * A story is the list of a scenario's steps that have a note or a question. A marker names a point in a run.
+ */
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';

@@ -34,7 +34,7 @@ function lengthsOf({ answers }: NamedQuestion, isCorrect: boolean): number[] {
   return answers.filter((option) => gradeOption(option).right === isCorrect).map((option) => optionText(option).length);
 }
 
-test('either every option has a second line, or none does', () => {
+test('either every option has a second line (`detail`), or none does', () => {
   const inconsistentQuestions = MULTIPLE_CHOICE.filter(
     ({ answers }) => new Set(answers.map(({ detail }) => !detail)).size > 1,
   );

@@ -1,4 +1,9 @@
-/** Checks that apply to every lesson, so a new lesson is tested as soon as it is added to the syllabus. */
+/**
+ * Checks that apply to every lesson, so a new lesson is tested as soon as it is added to the syllabus.
+ *
+ * A marker is a labeled point in a run, and a `proof` is the marker of the event that proves an answer right or wrong.
+ * The observation question asks the student what happened after a prediction.
+ */
 import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
@@ -34,12 +39,12 @@ function wrongFeedbackOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedba
 test('lessons have unique ids and are ordered by topic', () => {
   expect(LESSONS.length).toBeGreaterThanOrEqual(6);
   expect(new Set(ALL_LESSONS.map(({ id }) => id)).size).toBe(ALL_LESSONS.length);
-  const parts = SYLLABUS_TOPICS.map(({ id }) => id);
-  const partIndexes = LESSONS.map(({ topic }) => parts.indexOf(topic));
-  expect(partIndexes).toEqual([...partIndexes].sort((a, b) => a - b));
+  const topicIds = SYLLABUS_TOPICS.map(({ id }) => id);
+  const topicIndexes = LESSONS.map(({ topic }) => topicIds.indexOf(topic));
+  expect(topicIndexes).toEqual([...topicIndexes].sort((a, b) => a - b));
 });
 
-test('playlists list existing lessons and allow enough time for them', () => {
+test('lesson plans list existing lessons and allow enough time for them', () => {
   const ids = LESSONS.map(({ id }) => id);
   for (const { lessonIds, minutes } of LESSON_PLANS) {
     expect(lessonIds.length).toBeGreaterThan(0);

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { findNextLesson, TOUR_ID } from './next-lesson.ts';
 import { LESSONS, LESSON_PLANS } from './index.ts';
 
+// A plan is an ordered selection of lessons, and the plan id '' means that no plan is active. `TOUR_ID` is the
+// two-minute tour, which precedes the syllabus.
 const course = { lessons: LESSONS, plans: LESSON_PLANS };
 const [plan] = LESSON_PLANS;
 

@@ -20,7 +20,7 @@ interface LessonsAndPlans {
 
 /** `planId` is the id of the active lesson plan, or '' if there is none. */
 export function findNextLesson({ lessons, plans }: LessonsAndPlans, id: string, planId: string): NextLesson {
-  const activePlan = plans.find((playlist) => playlist.id === planId && playlist.lessonIds.includes(id));
+  const activePlan = plans.find((plan) => plan.id === planId && plan.lessonIds.includes(id));
   const lessonIds = activePlan?.lessonIds ?? lessons.map((lesson) => lesson.id);
   const index = lessonIds.indexOf(id);
   const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === lessonIds[index + 1]);

@@ -1,4 +1,7 @@
-/** The lesson plans. A plan's time beyond the length of its lessons is for polls and discussion. */
+/**
+ * The lesson plans. A plan's time beyond the length of its lessons is for polls and discussion. `lessonIds` are
+ * released ids, so some differ from the lessons' titles. The lessons are in `syllabus`.
+ */
 import type { Lesson, LessonPlan } from './types.ts';
 
 const CLASS_PLANS: readonly LessonPlan[] = [

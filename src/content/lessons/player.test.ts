@@ -1,3 +1,7 @@
+/**
+ * Tests the reducer that tracks a student's position in a lesson. A marker is a labeled point in a run, and the
+ * deciding event is the one that settles a prediction. The observation question asks the student what happened.
+ */
 import { expect, test } from 'vitest';
 import { startLesson, reduceLesson, type LessonEvent, type LessonPosition, playbackTargetFor } from './player.ts';
 import type { LessonAnswer, Lesson, LessonStep, LessonQuestion } from './types.ts';

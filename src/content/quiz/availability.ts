@@ -1,4 +1,7 @@
-/** Quiz items about availability. */
+/**
+ * Quiz items about availability. An item's `proof` names a scenario that demonstrates the answer, and the label of the
+ * step to show. In these names, `deaf` means unable to receive messages, and `refused` means denied a vote.
+ */
 import type { QuizItem } from './types.ts';
 
 export const availability: readonly QuizItem[] = [

@@ -1,4 +1,7 @@
-/** Quiz items about leader election. */
+/**
+ * Quiz items about leader election. An item's `proof` is a run that demonstrates the answer, and `at` is the label of
+ * the relevant event in that run. `claims` lists the model checker claims that back the item.
+ */
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import fourVotes from '../lessons/syllabus/elections/four-votes.json?raw';
 import type { QuizItem } from './types.ts';

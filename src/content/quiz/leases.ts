@@ -1,4 +1,7 @@
-/** Quiz items about leader leases. */
+/**
+ * Quiz items about leader leases. An item's `proof` is a run that demonstrates the answer, and `at` is the label of the
+ * relevant event in that run.
+ */
 import type { QuizItem } from './types.ts';
 
 export const leases: readonly QuizItem[] = [

@@ -1,4 +1,7 @@
-/** Quiz items about persistence and cluster size. */
+/**
+ * Quiz items about persistence and cluster size. An item's `proof` names a scenario that demonstrates the answer, and
+ * the label of the step to show. `claims` lists the statements, verified by the model checker, that the item relies on.
+ */
 import type { QuizItem } from './types.ts';
 
 export const loss: readonly QuizItem[] = [

@@ -1,4 +1,7 @@
-/** Quiz items about membership changes. */
+/**
+ * Quiz items about membership changes. An item's `proof` is a run that demonstrates the answer, and `at` is the label
+ * of the relevant event in that run.
+ */
 import type { QuizItem } from './types.ts';
 import threeToNine from './three-to-nine.json?raw';
 

@@ -1,4 +1,9 @@
-/** Quiz items about network partitions. */
+/**
+ * Quiz items about network partitions.
+ *
+ * An item's `proof` is the labeled point of a scenario that demonstrates the answer. Its `claims` are the model checker
+ * claims that back its general statements.
+ */
 import type { QuizItem } from './types.ts';
 import voteForTheLoser from './vote-for-the-loser.json?raw';
 

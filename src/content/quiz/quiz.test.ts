@@ -16,6 +16,7 @@ test('every item has a unique id and belongs to a lesson', () => {
   }
 });
 
+// An item's proof run is a run that demonstrates its correct answer.
 test('every item has a caption for its proof run', () => {
   expect(Object.keys(PROOF_CAPTIONS).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
 });

@@ -1,4 +1,9 @@
-/** Quiz items about reads. */
+/**
+ * Quiz items about reads.
+ *
+ * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show. `claims` names the
+ * model checker claims that back the item.
+ */
 import type { QuizItem } from './types.ts';
 
 export const reads: readonly QuizItem[] = [

@@ -1,4 +1,9 @@
-/** Quiz items about log replication. */
+/**
+ * Quiz items about log replication.
+ *
+ * `proof` is the labeled point of a run that demonstrates the answer, and `claims` lists the model checker claims that
+ * support the item's general statements.
+ */
 import type { QuizItem } from './types.ts';
 
 export const replication: readonly QuizItem[] = [

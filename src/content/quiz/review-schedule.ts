@@ -1,7 +1,7 @@
 /**
  * Schedules quiz items for review, because recalling a fact later and in a different form helps students retain it. An
  * item is first due at the end of a lesson that lists it. It returns two lessons later, and a hard item returns once
- * more. A wrong answer doesn't count, and brings the item back after one lesson.
+ * more. A wrong answer doesn't count as a review, and brings the item back after one lesson.
  */
 import type { Lesson } from '../lessons/types.ts';
 import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';

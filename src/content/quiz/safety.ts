@@ -1,4 +1,9 @@
-/** Quiz items about safety. */
+/**
+ * Quiz items about safety.
+ *
+ * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show. `claims` names the
+ * model checker claims that back the item.
+ */
 import fourCopies from '../lessons/syllabus/safety/four-copies.json?raw';
 import type { QuizItem } from './types.ts';
 

@@ -1,4 +1,7 @@
-/** Quiz items about retries and client sessions. */
+/**
+ * Quiz items about retries and client sessions. An item's `proof` is a scenario that demonstrates the answer, and `at`
+ * is the label of the step to show.
+ */
 import type { QuizItem } from './types.ts';
 
 export const sessions: readonly QuizItem[] = [

@@ -1,4 +1,8 @@
-/** Quiz items about snapshots and log compaction. */
+/**
+ * Quiz items about snapshots and log compaction.
+ *
+ * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show.
+ */
 import type { QuizItem } from './types.ts';
 
 export const snapshots: readonly QuizItem[] = [

@@ -71,6 +71,7 @@ function outcomeOf(name: string, enabledOptions: readonly OptionId[], seed: numb
 
 describe.each([
   {
+    // The leader can send messages but can't receive any.
     name: 'deaf-leader',
     outcomeByOptions: {
       nothing: 'stuck',
@@ -125,13 +126,18 @@ function failuresWithout(name: string, disabledRules: readonly MutantId[]): read
   ).failures;
 }
 
-/** The id of each disabled rule, with a scenario whose expectations fail when that rule is disabled. */
+/** The id of each rule that can be disabled, with a scenario whose expectations fail when that rule is disabled. */
 const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
+  // Each id names the bug that disabling the rule causes. This one installs an outdated snapshot.
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
+  // A follower rejects AppendEntries whose previous entry is covered by its snapshot.
   ['refusesBelowSnapshot', 'own-snapshots'],
+  // A PreVote request carries the current term instead of the proposed one.
   ['preVoteNamesOwnTerm', 'prevote-check-quorum'],
+  // A PreVote request resets the receiver's election timer.
   ['timerHearsPreVotes', 'prevote-check-quorum'],
+  // A leader remains leader although no majority replies.
   ['leadsUnheard', 'prevote-check-quorum'],
 ];
 
@@ -141,6 +147,7 @@ test.each(DETECTING_SCENARIOS)('with the disabled rule %s, %s fails', (rule, nam
 });
 
 test('the transfer target is ignored only with the disabled rule', () => {
+  // With `ignoresSuccessor`, leader stickiness also applies to the target of a leadership transfer.
   expect(failuresWithout('transfer-ignored', ['ignoresSuccessor'])).toEqual([]);
   expect(failuresWithout('transfer-ignored', [])).not.toEqual([]);
 });

@@ -51,6 +51,7 @@ const ANOMALIES: Record<
     resultWithRuleOff: '1',
     resultWithRuleOn: '2',
   },
+  // The leader uses a lease although leader stickiness is off.
   leasesWithoutLoyalty: {
     name: 'lease-without-loyalty',
     anomaly: 'staleRead',
@@ -75,6 +76,7 @@ const ANOMALIES: Record<
 test.each(Object.entries(ANOMALIES))(
   'the disabled rule %s causes a client anomaly, which disappears with the rule on',
   (rule, expected) => {
+    // `unsafe` lists the disabled rules.
     expect(runLibraryScenario(expected.name).run.options.unsafe).toEqual([rule]);
     expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.resultWithRuleOff]);
     expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.resultWithRuleOn]);
@@ -107,6 +109,7 @@ test('a lease lasts 136 ms', () => {
 });
 
 test.each([
+  // The second item is the label of a scenario step. 'parted' is the start of the partition.
   ['lease-read', 'parted', [1]],
   ['lease-read', 's3-leads', []],
   ['lease-read', 'x-is-2', [3]],

@@ -19,6 +19,7 @@ function playTo(label: string, ...extraSteps: readonly object[]) {
   };
 }
 
+// The step labeled `counted` is panel (c), in which S1 advances commitIndex by counting the replicas of entry 2.
 test('at (c), only the commit rule is violated', () => {
   const { violations } = playTo('counted');
   expect(violations.map(({ check }) => check)).toEqual(['commitRule']);
@@ -45,6 +46,7 @@ test('State Machine Safety is violated when S5 applies a different entry', () =>
 test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
   const replicationSteps = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
   const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
+  // Look up entry 2 on S1.
   expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ isCoveredByCommitIndex: true, committed: false });
   expect(commitmentAt(playTo('counted', write, ...replicationSteps).world, 1, 2)).toMatchObject({ committed: true });
 });
@@ -67,6 +69,7 @@ test('an entry that is committed after the election of a later leader is reporte
 });
 
 describe('stateMachineSafety in a scenario file, at Figure 8(c)', () => {
+  // `breaks` lists the safety checks that must have failed, and `holds` lists those that must not have.
   const problems = (expected: object) => playTo('counted', { expect: expected }).problems;
 
   test('also matches a commit rule violation in a `breaks` list, for compatibility with older files', () => {

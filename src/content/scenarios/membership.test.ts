@@ -1,4 +1,11 @@
-/** Checks what the membership scenarios say about rules, by replaying them with each rule on and off. */
+/**
+ * Checks what the membership scenarios say about rules, by replaying them with each rule on and off.
+ *
+ * A disabled rule is named after the faulty behavior. `switchesDirectly` skips joint consensus, `countsUnion` counts
+ * C_old and C_new as one group, and `newMembersDecide` counts only C_new. `changesAgainAtOnce` starts a change before
+ * the previous one is committed, and `addsBehind` adds a voter before it has caught up. A scenario file lists its
+ * disabled rules in `unsafe`.
+ */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
 import { toArray } from '../../sim/index.ts';

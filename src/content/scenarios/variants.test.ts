@@ -13,12 +13,14 @@ function problemsAfter(name: string, label: string, steps: readonly Step[], clus
   };
   const labelIndex = file.steps.findIndex((step) => step.label === label);
   if (labelIndex < 0) throw new Error(`${name} has no step labeled ${label}.`);
+  // `ask` is a step's question for the reader, which these runs don't need.
   const openingSteps = file.steps.slice(0, labelIndex + 1).map(({ ask: _, ...step }) => step);
   return failureMessagesOf(runSteps({ ...file.cluster, ...cluster }, [...openingSteps, ...steps]));
 }
 
 describe('membership changes', () => {
   test('three of five votes do not elect a server that has the joint configuration', () => {
+    // Logs are written as the terms of their entries. The second argument is the label of a step in the scenario.
     const problems = problemsAfter('figure-11-crash-before', 'crashed', [
       // `loseAll` drops all of the server's messages in flight. `via` lists the servers that are asked to vote.
       { do: 'loseAll', from: 'S1' },
@@ -47,6 +49,7 @@ describe('membership changes', () => {
   });
 
   test('the removal of S6 is committed by the three live servers if changes may overlap (MC-4 is off)', () => {
+    // `addsBehind` skips the catch-up phase for new servers, and `changesAgainAtOnce` lets membership changes overlap.
     const steps = [...REMOVE_S6, { expect: { commitIndex: { S1: 5 }, members: 'S1-S5' } }];
     expect(problemsAfter('three-in-a-row', 'stuck', steps, { unsafe: ['addsBehind', 'changesAgainAtOnce'] })).toEqual(
       [],

@@ -29,6 +29,7 @@ export function* readLogEvents(text: string, warn: WarningHandler): Generator<Re
   }
 }
 
+/** In Jepsen's format, `f` is the function, such as read, and the `nemesis` is the process that injects faults. */
 function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, span: SourceSpan): RecordFields {
   const fields = new RecordFields(span);
   fields.add('process', /^\d/.test(process) ? Number(process) : 'nemesis');

@@ -31,6 +31,7 @@ export function readOperations(
   initialValue: RegisterValue,
   warn: WarningHandler,
 ): OperationWithSpan[] {
+  // Tells whether a key could hold a given value, which distinguishes a value from a status word such as "timeout".
   const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initialValue);
   const extraFieldChecker = new ExtraFieldChecker(warn);
   const times: string[] = [];
@@ -103,6 +104,7 @@ function readResponse(
       warn('A “get” operation that has no “result” field is not checked.', line);
     return { action, returnTime };
   }
+  // Without a return time, the result may only be a placeholder for "no result", or a word that reports a failure.
   if (!isPlaceholder(result) && (outcome !== 'failure' || (returnsValue && mayBeStored(String(result))))) {
     throw fields.createError(
       'This operation has a “result” but no “return”. Add the time of the response, or remove “result” if there was no response.',

@@ -5,7 +5,7 @@
 import { requestOf, valueWritten } from '../../linearizability/model.ts';
 import type { RegisterAction, RegisterValue } from '../../linearizability/types.ts';
 
-/** Returns false only if no order of the operations can store this text. */
+/** Returns false only if no order of the operations can leave a key with this text as its value. */
 export type MayBeStored = (text: string) => boolean;
 
 /** `getActions` is called at most once, on first use. Most histories never need it. */

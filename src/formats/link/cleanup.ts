@@ -1,4 +1,7 @@
-/** Repairs the changes that email clients, chat apps and word processors make to a link. */
+/**
+ * Repairs the changes that email clients, chat apps and word processors make to a link. A run link encodes a whole run
+ * and starts with a digit. A readable link is plain text, such as `#cluster?seed=7`.
+ */
 
 /** Links are often escaped twice, but hardly ever more than four times. */
 const MAX_ESCAPES = 4;

@@ -11,6 +11,7 @@ import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
 const LINK_COUNT = scaledCaseCount(2000);
 
+// The numeric arguments are the seed, the number of commands and, for a branched run, the number of extra branches.
 const SHARED_RUNS = [
   toSharedRun(randomUserHistory(1, 0)),
   toSharedRun(randomUserHistory(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
@@ -24,6 +25,7 @@ const READABLE_LINKS = [
   '#cluster?seed=7&servers=9',
 ];
 
+// Text that is likely to break a parser.
 const HOSTILE_FRAGMENTS = [
   ...['%', '%25', '%ff', '&amp;', '#', '?', '=', '~', '..', '-1', '1e99', '<script>', '\u0000', '\u202e', '\ud800'],
   ...['null', '[]', '{}', '""', '9007199254740993', ',', ']', '"__proto__"', 'true', '[[[[', '𝒳', ' ', '\n'],
@@ -32,6 +34,7 @@ const HOSTILE_FRAGMENTS = [
 /** Randomly changes, moves, duplicates or deletes parts of the text. */
 function corruptText(text: string, random: RandomSource): string {
   let result = text;
+  // `random(max)` returns an integer from 0 to `max`, inclusive.
   for (let changes = 1 + random(3); changes > 0; changes--) {
     const start = random(result.length);
     const end = Math.min(result.length, start + random(6));

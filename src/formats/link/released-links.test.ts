@@ -48,6 +48,8 @@ const ONE_VOTE_RUN = {
 
 // `dials` holds the settings. `after` and `taken` count earlier events at the same time.
 // In a branch, `acted` means that a command created it, and `shared` counts the commands inherited from its parent.
+// `unsafe` lists the disabled rules, and the `silence` command makes a server's minimum election timeout expire. A
+// `target` of 0 lets the client choose, a `leader` of 0 is the current leader, and an `upTo` of 0 is lastApplied.
 const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',

@@ -63,6 +63,7 @@ describe('writing and then reading a link preserves', () => {
       options: {
         ...options,
         ...{ noop: false, fastBacktrack: false, maxEntries: 1, preVote: true, checkQuorum: true, stickiness: true },
+        // With `commitsByCount`, a leader commits entries from earlier terms by counting replicas.
         unsafe: ['commitsByCount'],
         dials: { ...settings, writeRate: 10, compactAfter: 50 },
       },

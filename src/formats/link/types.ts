@@ -63,7 +63,10 @@ export interface SharedRun {
 export interface SharedStep {
   readonly moment: Moment;
   readonly note: string;
-  /** Step labels aren't in a link, so `until` is '' or `end`. If no answer is right, the sender withheld the solution. */
+  /**
+   * The question's `until` says where its answer is revealed. A link has no step labels, so that is either the next
+   * step ('') or the end of the run ('end'). If no answer is marked as right, the sender withheld the solution.
+   */
   readonly question: ScenarioQuestion | null;
 }
 

@@ -114,5 +114,6 @@ export interface ScenarioFailure {
   readonly path: readonly (string | number)[];
   /** The failure message. */
   readonly problem: string;
+  /** The last event before the failure was found. */
   readonly event: EventId;
 }

@@ -58,6 +58,7 @@ test('sessions have their own fields, and the data of a snapshot contains only t
   expect(states.at(-2)!.log).toEqual([
     // `mostSessions` is the maximum number of sessions.
     { index: 1, term: 1, command: 'register', mostSessions: 50 },
+    // `firstUnanswered` is the lowest sequence number for which the client still awaits a response.
     { index: 2, term: 1, command: 'x=4', session: { clientId: 1, sequenceNum: 1, firstUnanswered: 1 } },
   ]);
   expect(states.at(-1)!.snapshot).toMatchObject({

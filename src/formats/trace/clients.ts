@@ -1,4 +1,8 @@
-/** Builds the client-related fields of a trace: commands, operations, and a server's state for serving reads. */
+/**
+ * Builds the client-related fields of a trace: commands, operations, and a server's state for serving reads.
+ *
+ * In a trace line, `way` is the read mode, and `serving` is the server's state for serving reads.
+ */
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';

@@ -86,6 +86,7 @@ export interface TraceCommand {
   readonly mostSessions?: number;
 }
 
+/** `remark` qualifies the result. For example, `noValue` marks a read of a key that has no value. */
 export interface TraceOperation
   extends
     Pick<SimOperation, 'id' | 'client' | 'attempts' | 'retries' | 'outcome'>,
@@ -97,10 +98,8 @@ export interface TraceOperation
 
 export interface TraceReadState {
   readonly reads: readonly WaitingRead[];
-  /**
-   * The number of the leader's latest heartbeat round, or 0. `leaseUntil` is the end of its lease in microseconds of
-   * its own clock, or 0.
-   */
+  /** The number of the leader's latest heartbeat round, or 0. */
   readonly round: number;
+  /** The end of the leader's lease, in microseconds on its own clock, or 0. */
   readonly leaseUntil: number;
 }

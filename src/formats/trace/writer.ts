@@ -1,6 +1,6 @@
 /** Writes the lines of a trace, all together or in slices. */
 import { endMoment, type History, momentAfter, worldAt } from '../../history/index.ts';
-import { CLIENT, type SimEvent, takeEvent, type World } from '../../sim/index.ts';
+import { CLIENT, type SimEvent, processNextEvent, type World } from '../../sim/index.ts';
 import { clientFields } from './clients.ts';
 import { toTraceMessage } from './messages.ts';
 import { changedServers, serverStatesOf } from './servers.ts';
@@ -19,7 +19,7 @@ export function* traceLines(history: History, from = 0): Generator<string> {
   if (from <= 1) yield JSON.stringify(initialStateLine(world));
   while (world.events < history.end.events) {
     const before = serverStatesOf(world);
-    const event = takeEvent(world);
+    const event = processNextEvent(world);
     if (event === null) return;
     yield JSON.stringify(eventLine(event, changedServers(before, world)));
   }

@@ -36,6 +36,7 @@ function leaderOf({ history, fork }: Branch): BranchInfo['firstLeader'] {
   const electionMark = leaderMarks[countWhile(leaderMarks, ({ event }) => event < fork.events)];
   if (electionMark === undefined) return null;
   const { server, at, event } = electionMark;
+  // A server's track has a point for each change of its role, term or status.
   const points = timeline.tracks[server - 1]!.items;
   // In a long run, the oldest points of a server's track have been dropped, so the term may have to come from the
   // event.

@@ -11,7 +11,9 @@ export interface Branch {
   readonly id: BranchId;
   readonly name: string;
   readonly parent: BranchId;
+  /** The point at which this branch diverges from its parent. */
   readonly fork: Moment;
+  /** The command that started the branch, or null if no command did. */
   readonly firstCommand: RunCommand | null;
   readonly history: History;
   /**
@@ -64,8 +66,8 @@ export type RedoEntry =
       readonly shown: BranchId;
       readonly momentAfterCommand: Moment;
       /**
-       * The branch that contains the command. If nothing happened after the command, it is not listed and may have no
-       * id.
+       * The branch that contains the command. If nothing happened after the command, this branch is not in
+       * `Branches.list`, and its id may be NO_BRANCH.
        */
       readonly undoneBranch: Branch;
       /**
@@ -73,7 +75,8 @@ export type RedoEntry =
        */
       readonly branchWithoutCommand: BranchId;
       /**
-       * A listed branch that already continued without the command and was merged by the undo; null if there was none.
+       * A child branch that already continued without the command, so the undo merged it into `branchWithoutCommand`.
+       * Null if there was none.
        */
       readonly mergedSibling: Branch | null;
     };

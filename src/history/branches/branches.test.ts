@@ -87,6 +87,7 @@ describe('issuing a command', () => {
   test('after the last event extends the current branch, even if idle time is discarded', () => {
     const branches = settledBranches();
     const { events: count } = endMoment(shownHistory(branches));
+    // With `now: 0`, the seek goes to the earliest time at which this many events have happened.
     seek(shownHistory(branches), { events: count, now: 0 });
     expect(currentMoment(shownHistory(branches)).now).toBeLessThan(1000 * MS);
     crash(branches, 1);
@@ -390,7 +391,7 @@ describe('branches', () => {
     expect(compareBranches(branches, 1)).toMatchObject({ at: 1000 * MS, differences: [] });
   });
 
-  test('report their first leader even after the oldest points of its track were dropped', () => {
+  test('report their first leader even after the timeline has discarded that server’s oldest role changes', () => {
     const branches = threeBranches();
     const { history } = branches.list[0]!;
     const before = branchInfos(branches)[0]!.firstLeader!;

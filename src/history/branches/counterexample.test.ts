@@ -1,3 +1,4 @@
+/** Tests `openCounterexample`, which adds the commands of a run that the model checker found as a new branch. */
 import { expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import {

@@ -18,6 +18,7 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   // The callback says whether the time budget is used up. This replay has no limit.
   catchUp(history, end, () => false);
   seek(history, fork);
+  // This record lets undo remove the whole branch. `enabledSwitch` is null, because no rule or option was changed.
   const replay = {
     enabledSwitch: null,
     previousBranchId: currentBranch.id,

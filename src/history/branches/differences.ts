@@ -4,7 +4,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
 import type { BranchDifference } from './types.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
-import { entryHeldAt } from '../../sim/analysis/commitment.ts';
+import { entryAtEvenIfCompacted } from '../../sim/analysis/commitment.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
@@ -28,6 +28,7 @@ const SERVER_FIELDS: readonly {
   { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
   { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
   {
+    // A server is 'stalled' if it is paused but its clock keeps running.
     what: 'status',
     volatile: false,
     value: ({ status, isPausedWithClockRunning }) => (isPausedWithClockRunning ? 'stalled' : status),
@@ -125,7 +126,8 @@ function votesFor({ server }: SimNode): number {
 
 function termsOf(world: World, log: Log): string {
   const terms: number[] = [];
-  for (let index = 1; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
+  for (let index = 1; index <= lastIndex(log); index++)
+    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? 0);
   return terms.join(' ');
 }
 

@@ -31,6 +31,7 @@ import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 
+/** Returns [id, parent id, name] for each branch. The root branch has parent 0. */
 const branchTree = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
 
 function expectConsistentLineage(branches: Branches): void {
@@ -53,6 +54,7 @@ function expectConsistentLineage(branches: Branches): void {
 function applyRandomOperation(branches: Branches, random: RandomSource): void {
   const history = shownHistory(branches);
   const { world } = history;
+  // `random(n)` returns an integer from 0 to n, inclusive.
   const anyId = 1 + random(branches.nextId - 1);
   const definition = randomCommand(random);
   const choice = world.isClockManual ? randomChoice(world) : null;

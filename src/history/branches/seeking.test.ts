@@ -27,15 +27,7 @@ import { scaledCaseCount } from '../../dev/testing/cases.ts';
 /** Returns everything that the UI displays of a world, as named parts. */
 function partsOf(world: World): Record<string, unknown> {
   const servers = world.nodes.map(
-    ({
-      id,
-      server: { persistent, volatile },
-      durable,
-      status,
-      statusChangedAt: since,
-      stateMachine,
-      lastEventId: previous,
-    }) => [
+    ({ id, server: { persistent, volatile }, durable, status, statusChangedAt, stateMachine, lastEventId }) => [
       `S${id}`,
       {
         currentTerm: persistent.currentTerm,
@@ -43,8 +35,8 @@ function partsOf(world: World): Record<string, unknown> {
         log: persistent.log.entries.slice(0, persistent.log.length).slice(-10),
         durable: durable.log.length,
         volatile,
-        status: [status, since],
-        machine: [stateMachine.lastApplied, previous],
+        status: [status, statusChangedAt],
+        machine: [stateMachine.lastApplied, lastEventId],
       },
     ],
   );
@@ -54,6 +46,7 @@ function partsOf(world: World): Record<string, unknown> {
     ...Object.fromEntries(servers),
     // Commands are left out, because on the first visit to this moment the later commands had not been issued yet.
     nextEventTime: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommandIndex: 0 }),
+    // A message's `fate` says whether it will arrive, will be lost or is held.
     messages: messagesInFlight(world).map(({ id, deliverAt, fate, body }) => [id, deliverAt, fate, body.type]),
     clients: [pendingOperations, finishedOperations.length],
     violations: toArray(world.violations),
@@ -94,6 +87,7 @@ function hash(text: string): number {
 
 /** Runs `events` events with occasional random commands, and calls `visit` after each event. */
 function recordRandomRun(seed: number, events: number, random: RandomSource, visit: (world: World) => void): Branches {
+  // The arguments are the settings, the number of servers and the seed. `random(n)` is an integer from 0 to n.
   const run = runWith({ loss: 20, jitter: 3 * MS, diskLatency: random(1) * 3 * MS }, 3 + 2 * random(1), seed);
   const branches = createBranches(createHistory(run));
   visit(shownHistory(branches).world);

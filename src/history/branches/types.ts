@@ -76,7 +76,7 @@ export interface BranchDifference {
     | 'cuts'
     | 'clientResponses'
     | 'violations';
-  /** The servers that differ in this way; empty for members, messages, cuts, answers and violations. */
+  /** The servers that differ in this way; empty for members, messages, cuts, client responses and violations. */
   readonly servers: readonly ServerId[];
   /** The value in each branch. A log is given as the terms of its entries ("1 1 2"), including compacted entries. */
   readonly a: string | number;

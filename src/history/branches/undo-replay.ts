@@ -1,4 +1,7 @@
-/** Undo and redo for replays. A replay counts as one step, however many commands it contains. */
+/**
+ * Undo and redo for what-if replays and model checker counterexamples. Either kind of replay counts as one step,
+ * however many commands it contains. `enabledSwitch` is the rule, option or read mode that a what-if replay turned on.
+ */
 import { dropCaches } from '../record/fork.ts';
 import { isBefore, type Moment } from '../record/moment.ts';
 import { endMoment, currentMoment, seek } from '../record/navigation.ts';

@@ -27,7 +27,7 @@ const neverOutOfTime = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
 const disabledRulesRun: Run = {
   ...manualRun,
-  // `unsafe` lists the disabled rules.
+  // `unsafe` lists the disabled rules: one vote per term, and the current-term commit rule.
   options: { ...manualRun.options, unsafe: ['votesTwice', 'commitsByCount'] },
 };
 
@@ -139,6 +139,7 @@ test('replays with an option on, from the start or from where the option was tur
     name: 'setOption',
     args: { option: 'preVote', state: 'on' },
   });
+  // `canUndo` returns what an undo would revert. `enabledSwitch` is the rule or option that the replay turned on.
   expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'preVote' });
 
   const laterOffBranches = createBranches(

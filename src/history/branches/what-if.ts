@@ -1,4 +1,7 @@
-/** What-if replays: the same start and the same commands, but with a rule or option turned on or another read mode. */
+/**
+ * What-if replays: the same start and the same commands, but with a rule or option turned on or another read mode. That
+ * rule, option or read mode is called the switch.
+ */
 import { isMutantId } from '../../raft/mutants/index.ts';
 import { commandDefinition } from '../../sim/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
@@ -108,8 +111,9 @@ const selectsOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): 
   isReadModeId(id) && isReadModeId(way) && way !== id;
 
 /**
- * Removes the commands that set this switch, and makes every read use the new read mode. `after` is adjusted for the
- * commands that were added (at `addedAt`) or removed at the same timestamp.
+ * Removes the commands that set this switch, and makes every read use the new read mode. A command's `after` counts
+ * the earlier events at the same time, so it is adjusted for the removed commands and for the one added at `addedAt`.
+ * `addedAt` is -1 if no command was added.
  */
 function withoutSwitchCommands(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
   const keptCommands: RunCommand[] = [];

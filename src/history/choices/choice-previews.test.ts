@@ -1,3 +1,4 @@
+/** A choice is an event that the user can make happen next: a message delivery, a disk write ('write') or a timer. */
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import { type NextEventChoice, listChoices, describeEvent } from '../index.ts';
@@ -12,7 +13,7 @@ import {
   messagesInFlight,
   randomChoice,
   stateHash,
-  takeEvent,
+  processNextEvent,
 } from '../../sim/index.ts';
 import { leaderOf, runWith, settledWorld, write } from '../../sim/testing/fixtures.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
@@ -27,6 +28,7 @@ const labelOf = ({ subject }: NextEventChoice): string =>
       : `timer ${subject.server}`;
 
 describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) => {
+  // The run has 40 random commands.
   const { world } = randomCommandHistory(seed, 40);
   const manualWorld = forkWorld(world);
   executeCommand(manualWorld, 'setClock', { clock: 'manual' });
@@ -71,7 +73,7 @@ test('lists messages by arrival time, then timers by deadline', () => {
   ]);
   // The earliest choice is the event that the automatic clock would run next.
   const earliestChoice = choices.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
-  expect(takeEvent(forkWorld(world))).toMatchObject({
+  expect(processNextEvent(forkWorld(world))).toMatchObject({
     at: earliestChoice.dueAt,
     server: earliestChoice.preview.server,
   });
@@ -99,7 +101,7 @@ test('offers to complete a disk write or to crash its server', () => {
   );
   advanceTo(world, 5000 * MS);
   write(world, 'x', '1', leaderOf(world));
-  while (!listChoices(world).some(({ subject }) => subject.kind === 'write')) takeEvent(world);
+  while (!listChoices(world).some(({ subject }) => subject.kind === 'write')) processNextEvent(world);
   const writeChoice = listChoices(world).find(({ subject }) => subject.kind === 'write')!;
   const server = leaderOf(world);
   expect(writeChoice).toMatchObject({

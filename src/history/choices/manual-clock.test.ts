@@ -12,7 +12,7 @@ import {
   type MessageKind,
   type OptionId,
   stateHash,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../../sim/index.ts';
 import type { TimerKind } from '../../raft/core/types.ts';
@@ -100,6 +100,7 @@ test('produces a split vote when two candidates get two votes each and the fifth
   expect(outcomesOf(deliver(world, 'voteRequest', 1, 5))).toContain('deniesVote');
   const [s1, , s3, , s5] = world.nodes.map(({ server }) => server);
   expect([s1, s5].map((server) => server!.volatile.role)).toMatchObject([
+    // `votes` is indexed by server id, and 1 means a granted vote.
     { name: 'candidate', votes: [0, 1, 1, 0, 0, 0] },
     { name: 'candidate', votes: [0, 0, 0, 0, 1, 1] },
   ]);
@@ -165,7 +166,7 @@ describe('committing an entry when disk writes are completed manually', () => {
   test('replaying the recorded choices gives the same state', () => {
     const replayedWorld = createWorld(world.run);
     advanceTo(replayedWorld, world.now);
-    while (replayedWorld.events < world.events) takeEvent(replayedWorld);
+    while (replayedWorld.events < world.events) processNextEvent(replayedWorld);
     expect(stateHash(replayedWorld)).toBe(stateHash(world));
   });
 });
@@ -250,6 +251,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   executeCommand(world, 'promote', { server: 2, leader: 0 });
   for (const [kind, from, to] of [
     ['heartbeat', 1, 2],
+    // A 'mismatch' is an AppendEntries response that reports a failed consistency check.
     ['mismatch', 2, 1],
     ['append', 1, 2],
     ['stored', 2, 1],
@@ -260,6 +262,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'deliver', { message: heldMessages.at(-1)!.id });
   }
+  // `log.change` is the latest configuration entry.
   expect(world.nodes[0]!.server.persistent.log.change?.payload).toMatchObject({ configuration: { voters: [1, 2] } });
 });
 
@@ -279,6 +282,7 @@ test('transfers a snapshot chunk by chunk', () => {
   fireTimer(world, 1, 'heartbeat');
   // An empty state machine serializes to two characters, so the snapshot has two chunks.
   expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
+  // A 'snapshotPart' message acknowledges a chunk.
   expect(outcomesOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');
   expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('installsSnapshot');
   deliver(world, 'stored', 3, 1);

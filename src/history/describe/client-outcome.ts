@@ -35,6 +35,10 @@ export type ClientOutcome = { readonly client: number } & (
       readonly what: 'clientHears';
       readonly from: ServerId;
       readonly command: string;
+      /**
+       * `tooLate`: the operation had already ended. `unknown`: the write may still commit. `registered` and `expired`:
+       * the client's session was opened, or has expired.
+       */
       readonly responseKind: 'notLeader' | 'tooLate' | 'unknown' | 'registered' | 'expired';
     }
   /** The final outcome of a write. */
@@ -43,6 +47,10 @@ export type ClientOutcome = { readonly client: number } & (
       readonly command: string;
       readonly outcome: 'done' | 'unknown' | 'gaveUp';
       readonly result: string;
+      /**
+       * `repeated`: the session's cached response was returned. `expired`: the session had expired. `none`: the client
+       * never obtained the session that it needed.
+       */
       readonly session?: 'repeated' | 'expired' | 'none';
     }
   /** The result of a read. Server `from` had applied its log up to `index`. */
@@ -74,7 +82,7 @@ export type RequestHandlingOutcome =
     }
   /**
    * `servedBy` is the mechanism that allowed the response, which may differ from the read mode that the client
-   * requested.
+   * requested. `applying` means that the read had only been waiting for lastApplied to reach its readIndex.
    */
   | {
       readonly what: 'servesRead';

@@ -8,13 +8,14 @@ import { applyOutcomes, commitOutcomes } from './replication/commitment.ts';
 import { compactionOutcomes } from './snapshots/snapshots.ts';
 
 export function consequenceOutcomes(event: SimEvent): EventOutcome[] {
-  const { before, beforeCompaction: uncompacted, after, rejection, command } = event;
+  const { before, after, rejection, command } = event;
   // A restart has its own description. The loss of volatile state is not a protocol step.
   if (before === null || after === null || rejection !== null || command?.name === 'restart') return [];
   // Use the state before compaction, which still has the entries that this event handled.
-  const beforeCompaction = uncompacted ?? after;
+  const beforeCompaction = event.beforeCompaction ?? after;
   return [
     ...membershipOutcomes(event, before, beforeCompaction),
+    // Membership changes that must wait until a leadership transfer ends.
     ...delayedChangeOutcomes(event, beforeCompaction),
     ...termAndRoleOutcomes(event, before, beforeCompaction),
     ...transferStartOutcomes(event),

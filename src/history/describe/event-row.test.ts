@@ -72,6 +72,7 @@ test('describes each event of a write', () => {
     { what: 'clientSends', client: 1, to: 2, command: 'x=1', attempt: 1 },
   ]);
   deliver(world, 'heartbeat', 1, 2);
+  // A sender or receiver of 0 is the client.
   expect(deliver(world, 'clientRequest', 0, 2)).toEqual([
     { what: 'redirectsClient', client: 1, leader: 1, command: 'x=1' },
   ]);
@@ -116,6 +117,7 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
     { what: 'followsLeader', leader: 1, term: 4, previousRole: 'follower' },
     { what: 'adoptsTerm', term: 4, from: 1, previousRole: 'follower' },
   ]);
+  // A 'mismatch' is the response to an AppendEntries request that failed the consistency check.
   expect(deliver(world, 'mismatch', 2, 1)).toEqual([
     { what: 'lowersNextIndex', follower: 2, nextIndex: 2, previousNextIndex: 3 },
   ]);

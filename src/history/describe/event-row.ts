@@ -13,6 +13,7 @@ import { sentChunkOutcomes } from './snapshots/snapshots.ts';
 
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
+  // `marks` is a bit set of `EventMark` flags, which classify the event.
   const { id, at, kind, server, cause, previousAtServer: previousEventAtServer, envelope, marks } = event;
   const violationOutcomes = bySeverity(violations).map((violation): EventOutcome => ({ what: 'violates', violation }));
   const outcomes = [...violationOutcomes, ...outcomesOf(event)];
@@ -104,12 +105,14 @@ const DISPLAY_ORDER: readonly EventOutcome['what'][] = [
   'clientRegisters',
   'clientQueues',
   'clientRetries',
+  // A client receives a response that carries no result, such as a rejection.
   'clientHears',
   'respondsToClient',
   'queuedWhilePaused',
   'losesLeaderContact',
   'checksQuorum',
   'adoptsTerm',
+  // A server ignores candidates, because a leader's lease may still depend on it.
   'honorsLease',
   'alreadyHasEntries',
   'receivesHeartbeat',

@@ -11,7 +11,7 @@ import {
   type MessageKind,
   messagesInFlight,
   nodeOf,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../../sim/index.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
@@ -82,7 +82,7 @@ test('a leader that writes a snapshot does not count its own replica before it i
   const world = createWorld(runWith({ diskLatency: 10 * MS, writeRate: 50, compactAfter: 1 }, 3));
   let ownReplicaReports = 0;
   while (world.now < 2000 * MS) {
-    const row = describeEvent(takeEvent(world)!);
+    const row = describeEvent(processNextEvent(world)!);
     expect(row.firedRules.filter(({ isViolated }) => isViolated)).toEqual([]);
     ownReplicaReports += row.firedRules.filter(
       ({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined,
@@ -96,6 +96,7 @@ test('reports the new target, not a timeout, when one transfer replaces another'
   const server = leaderOf(world);
   const [firstTarget, secondTarget] = [1, 2, 3].filter((id) => id !== server);
   factsOf(world, 'transfer', { server, to: firstTarget! });
+  // `transferee` is the target of the aborted transfer, and `successor` is the new target.
   expect(factsOf(world, 'transfer', { server, to: secondTarget! })['LT-4']).toEqual({
     transferee: firstTarget,
     successor: secondTarget,
@@ -105,6 +106,7 @@ test('reports the new target, not a timeout, when one transfer replaces another'
 test('reports the actual time since the last leader contact when the user expires that timer early', () => {
   const run = runWith({}, 3);
   const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
+  // The `silence` command expires the timer that measures the time since the last leader contact.
   const { outcomes } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
   const sinceContact = world.now - nodeOf(world, followerOf(world)).minElectionTimer.setAt;
   expect(sinceContact).toBeLessThan(world.settings.electionTimeoutMin);

@@ -55,9 +55,11 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
   const context = {
     before,
     after,
+    // The server's state just before it compacted its log in this event, if it did.
     uncompacted: beforeCompaction,
     envelope,
     command,
+    // The last log index on disk, if a disk write finished in this event.
     written: writtenIndex,
     firedRules,
     outcomes,
@@ -72,6 +74,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
         ),
     )
     .map((report): Fired => {
+      // A verdict says whether the rule took effect (`acted`) or rejected something (`refused`).
       const facts = RULE_READERS[report.rule]?.[report.verdict]?.(context, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
     });
@@ -80,7 +83,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
 
 /**
  * The rules that the server violated, whether or not it reported on them. A disabled rule counts as violated only if
- * the published rule would have decided the same event differently.
+ * the paper's rule would have decided the same event differently.
  */
 function violatedRulesIn(context: RuleContext): readonly RuleReport[] {
   return VIOLABLE_RULES.flatMap((rule) => {

@@ -7,8 +7,8 @@ import type { EventOutcome } from './outcome.ts';
 /** A rule that fired in an event, as it is shown to the user. */
 export interface RuleReport extends Fired {
   /**
-   * Set if the rule is disabled and the published rule would have decided differently. The facts then show the
-   * deviation.
+   * Set if the rule is disabled and correct Raft would have decided differently. `facts`, the values that the rule
+   * looked at, then show the difference.
    */
   readonly isViolated?: true;
 }
@@ -25,8 +25,9 @@ export interface EventRow {
   readonly previousEventAtServer: EventId;
   /** The id of the event's message, or 0 if it has none. */
   readonly message: MessageId;
-  /** A bit set of `EventMark` values. */
+  /** The categories of the event, such as a role change or a fault, as a bit set of `EventMark` values. */
   readonly marks: number;
+  /** What the server or client did in the event, such as granting a vote. */
   readonly outcomes: readonly EventOutcome[];
   /** The rules that fired in the event. */
   readonly firedRules: readonly RuleReport[];

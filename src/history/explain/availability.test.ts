@@ -19,7 +19,10 @@ function settledCluster(options: Partial<RunOptions>) {
   return { history, leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number, number, number] };
 }
 
-/** Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". */
+/**
+ * Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". A cause can
+ * send a `message`, set a `timer`, be a `command`, block a message, or produce the `state` that a later decision used.
+ */
 const chainOf = (history: History, event: number): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 const wait = (history: History, time: number) => advance(history, history.world.now + time);
@@ -130,6 +133,7 @@ describe('the diagnosis', () => {
       to,
       at: history.world.nodes[leader - 1]!.electionTimer.deadline,
     };
+    // `missing` says why the target is not up to date yet. The transfer's `at` is the time at which it times out.
     expect(diagnose()).toEqual({ ...transfer, missing: { server: to, because: 'cut', at: Infinity } });
     issueCommand(history, 'healAll', {});
     stepUntil(history, 'sendsTimeoutNow');

@@ -22,24 +22,39 @@ export interface PendingOperationDiagnosis {
 /**
  * What an operation is waiting for. `server` is where it is held up, which may be the leader for a follower read.
  */
-export type OperationWait = { readonly server: ServerId } & (
-  | { readonly for: 'request' | 'response' | 'readIndexRequest' | 'readIndex'; readonly at: Micros }
-  /**
-   * `retryDelay` is the client's delay after a rejection, `crashed` a crash since the request, and `cut` a cut of the
-   * client's link.
-   */
-  | { readonly for: 'session' | 'retryDelay' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'readIndexRequestLost' }
-  /**
-   * `indexOrRound` is the heartbeat round or the entry index, and 0 while the leader has no entry of its term.
-   * `missing` lists the servers that `leader` is waiting for.
-   */
-  | {
-      readonly for: 'entry' | 'commit' | 'round' | 'apply';
-      readonly indexOrRound: number;
-      readonly leader: ServerId;
-      readonly missing: readonly MissingReplica[];
-    }
-);
+export type OperationWait = { readonly server: ServerId } &
+  /** The named message is in flight, and arrives at time `at`. */
+  (
+    | { readonly for: 'request' | 'response' | 'readIndexRequest' | 'readIndex'; readonly at: Micros }
+    /**
+     * The client waits for its session to open (`session`), or waits before it retries a rejected request (`retryDelay`).
+     * The server is paused (`resume`), is writing to disk (`disk`), or has crashed since the request (`crashed`).
+     * The client's link is cut (`cut`), or the request or its response was lost (`lost`).
+     */
+    | {
+        readonly for:
+          | 'session'
+          | 'retryDelay'
+          | 'resume'
+          | 'disk'
+          | 'crashed'
+          | 'cut'
+          | 'lost'
+          | 'readIndexRequestLost';
+      }
+    /**
+     * `entry` waits for the command's own entry to be applied, and `commit` for an entry of the leader's term to be
+     * committed. `round` waits for a majority to acknowledge a heartbeat round, and `apply` for an index to be applied.
+     * `indexOrRound` is the heartbeat round or the entry index, and 0 while the leader has no entry of its term.
+     * `missing` lists the servers that `leader` is waiting for.
+     */
+    | {
+        readonly for: 'entry' | 'commit' | 'round' | 'apply';
+        readonly indexOrRound: number;
+        readonly leader: ServerId;
+        readonly missing: readonly MissingReplica[];
+      }
+  );
 
 /** A read returned an older state than some client had already seen before the read started. */
 export interface StaleReadDiagnosis {

@@ -62,14 +62,18 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
   switch (query.about) {
     case 'entry':
       return diagnoseCommit(history, query.server, query.index, query.term);
+    // Why can't this leader send the entry to the followers that are missing it?
     case 'unsent':
       return diagnoseUnsentEntry(world, query.server, query.index);
     case 'leader':
       return diagnoseLeadership(world);
+    // What is the pending membership change waiting for?
     case 'change':
       return diagnoseMembershipChange(world);
+    // Why don't this server's votes and replicas count?
     case 'voter':
       return diagnoseNonVoter(world, nodeOf(world, query.server));
+    // Why does this server use a different configuration than the leader?
     case 'members':
       return diagnoseConfiguration(world, nodeOf(world, query.server));
     case 'role': {

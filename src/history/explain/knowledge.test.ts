@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, eventById, issueCommand, stepBack } from '../index.ts';
-import { defaultRun } from '../../sim/index.ts';
+import { defaultRun, EventMark } from '../../sim/index.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
 import { serverKnowledge } from './index.ts';
@@ -29,7 +29,7 @@ test('a follower knows the leader’s state, and nothing about the other followe
     at: lastHeard.at,
     envelope: { from: leader, to: follower },
   });
-  // Followers do not send messages to each other.
+  // Followers do not send messages to each other. The event id -1 means that no message has arrived.
   expect(lastHeardFrom(knowledge.others, otherFollower)).toMatchObject({ event: -1, role: 'unknown', lastIndex: 0 });
 });
 
@@ -79,7 +79,6 @@ test('skipping quiet periods gives the same result as scanning every event', () 
     for (const { id, status } of history.world.nodes) {
       const expectedEvents = new Map<number, number>();
       for (let event = 0; event < history.world.events; event++) {
-        // 4096 is the mark of a message that is only queued at a paused server (`EventMark.queuedWhilePaused`).
         const { server, envelope, lossReason, kind, command, marks, rejection, before } = eventById(history, event)!;
         if (server !== id) continue;
         if (kind === 'boot' || (command?.name === 'restart' && rejection === null)) expectedEvents.clear();
@@ -88,7 +87,7 @@ test('skipping quiet periods gives the same result as scanning every event', () 
           envelope.from > 0 &&
           lossReason === null &&
           before !== null &&
-          (marks & 4096) === 0
+          (marks & EventMark.queuedWhilePaused) === 0
         )
           expectedEvents.set(envelope.from, event);
       }

@@ -9,6 +9,7 @@ export interface Candidacy {
   readonly term: Term;
   readonly votes: number;
   readonly needed: number;
+  /** During joint consensus, the configuration that `votes` and `needed` refer to: C_old or C_new. */
   readonly group?: 'old' | 'new';
   /** Set if the candidate is a removed server or a learner, so its own vote does not count (MC-10). */
   readonly isNonVoter?: true;
@@ -42,9 +43,10 @@ export type MissingVoteReason =
       | 'commitIndexMessageLost'
       | 'commitIndexLostInCrash'
     >
+  // The server has already voted for another candidate.
   | 'votedFor'
   | 'logNotUpToDate'
-  /** Only a disabled election restriction prevents the vote (RV-3). */
+  /** The vote is denied only because the election restriction (RV-3) has been replaced by a faulty version. */
   | 'electionRestrictionDisabled'
   /**
    * The server voted for the candidate, but its reply cannot get back (`voteBlockedByCut`) or was lost (`voteLost`).

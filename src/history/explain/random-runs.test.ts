@@ -63,17 +63,18 @@ test(
     for (let seed = 1; seed <= 10; seed++) {
       const history = randomCommandHistory(seed, 30);
       const { world } = history;
-      for (const { id, server, lastEventId: previous, hasBooted } of world.nodes) {
+      for (const { id, server, lastEventId, hasBooted } of world.nodes) {
         const role = explain(history, { about: 'role', server: id });
         expect(role.event?.server).toBe(hasBooted ? id : undefined);
         for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {
           const { index, term } = entry;
           const explanation = explain(history, { about: 'entry', server: id, index, term });
           expect(explanation.event?.server).toBe(id);
+          // A diagnosis says why the server's commitIndex has not reached the entry.
           expect(explanation.diagnosis === null).toBe(server.volatile.commitIndex >= index);
         }
         for (const { event, server: other } of serverKnowledge(history, id).others) {
-          expect(event).toBeLessThanOrEqual(previous);
+          expect(event).toBeLessThanOrEqual(lastEventId);
           if (event >= 0) expect(eventOf(history, event)).toMatchObject({ server: id, envelope: { from: other } });
         }
       }

@@ -120,7 +120,9 @@ export type OverlapFailure =
    */
   | 'newerLog'
   | 'olderLog'
+  /** The server had the committed entry, but no longer had it when it voted. */
   | 'lostEntry'
+  /** The server voted before it received the committed entry. */
   | 'votedBeforeReceiving'
   /** The server replaced one committed entry with the other. */
   | 'replacedEntry';
@@ -282,6 +284,7 @@ export type Diagnosis =
        */
       readonly nextToTimeOut: ServerId;
       readonly at: Micros;
+      /** Whether the clock is manual. */
       readonly manual: boolean;
     };
 

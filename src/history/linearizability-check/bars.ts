@@ -1,4 +1,9 @@
-/** Prepares client operations for the history chart and the linearization list, up to the present. */
+/**
+ * Prepares client operations for the history chart and the linearization list, up to the present.
+ *
+ * A bar is one operation, drawn from its request to its response. A point is a linearization point, and a call is an
+ * operation as the checker sees it. The present is the current playback position, which may be before the recorded end.
+ */
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { isStale } from '../../sim/clients/stale-reads.ts';
 import type { History } from '../record/history.ts';
@@ -104,6 +109,7 @@ function pointToTimeConverter({ world }: History, operations: readonly SimOperat
   };
 }
 
+/** Returns the last few operations in linearization order, and the pending operations that are not in that order. */
 export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
   const { world, linearization, linearizabilityConflict } = history;

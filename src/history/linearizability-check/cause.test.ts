@@ -42,7 +42,10 @@ const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: Scr
   readX('usual', 1),
   30,
 ];
-/** Forces S3's election during the lease, after running the given commands on its voters S4 and S5. */
+/**
+ * Forces S3's election during the lease, after running the given commands on its voters S4 and S5. `stall` pauses a
+ * server but not its clock, and `silence` makes its minimum election timeout expire.
+ */
 const forcedElection = (
   ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'silence')[]
 ): ScriptStep[] => [
@@ -75,6 +78,7 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ],
   [
     'a lease without leader stickiness',
+    // `leasesWithoutLoyalty` is the released id for allowing leases without leader stickiness.
     [turnOn('leases'), disableRule('leasesWithoutLoyalty'), ...forcedElection().slice(1, -2), readX('lease', 1), 30],
     { rule: 'leasesWithoutLoyalty' },
     'leasesWithoutLoyalty',

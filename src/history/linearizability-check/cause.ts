@@ -72,7 +72,7 @@ export function findDuplicateExecution(history: History, operations: readonly Si
     if (operation === null) continue;
     const laterCopy = laterCopies.get(operation.id);
     laterCopies.set(operation.id, write);
-    // Two entries that both carry a session and sequence number are executed only once (CL-3).
+    // Two entries that both carry a session and sequence number (`serialOf`) are executed only once (CL-3).
     if (laterCopy === undefined || (serialOf(write.command) && serialOf(laterCopy.command))) continue;
     return {
       kind: 'appliedTwice',
@@ -81,7 +81,7 @@ export function findDuplicateExecution(history: History, operations: readonly Si
       ),
       write: toOperationBar(operation),
       entries: [write.entry.index, laterCopy.entry.index],
-      // A `clientId` of 0 means that the client has no session.
+      // A `clientId` of 0 means that the client has no session. Otherwise, duplicate detection was disabled.
       reason: operation.clientId === 0 ? { kind: 'noSession' } : { kind: 'rule', rule: 'executesRepeats' },
     };
   }

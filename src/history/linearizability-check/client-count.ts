@@ -12,11 +12,13 @@ const countCache = new WeakMap<Run, number>();
 export function countClientsToCheck({ end: { run }, timeline }: History): number {
   const count = countCache.get(run) ?? clientsIn(run);
   countCache.set(run, count);
+  // The timeline has a mark for each command. A client's request that the user duplicated is also sent twice.
   const { items: commandMarks } = timeline.marks.command;
   return count || Number(commandMarks.some(({ name, message }) => name === 'duplicate' && message?.from === CLIENT));
 }
 
 function clientsIn({ options, commands }: Run): number {
+  // `dials` is the stored name of the run's settings, and `dial` is the argument that holds a setting's id.
   let count = Math.max(
     ...Object.entries(options.dials).map(([setting, value]) => clientsImpliedBy({ dial: setting, value })),
   );

@@ -1,4 +1,7 @@
-/** Translates a conflict found by the checker into the operations and events of the run. */
+/**
+ * Translates a conflict found by the checker into the operations and events of the run. A conflict is a set of
+ * operations that cannot be linearized, and an operation bar is an operation in the form that the page draws.
+ */
 import type { History } from '../record/history.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import { findDuplicateExecution, findStaleReadCause } from './cause.ts';
@@ -9,7 +12,7 @@ import type { OperationConflict } from '../../sim/linearization/incremental-chec
 /** Keeps the worker's reply small, and the numbers that label the operations to one digit. */
 const MAX_REPORTED_OPERATIONS = 9;
 
-export function explainRefutation(
+export function toLinearizabilityConflict(
   history: History,
   { kind, isMinimal, operations, involvesStartingLogWrite: involvesInitialWrite }: OperationConflict,
 ): LinearizabilityConflict {
@@ -19,6 +22,7 @@ export function explainRefutation(
   const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > lastOperation.returnEventId;
   const staleRead = hasOneLog ? findStaleReadCause(history, operations) : null;
   const wrongOperation = staleRead?.read ?? lastOperation;
+  // `backInTime` means that a read returned an older value than an earlier read did.
   const returnedOldValue = wrongOperation === lastOperation && (kind === 'staleRead' || kind === 'backInTime');
   const previousOperation = operations.at(-2);
   return {

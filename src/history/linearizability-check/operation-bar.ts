@@ -7,6 +7,7 @@ export function toOperationBar(operation: SimOperation): OperationBar {
   const { id, client, command, outcome, result, remark, invokedAt, invokeEventId, returnedAt, returnEventId } =
     operation;
   const op = command['op'] as OperationBar['op'];
+  // `remark` qualifies the result: the key had no value (`noValue`), or the client's session had expired (`expired`).
   const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
   const end = outcome === 'pending' ? { to: Infinity, event: invokeEventId } : { to: returnedAt, event: returnEventId };

@@ -20,6 +20,8 @@ const outcomeRows = (steps: Parameters<typeof scriptedHistory>[0]) =>
   ]);
 
 test('at a deposed leader, the two local read modes are stale, and the others wait until the network heals', () => {
+  // Each row is [read mode, value read, is stale, verdict]. 'any' and 'leader' are local reads at any server and at a
+  // leader.
   const staleRows = [
     ['any', '1', true, 'notLinearizable'],
     ['leader', '1', true, 'notLinearizable'],
@@ -43,7 +45,8 @@ test('marks the branch’s own read mode and leaves the branch unchanged', () =>
   expect(stateHash(history.end)).toBe(hashBefore);
 });
 
-test('compares busy clients by totals, in which local reads are faster than ReadIndex but can be stale', () => {
+test('summarizes automatic clients’ reads: local reads are faster than ReadIndex but can be stale', () => {
+  // The clients make no retries. `read` is null, because no single read is compared.
   const { read, outcomes } = compareReadModes(scriptedHistory(automaticClientsScript('any', 0)), neverOutOfTime)!;
   const [anyServerOutcome, , , readIndexOutcome] = outcomes;
   expect([
@@ -68,6 +71,7 @@ test('marks a repeated stale read as stale, but not the first one (reported as t
     readX('leader', 3),
     30,
   ]);
+  // The last argument lists the clients.
   const reads = operationBarsIn(history, { from: 0, to: Infinity }, [1, 2])!.filter(({ op }) => op === 'get');
   expect(reads.map(({ value, isStale }) => [value, isStale])).toEqual([
     ['1', undefined],

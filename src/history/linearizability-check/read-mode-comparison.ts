@@ -28,10 +28,10 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
   const read = readToCompare(history);
   const outcomes: ReadModeOutcome[] = [];
   for (const readMode of READ_MODE_IDS) {
+    // A fork that uses this read mode, or undefined if the history already uses it.
     const switchedHistory = forkWithSwitch(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
     if (!catchUp(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;
-    // No switch is needed for the read mode that the shown branch already uses.
     outcomes.push({ readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
@@ -39,6 +39,7 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
   return { replayEnd, read: occursInAllReplays ? toOperationBar(read) : null, outcomes };
 }
 
+/** Returns a copy of the history that replays the same commands with the same read mode. */
 function forkUnchanged(history: History): History {
   const replay = forkHistory(history);
   replay.world.run = history.end.run;
@@ -82,7 +83,6 @@ function outcomeIn(
     readCount: reads.length,
     completedReadCount: latencies.length,
     staleReadCount: reads.filter((read) => isStale(world, read)).length,
-    // The median latency.
     medianLatency: latencies.sort((a, b) => a - b)[(latencies.length - 1) >> 1] ?? null,
     verdict: checkHistory(clientHistory(world).checkerOperations).kind,
   };

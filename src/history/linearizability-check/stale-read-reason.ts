@@ -25,8 +25,10 @@ export function findStaleReadReason(
   missedEntry: Entry,
 ): AnomalyReason | null {
   if (readMode !== null && !readModeOf(readMode).isSafe) return { kind: 'readMode', readMode };
-  const world = worldAfter(history, response);
-  // The entry is not from a later term, so the server had it but did not know that it was committed.
+  const world = worldAfterEvent(history, response);
+  // The entry is not from a later term, so the server had it but did not know that it was committed. With
+  // `readsBeforeCommit`, a leader serves reads before an entry from its term is committed. With `readsUnconfirmed`, it
+  // serves them without confirming that it is still the leader.
   if (missedEntry.term <= response.after!.persistent.currentTerm) {
     return reasonIfRuleDisabled(world, 'readsBeforeCommit') ?? reasonIfRuleDisabled(world, 'readsUnconfirmed');
   }
@@ -41,7 +43,7 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = response;
   while (!renewal.firedRules.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previousAtServer)!;
-  const worldAtRenewal = worldAfter(history, renewal);
+  const worldAtRenewal = worldAfterEvent(history, renewal);
   const leaseStart = renewal.at - leaseDuration(worldAtRenewal.settings);
   const commands = history.commandEvents
     .map((event, position) => ({ ...history.end.run.commands[position]!, event }))
@@ -80,12 +82,17 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   );
 }
 
+/**
+ * Whether a command can end leader stickiness early. `silence` expires a follower's minimum election timeout, and
+ * `dial` names the setting that a command changes.
+ */
 const endsStickiness = ({ name, args }: RunCommand): boolean =>
   name === 'timeout' ||
   name === 'silence' ||
   args['dial'] === 'electionTimeoutMin' ||
   (args['option'] === 'stickiness' && args['state'] === 'off');
 
-const worldAfter = (history: History, { id, at }: SimEvent): World => worldAt(history, { events: id + 1, now: at });
+const worldAfterEvent = (history: History, { id, at }: SimEvent): World =>
+  worldAt(history, { events: id + 1, now: at });
 const reasonIfRuleDisabled = ({ disabledRules }: World, rule: MutantId): AnomalyReason | null =>
   disabledRules.includes(rule) ? { kind: 'rule', rule } : null;

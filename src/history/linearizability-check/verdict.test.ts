@@ -1,3 +1,8 @@
+/**
+ * In a script, a number is a wait in milliseconds. `writeX` takes a value, a server and optionally a client, and
+ * `readX` takes a read mode and a server, where 0 lets the client choose. The read modes `any` and `leader` are local
+ * reads at any server and at a leader, which can be stale.
+ */
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { matchesRecordedResult, valueAfter } from '../../linearizability/model.ts';
@@ -111,6 +116,7 @@ test('a new response does not move earlier operations', () => {
 
 test('reports an undecided result when the budget runs out', () => {
   const history = scriptedHistory(automaticClientsScript('log', 0));
+  // Allows the checker only one step.
   updateLinearization(history, 1);
   expect(checkLinearizability(history).kind).toBe('undecided');
 });

@@ -6,7 +6,7 @@ import type { History } from '../record/history.ts';
 import { readKey } from '../../sim/state/state-machine.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
 import type { World } from '../../sim/state/world.ts';
-import { explainRefutation } from './conflict.ts';
+import { toLinearizabilityConflict } from './conflict.ts';
 import { toCheckerCall, initialCheckerCalls, isWrite } from '../../sim/linearization/checker-calls.ts';
 import { extendLinearization, toOperationConflict } from '../../sim/linearization/incremental-check.ts';
 import type { CheckerCall } from '../../sim/linearization/record.ts';
@@ -14,8 +14,8 @@ import type { LinearizabilityConflict, LinearizabilityResult, CheckedTimeRange }
 
 /** Checks the history up to its end. `budget` limits the checker's steps in one attempt. */
 export function updateLinearization(history: History, budget?: number): void {
-  const refutation = history.linearizabilityConflict === null ? extendLinearization(history, budget) : null;
-  if (refutation !== null) history.linearizabilityConflict = explainRefutation(history, refutation);
+  const conflict = history.linearizabilityConflict === null ? extendLinearization(history, budget) : null;
+  if (conflict !== null) history.linearizabilityConflict = toLinearizabilityConflict(history, conflict);
 }
 
 /** Checks the history up to the present. The cost depends only on the responses recorded since the last call. */
@@ -26,7 +26,7 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   if (linearizabilityConflict !== null && linearizabilityConflict.event < world.events) {
     return {
       kind: 'notLinearizable',
-      conflict: { ...linearizabilityConflict, missedValue: newerValue(world, linearizabilityConflict) },
+      conflict: { ...linearizabilityConflict, missedValue: missedValueOf(world, linearizabilityConflict) },
     };
   }
   // `undecidedFrom` is the event at which the checker ran out of budget for the key.
@@ -34,10 +34,12 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   return { kind: 'linearizable' };
 }
 
-function newerValue(
+// Returns the value of the write that a read missed, if the key still has that value, and otherwise null.
+function missedValueOf(
   { nodes, ghostState }: World,
   { missedOperation: missedWrite }: LinearizabilityConflict,
 ): string | null {
+  // `firstApplications` has one item for each log index that any server has applied.
   const upToDateNode = nodes.find(
     ({ stateMachine }) => stateMachine.lastApplied === ghostState?.firstApplications.length,
   );
@@ -53,7 +55,10 @@ export function checkLinearizabilityIn(history: History, range: CheckedTimeRange
   const { verdict, calls } = checkTimeRange(history.world, range);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
   if (verdict.kind === 'undecided') return { kind: verdict.kind, key: verdict.key };
-  return { kind: verdict.kind, conflict: explainRefutation(history, toOperationConflict(verdict.conflict, calls)) };
+  return {
+    kind: verdict.kind,
+    conflict: toLinearizabilityConflict(history, toOperationConflict(verdict.conflict, calls)),
+  };
 }
 
 export function checkTimeRange(
@@ -61,9 +66,9 @@ export function checkTimeRange(
   { from, to }: CheckedTimeRange,
 ): { verdict: LinearizabilityVerdict; calls: CheckerCall[] } {
   const { clients } = world;
-  const closedOperations = toArray(clients.finishedOperations);
-  const firstEventAfterRange = closedOperations.find(({ returnedAt }) => returnedAt > to)?.returnEventId;
-  const calls = [...closedOperations, ...clients.pendingOperations]
+  const finishedOperations = toArray(clients.finishedOperations);
+  const firstEventAfterRange = finishedOperations.find(({ returnedAt }) => returnedAt > to)?.returnEventId;
+  const calls = [...finishedOperations, ...clients.pendingOperations]
     .filter(
       (operation) =>
         operation.outcome !== 'gaveUp' &&

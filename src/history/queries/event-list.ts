@@ -32,7 +32,7 @@ export interface EventPage {
 export function listEvents(history: History, query: EventQuery): EventPage {
   const { filter, server = 0, before = Infinity, after = -1, limit } = query;
   const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
-  const segmentHasMatch = (segment: number) => countBetween(history, filter, server, segment) > 0;
+  const segmentHasMatch = (segment: number) => countInSegment(history, filter, server, segment) > 0;
   const rows = listRowsNewestFirst(history, { before, after, limit }, segmentHasMatch, matches);
   return { rows, matchingCount: countEvents(history, filter, server), total: history.world.events };
 }
@@ -75,7 +75,8 @@ export function listRowsNewestFirst(
   return rows;
 }
 
-function countBetween(history: History, filter: EventFilter, server: ServerId, segment: number): number {
+/** Counts the matching events in one segment. `tallies` has the cumulative counts at each segment boundary. */
+function countInSegment(history: History, filter: EventFilter, server: ServerId, segment: number): number {
   const { tallies } = history;
   const countUpTo = (boundary: number) => talliedEvents(tallies[boundary]!, filter, server);
   return countUpTo(segment + 1) - countUpTo(segment);

@@ -29,12 +29,14 @@ const MARKS: Record<EventFilter, number> = {
   // Key events are the important ones, such as elections.
   key: KEY_EVENT_MARKS,
   faults: EventMark.fault | EventMark.messageLost | EventMark.violation,
+  // Events in which a rule rejected something.
   refused: EventMark.ruleRejection,
 };
 const FILTERS = Object.keys(MARKS) as EventFilter[];
 
 /** Whether the event happened at the server, or happened at no server and ended a message from or to it. */
 function isAbout({ server, envelope, kind, lossReason, command }: SimEvent, serverId: number): boolean {
+  // Server id 0 means that the list is not filtered by server.
   if (serverId === 0 || server === serverId) return true;
   const endsMessage = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
   return server === CLIENT && endsMessage && envelope !== null && [envelope.from, envelope.to].includes(serverId);
@@ -44,6 +46,7 @@ const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
 
 /** Returns a run with a busy start and a long quiet end, so that some segments have no faults or rejections. */
 function recordLongRun(): { history: History; allEvents: SimEvent[] } {
+  // `halfIsEnough` makes half of the servers a quorum, so that safety is violated. `loss` is in thousandths.
   const history = createHistory(runWith({ loss: 10 }), { extraDisabledRules: ['halfIsEnough'] });
   const allEvents: SimEvent[] = [];
   const runFor = (ms: number) => {

@@ -1,4 +1,7 @@
-/** Searches the whole record for events with given marks, skipping segments that have none. */
+/**
+ * Searches a history for events with given marks, which are `EventMark` bit flags. Each segment's tally says which
+ * marks occur in it, so segments without a match are skipped.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, SimEvent } from '../../sim/state/types.ts';
 import { concernsServer } from '../record/event-filter.ts';

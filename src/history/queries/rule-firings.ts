@@ -24,6 +24,7 @@ export interface RuleFiringsQuery {
 
 /** Returns the counts of every rule that has fired, in no particular order. */
 export function countRuleFirings(history: History): RuleCount[] {
+  // `tallies[i]` has the cumulative counts at the start of segment i. `ruleNumbers` gives each rule's slot in a tally.
   const { world, tallies, ruleNumbers, segmentSize } = history;
   const segment = segmentOf(history, world.events);
   const tally = tallies[segment]!;

@@ -22,6 +22,7 @@ const NO_LIMITS = { maxMessages: 1e6, maxEvents: 1e6 };
 
 /** Returns a run that is long enough that its early events must be replayed. */
 function longHistory(): History {
+  // `loss` is in parts per thousand.
   const history = createHistory(runWith({ loss: 50, latency: 8 * MS, jitter: 4 * MS }));
   advance(history, 3000 * MS);
   issueCommand(history, 'partition', { sides: [[1, 2]] });
@@ -152,11 +153,13 @@ test('the timeline covers the whole record, regardless of the present', () => {
   const history = longHistory();
   const query = { from: 0, to: 50_000 * MS, maxMessages: 100, maxEvents: 0 };
   const timeline = queryTimeline(history, query);
+  // Moves the present back to just after the first 500 events.
   seek(history, { events: 500, now: 0 });
   expect(queryTimeline(history, query)).toEqual(timeline);
 });
 
 test('marks match the events for commands, writes and elections', () => {
+  // The arguments are the seed and the number of commands.
   const history = randomCommandHistory(4, 80);
   const { marks } = queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 });
   const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });

@@ -31,6 +31,7 @@ export interface TimelineData {
   readonly from: Micros;
   readonly to: Micros;
   readonly tracks: readonly TimelineTrack[];
+  /** The notable events that get a symbol, such as elections, commands and client operations. */
   readonly marks: readonly TimelineMark[];
   /** Sorted by event. */
   readonly commits: readonly TimelineCommit[];
@@ -77,7 +78,7 @@ export interface TimelineEvent {
   readonly event: EventId;
   readonly at: Micros;
   readonly server: ServerId;
-  /** A bit set of `EventMark` values. */
+  /** A bit set of `EventMark` values. Each bit is a category of event, such as a role change. */
   readonly marks: number;
   /** The client at which the event happened; absent for an event at a server. */
   readonly clientId?: number;

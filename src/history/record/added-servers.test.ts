@@ -20,7 +20,7 @@ import {
   showBranch,
   queryTimeline,
 } from '../index.ts';
-import { createWorld, executeCommand, forkWorld, stateHash, takeEvent } from '../../sim/index.ts';
+import { createWorld, executeCommand, forkWorld, stateHash, processNextEvent } from '../../sim/index.ts';
 import { compareBranches } from '../branches/comparison.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
@@ -28,7 +28,7 @@ import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 interface Observation {
   readonly moment: Moment;
   readonly servers: number;
-  readonly digest: number;
+  readonly hash: number;
 }
 
 // With `leader: 0`, a command goes to the current leader.
@@ -49,7 +49,7 @@ function recordGrowingCluster(): { history: History; observations: readonly Obse
   const observations: Observation[] = [];
   const observe = () => {
     const { world } = history;
-    observations.push({ moment: currentMoment(history), servers: world.nodes.length, digest: stateHash(world) });
+    observations.push({ moment: currentMoment(history), servers: world.nodes.length, hash: stateHash(world) });
   };
   advance(history, 2000 * MS);
   observe();
@@ -86,7 +86,7 @@ describe('a run that adds servers', () => {
       seek(history, observations[i]!.moment);
       expect([history.world.nodes.length, stateHash(history.world)]).toEqual([
         observations[i]!.servers,
-        observations[i]!.digest,
+        observations[i]!.hash,
       ]);
     }
     seek(history, observations.at(-1)!.moment);
@@ -95,16 +95,17 @@ describe('a run that adds servers', () => {
 
   test('replays from its commands, and adding a server to a fork leaves the original unchanged', () => {
     const replayedWorld = createWorld(history.world.run);
-    while (replayedWorld.events < history.world.events) takeEvent(replayedWorld);
+    while (replayedWorld.events < history.world.events) processNextEvent(replayedWorld);
     expect(replayedWorld.nodes.length).toBe(7);
     const fork = forkWorld(history.world);
     executeCommand(fork, 'addServer', { as: 'voter', leader: 0 });
     expect([fork.nodes.length, history.world.nodes.length]).toEqual([8, 7]);
-    expect(stateHash(history.world)).toBe(observations.at(-1)!.digest);
+    expect(stateHash(history.world)).toBe(observations.at(-1)!.hash);
   });
 
   test('counts the events of added servers correctly', () => {
     for (const server of [1, 4, 7]) {
+      // 'key' selects the important events, and `'refused'` those in which a rule rejected something.
       for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
         const listedIds: number[] = [];
         let page = listEvents(history, { filter, server, limit: 500 });
@@ -138,6 +139,7 @@ describe('a run that adds servers', () => {
       [[1], [2, 3, 4]],
       [[1], [2, 3, 4, 5, 6]],
     ]);
+    // `outgoing` is C_old during joint consensus, and is empty otherwise.
     const nonJointPeriods = configurations.filter(({ configuration }) => configuration.outgoing.length === 0);
     expect(nonJointPeriods.map(({ configuration }) => configurationText(configuration))).toEqual([
       'S1–3',

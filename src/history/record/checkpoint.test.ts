@@ -119,7 +119,7 @@ describe('seeking', () => {
   test('reaches an exact moment, and clamps an invalid one to the nearest valid moment', () => {
     const history = longHistory();
     const end = endMoment(history);
-    const { at } = momentAfterOf(history, 1500);
+    const at = momentAfter(history, 1500).now;
     for (const [requestedTime, now] of [
       [0, at],
       [at, at],
@@ -199,6 +199,7 @@ test('a fork continues exactly like a fresh run with the same commands', () => {
     const keyEventsOf = (branch: History) => listEvents(branch, { filter: 'key', server: 2, limit: 1e6 });
     expect(keyEventsOf(fork)).toEqual(keyEventsOf(freshHistory));
     expect([fork.commandEvents, fork.timeline]).toEqual([freshHistory.commandEvents, freshHistory.timeline]);
+    // `tallies` holds the cumulative event counts at each segment boundary.
     expect(fork.tallies.length).toBe(freshHistory.tallies.length);
   }
 });
@@ -213,7 +214,3 @@ test('the caches stay bounded however much of the run is visited', () => {
   expect(history.rowCache.size).toBeLessThanOrEqual(1024);
   expect(history.openSegment.length).toBeLessThan(history.segmentSize);
 });
-
-function momentAfterOf(history: History, id: number): { at: number } {
-  return { at: momentAfter(history, id).now };
-}

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { addCommit, commitsBetween, createCommitRecord, forkCommits } from './commit-record.ts';
 
+// The arguments of `commitsBetween` are the record, a time range, and the maximum number of commits to return.
+// `forkCommits` copies the commits before an event id.
 const COMMIT_INTERVAL_MICROS = 100_000;
 /** Returns a record with one commit every tenth of a second. */
 function recordWithCommits(count: number) {

@@ -14,6 +14,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
   const { events, run, nextCommandIndex } = world;
   world.run = { ...run, commands: run.commands.slice(0, nextCommandIndex) };
   const segment = segmentOf(history, events);
+  // The events of the newest segment, which is still growing.
   const openSegment =
     events % history.segmentSize === 0 ? [] : segmentEvents(history, segment).slice(0, events % history.segmentSize);
   const segmentCache = createSegmentCache();
@@ -29,6 +30,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
       0,
       countWhile(history.checkpoints, (checkpoint) => checkpoint.world.events <= events),
     ),
+    // The cumulative event counts at each segment boundary. `ruleNumbers` gives each rule's position in those counts.
     tallies: history.tallies.slice(0, segment + 1),
     ruleNumbers: history.ruleNumbers,
     openSegment,

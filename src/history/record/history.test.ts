@@ -123,6 +123,7 @@ describe('the event list', () => {
   test('describes a disk write of only the term and vote', () => {
     const history = createHistory(runWith({ diskLatency: 5 * MS }));
     advance(history, 250 * MS);
+    // A 'written' event is a finished disk write.
     const writes = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ kind }) => kind === 'written');
     expect(writes.at(-1)!.outcomes).toContainEqual({ what: 'writesDisk', lastIndex: 0 });
     expect(writes.filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
@@ -137,6 +138,7 @@ describe('the event list', () => {
       while (findResponse() === undefined) stepEvent(history);
       const { id } = issueCommand(history, name, { message: findResponse()!.id });
       const { outcomes } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
+      // `clientHears` is the outcome in which a client receives a response.
       const receiptOutcomes = outcomes.filter(({ what }) => what === 'clientHears' || what === 'clientFinishesWrite');
       expect(receiptOutcomes.length).toBe(name === 'deliver' ? 1 : 0);
     },

@@ -1,6 +1,17 @@
-/** Moves the present of a history forward, backward or to any moment, and issues commands at its end. */
+/**
+ * Moves the present of a history forward, backward or to any moment, and issues commands at its end.
+ *
+ * The present, `history.world`, is the world that the user sees, and `history.end` is the latest recorded world. A
+ * frozen history simulates no events past its end.
+ */
 import { executeCommand } from '../../sim/command-handlers/execution.ts';
-import { nextEventTime, nextIsConsequenceOf, passTimeTo, takeEvent, takeEventDueBy } from '../../sim/event-loop.ts';
+import {
+  nextEventTime,
+  nextIsConsequenceOf,
+  passTimeTo,
+  processNextEvent,
+  processNextEventDueBy,
+} from '../../sim/event-loop.ts';
 import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { type EventId, KEY_EVENT_MARKS, EventMark, type Micros, type SimEvent } from '../../sim/state/types.ts';
 import { forkWorld } from '../../sim/state/world.ts';
@@ -44,7 +55,7 @@ export function stepEvent(history: History): SimEvent | null {
     history.world = history.end;
   }
   const { world } = history;
-  if (takeEvent(world) === null) return null;
+  if (processNextEvent(world) === null) return null;
   afterEvent(history);
   return world.currentEvent;
 }
@@ -65,7 +76,7 @@ export function issueCommand<Name extends CommandName>(
   const { world } = history;
   const event = executeCommand(world, name, args);
   recordEvent(history);
-  while (nextIsConsequenceOf(world, event.id) && takeEventDueBy(world, world.now)) recordEvent(history);
+  while (nextIsConsequenceOf(world, event.id) && processNextEventDueBy(world, world.now)) recordEvent(history);
   return event;
 }
 
@@ -136,7 +147,7 @@ function runNextEvent(history: History, to: Micros): SimEvent | null {
   }
   const present = history.world;
   if (present === end && history.isFrozen) return null;
-  if (takeEventDueBy(present, to)) {
+  if (processNextEventDueBy(present, to)) {
     afterEvent(history);
     return present.currentEvent;
   }

@@ -1,5 +1,5 @@
 /** Gives access to any recorded event or past world, replaying from a checkpoint when necessary. */
-import { nextEventTime, passTimeTo, takeEventDueBy } from '../../sim/event-loop.ts';
+import { nextEventTime, passTimeTo, processNextEventDueBy } from '../../sim/event-loop.ts';
 import type { EventId, Micros, SimEvent } from '../../sim/state/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';
 import type { Checkpoint } from './checkpoint.ts';
@@ -13,6 +13,7 @@ export { describeRecordedEvent } from './event-rows.ts';
 /** Returns the events of a segment, oldest first. The last segment is still growing. */
 export function segmentEvents(history: History, segment: number): readonly SimEvent[] {
   const { segmentCache, tallies, openSegment } = history;
+  // There is one tally of event counts for the start of each segment, so this tests for the newest segment.
   if (segment === tallies.length - 1) return openSegment;
   const cachedEvents = cachedSegment(segmentCache, segment);
   if (cachedEvents !== undefined) return cachedEvents;
@@ -67,7 +68,7 @@ export function worldAtTime(history: History, at: Micros): World {
   // Replay from the present if it is closer than the checkpoint.
   const canUsePresent = present !== end && present.now <= time && present.events > checkpoint.events;
   const world = attachRun(history, forkWorld(canUsePresent ? present : checkpoint));
-  while (world.events < end.events && takeEventDueBy(world, time));
+  while (world.events < end.events && processNextEventDueBy(world, time));
   passTimeTo(world, time);
   return world;
 }
@@ -77,7 +78,7 @@ export function worldAtTime(history: History, at: Micros): World {
  */
 export function replayTo(history: History, world: World, { events, now }: Moment): World {
   attachRun(history, world);
-  while (world.events < events && takeEventDueBy(world, Infinity));
+  while (world.events < events && processNextEventDueBy(world, Infinity));
   const latestTime = world.events < history.end.events ? nextEventTime(world) : history.end.now;
   passTimeTo(world, Math.min(now, latestTime));
   return world;
@@ -112,7 +113,7 @@ function attachRun({ end }: History, world: World): World {
 function replayEvents(history: History, from: EventId, before: EventId): SimEvent[] {
   const world = attachRun(history, forkWorld(checkpointBefore(history.checkpoints, from).world));
   const events: SimEvent[] = [];
-  while (world.events < before && takeEventDueBy(world, Infinity))
+  while (world.events < before && processNextEventDueBy(world, Infinity))
     if (world.currentEvent.id >= from) events.push(world.currentEvent);
   return events;
 }

@@ -8,6 +8,7 @@ import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/sta
 import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
+/** The event list's filters: all events, key events, faults, and events in which a rule rejected something. */
 const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly EventFilter[];
 
 /** Both arrays can grow from one boundary to the next, as servers are added and rules fire for the first time. */
@@ -20,6 +21,7 @@ export interface Tally {
   /** Two counts for each rule, `acted` and `refused`, in the order in which the rules first fired. */
   readonly rules: Int32Array;
 }
+/** Each rule's position in the order in which the rules first fired. */
 export type RuleNumbers = Map<RuleId, number>;
 
 const ROW_WIDTH = FILTERS.length + 1;

@@ -107,7 +107,7 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
   return points;
 }
 
-/** Adds an event that has marks. */
+/** Adds an event that has at least one `EventMark` flag in `marks`. These flags differ from the timeline's marks. */
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
   const { marks, at, id, kind, command, rejection } = event;
   const addedNodes = world.nodes.slice(timeline.tracks.length);

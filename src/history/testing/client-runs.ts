@@ -15,6 +15,7 @@ const COMMAND_NAMES: readonly CommandName[] = [
   'crash',
   'restart',
   'restart',
+  // A stall pauses a server while its clock keeps running.
   'stall',
   'resume',
   'resume',

@@ -27,6 +27,7 @@ export const termOf = (node: Node): number => node.server.persistent.currentTerm
 /** Returns the configuration that a server uses: the latest in its log, or the latest applied if that option is on. */
 export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
+  // `log.applied` is the index of the last applied configuration entry, which survives a restart.
   const lastEffectiveIndex =
     world.options.membersAtApply === true ? Math.max(server.volatile.lastApplied, log.applied ?? 0) : Infinity;
   const changes = log.entries.slice(0, log.length).flatMap(({ index, payload }) => {
@@ -35,6 +36,7 @@ export function configurationAt(world: World, { server }: Node): Members {
   const voters = Array.from({ length: world.run.options.servers }, (_, i) => i + 1);
   return changes.at(-1) ?? log.base.lastConfig ?? { voters, outgoing: [] };
 }
+// During joint consensus, `voters` is C_new and `outgoing` is C_old. Otherwise `outgoing` is empty.
 type Members = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing'>;
 
 /**
@@ -117,7 +119,7 @@ export function canCommit(world: World, leader: Node): boolean {
   );
 }
 
-/** Describes how a server's log compares with the leader's. */
+/** Compares a server's log with the leader's. An equal log is 'stored' if it is on disk, and otherwise 'writing'. */
 export function compareWithLeader(world: World, leader: Node, { server, durable }: Node) {
   const serverEntries = allEntries(world, server.persistent.log);
   const leaderEntries = allEntries(world, leader.server.persistent.log);
@@ -145,7 +147,8 @@ export function leadersKnowingCommit(world: World, id: number, index: number): n
 }
 
 /**
- * Returns what a leader needs in order to commit more, and the index of its first uncommitted entry from its own term.
+ * Returns what a leader needs in order to commit more, and the index of its first uncommitted entry from its own term
+ * (`own`). It needs an entry of its own term ('ownEntry'), more replicas ('copies'), or their responses ('answers').
  */
 export function commitRequirement(world: World, leader: Node) {
   const { server } = leader;

@@ -16,8 +16,10 @@ import { runWith } from '../../sim/testing/fixtures.ts';
 
 /** Returns a history with `commandCount` random commands, after which all faults are healed. */
 export function randomCommandHistory(seed: number, commandCount = 60, options: Partial<RunOptions> = {}): History {
+  // `random(max)` returns an integer from 0 to `max`, inclusive.
   const random = createRandomSource(seed);
   const run = runWith({ diskLatency: random(1) * 5 * MS }, 1 + random(4), seed);
+  // `dials` holds the run's settings.
   const settings = { ...run.options.dials, ...options.dials };
   const history = createHistory({ ...run, options: { ...run.options, ...options, dials: settings } });
   for (let i = 0; i < commandCount; i++) {
@@ -88,6 +90,7 @@ export function simulateLeaderChurn(
     if (chosenCommand !== undefined) issueCommand(history, chosenCommand[0], chosenCommand[1]);
     if (!world.isClockManual) advance(history, world.now + random(random(1) === 0 ? 20 * MS : 200 * MS));
     for (let choicesLeft = world.isClockManual ? random(14) : 0; choicesLeft > 0; choicesLeft--) {
+      // Picks one of the events that the manual clock is holding back.
       const choice = randomChoice(history.world);
       if (choice !== null) issueCommand(history, choice.name, choice.args);
     }

@@ -1,20 +1,20 @@
-/** Detects rule deviations the simple way, by repeating an event's step with the published rules. */
+/** Detects rule deviations the simple way, by repeating an event's step with no rule disabled. */
 import { lastIndex, type Log, rules, step } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
 import type { Effect, Input, Options, Server, Step } from '../../raft/core/types.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 
 /**
- * Whether the active rules gave a different result than the published rules; null if the event was not a single step.
+ * Whether the active rules gave a different result than the standard rules; null if the event was not a single step.
  */
 export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
   if (input === null || event.before === null || event.beforeCompaction !== null) return null;
   const actualSteps = repeatStep(event, input, event.options);
-  const publishedSteps = repeatStep(event, input, { ...event.options, rules });
+  const standardSteps = repeatStep(event, input, { ...event.options, rules });
   return (
-    !sameServer(actualSteps.at(-1)!.server, publishedSteps.at(-1)!.server) ||
-    serializeOutput(actualSteps) !== serializeOutput(publishedSteps)
+    !sameServer(actualSteps.at(-1)!.server, standardSteps.at(-1)!.server) ||
+    serializeOutput(actualSteps) !== serializeOutput(standardSteps)
   );
 }
 

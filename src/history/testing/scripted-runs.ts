@@ -18,6 +18,7 @@ export function playScript(history: History, steps: readonly ScriptStep[]): Hist
   return history;
 }
 
+/** Makes S1 time out after 1 ms, waits 60 ms for its election, and then plays `steps`. */
 export const scriptedHistory = (steps: readonly ScriptStep[], seed = 1): History =>
   playScript(createHistory(defaultRun(seed)), [1, ['timeout', { server: 1 }], 60, ...steps]);
 
@@ -64,6 +65,7 @@ export const RETRIED_INCREMENT_SCRIPT: readonly ScriptStep[] = [
   100,
   ['write', { op: 'increment', key: 'x', value: '', target: 1 }],
   12,
+  // Disconnects the client from S1. The empty list below reconnects it.
   ['cutClient', { servers: [1] }],
   60,
   ['cutClient', { servers: [] }],

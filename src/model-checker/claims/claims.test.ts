@@ -11,6 +11,8 @@ import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
 const initialCluster = { servers: 3 };
 
 describe('invariant claims', { tags: ['slow'] }, () => {
+  // `extendedBounds` gives the bounds to test with, and `CommitGhostState` records each term's leader and the committed
+  // entries.
   const invariants = Object.entries(INVARIANT_CLAIMS);
   /** Returns the id of the first invariant that the step violates. A step that changes nothing is skipped. */
   const firstViolatedInvariant = (step: ModelStep<CommitGhostState>): string | undefined =>
@@ -29,7 +31,11 @@ describe('invariant claims', { tags: ['slow'] }, () => {
     expect(run && `${firstViolatedInvariant(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
 
-  /** For each invariant, a disabled rule that violates it. This shows that the search can detect a violation. */
+  /**
+   * For each invariant, a disabled rule that violates it. This shows that the search can detect a violation. Each value
+   * names the bug that replaces the rule: for example, `comparesLength` compares logs only by length, and
+   * `commitsByCount` commits entries from earlier terms by counting replicas.
+   */
   const VIOLATING_RULES: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',

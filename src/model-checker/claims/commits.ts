@@ -1,6 +1,9 @@
 /**
  * Claims about when an entry is committed, and when it can still be lost.
  * `ghostState` holds what no single server knows: the leader of each term, and the committed entries.
+ *
+ * In `setupSteps`, the first argument is the server that acts and the others are its peers: `campaign(1, 2, 3)` makes
+ * S1 time out and request the votes of S2 and S3. `bounds.term` is the highest term in which an election may start.
  */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
@@ -80,6 +83,7 @@ export const COMMIT_CLAIMS = {
     statement:
       'If leaders advance commitIndex just by counting replicas, even a three-server cluster can lose an applied entry.',
     kind: 'reachable',
+    // With `commitsByCount`, a leader also commits entries from earlier terms by counting their replicas.
     initialCluster: { servers: 3, disabledRules: ['commitsByCount'] },
     setupSteps: [
       ...campaign(1, 3),

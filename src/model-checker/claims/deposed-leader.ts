@@ -1,4 +1,8 @@
-/** Claims about a leader that has been replaced but doesn't know it yet. `ghostState` is what no single server knows. */
+/**
+ * Claims about a leader that has been replaced but doesn't know it yet. `ghostState` is what no single server knows.
+ * `campaign(server, ...voters)` runs an election, `clientWrite(leader)` appends an entry, and `replicate(leader,
+ * ...followers)` replicates the log.
+ */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';

@@ -3,6 +3,8 @@ import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
 import { type Claim, campaign } from './claim.ts';
 
+// `campaign(a, ...voters)` makes server a time out and request these votes, and `slice(1)` omits the timeout. Here, S1
+// and S3 both time out, and then S2 votes for S1 and S4 votes for S3.
 const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
 
 export const ELECTION_CLAIMS = {

@@ -1,4 +1,8 @@
-/** The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. */
+/**
+ * The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. `campaign(server,
+ * ...voters)` runs an election, `clientWrite(leader)` appends an entry, and `replicate(leader, ...followers)`
+ * replicates the log.
+ */
 import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 
@@ -31,6 +35,7 @@ export const FIGURE_7_CLAIMS = {
       ...campaign(7, 2, 3, 4),
       ...[...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7)],
       // (e) is the leader of term 4.
+      // An election without voters fails, and only increments the term.
       ...[...campaign(6), ...campaign(6), ...campaign(6, 1, 2, 3)],
       ...[...clientWrite(6), ...replicate(6, 3)],
       ...[...clientWrite(6), ...replicate(6, 1, 2, 4, 5)],

@@ -179,6 +179,7 @@ export const INVARIANT_CLAIMS = {
     statement:
       'A request from a leader or candidate with a stale term never changes the state of the server that receives it.',
     isViolatedBy: ({ choice, before, after }) => {
+      // Only a choice that delivers a message has `replyFate`, which says what happens to the reply.
       if (!('replyFate' in choice)) return false;
       const { to, message } = choice.rpc;
       return (

@@ -47,6 +47,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   }
   const { readMode = 'readIndex' } = model;
   if (bounds.reads && (isLeader || readMode === 'any' || (readMode === 'follower' && volatile.leaderId !== NOBODY))) {
+    // `way` is the read mode. The model does not need request ids, so all of them are 0.
     actions.push(action('read', { type: 'read', request: 0, way: readMode }, 'reads'));
   }
   if (bounds.snapshots && lastApplied > log.base.index && lastApplied <= lastIndex(log)) {
@@ -55,6 +56,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
   if (isLeader && bounds.changes) actions.push(...changesOf(server, model));
+  // Unless the query can observe that a server is down, a crash is modeled as an immediate restart.
   const crashAction = model.observesCrashes ? 'crash' : 'restart';
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
 }

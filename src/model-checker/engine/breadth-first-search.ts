@@ -1,7 +1,7 @@
 /**
  * A breadth-first search of a model's runs that can be advanced in slices. The first run that reaches the goal is a
  * shortest one. For each explored state, it keeps only a fingerprint, the parent, and the index of the step from the
- * parent.
+ * parent. `Ghost` is the type of the ghost state, which the goal can inspect but no server can.
  */
 import { successors } from './scripted-steps.ts';
 import { RecentRows } from './storage/recent-rows.ts';
@@ -27,11 +27,12 @@ export class BreadthFirstSearch<Ghost> {
   private readonly recentRows: RecentRows;
   private readonly seen = new FingerprintSet();
   private readonly queue = new RowStore();
+  /** For each state, its parent's number and the index of the step that led to it. */
   private readonly origins = new RowStore();
   /** The number of the state being expanded, and the index of the step being visited. */
   private readonly origin = new Int32Array(2);
   private goalOrigin: Int32Array | null = null;
-  /** States are numbered in order of discovery. These bound the current depth, and the end is exclusive. */
+  /** States are numbered in order of discovery. Those at the current depth are in [depthStart, depthEnd). */
   private depthStart = 0;
   private depthEnd = 1;
   private expandedCount = 0;

@@ -5,6 +5,7 @@
 import type { BudgetKind, EnabledAction } from './actions.ts';
 import type { RaftModel } from './types.ts';
 
+/** `changes` counts membership changes, and `transfers` counts leadership transfers. */
 export interface ActionBudget extends Readonly<Record<BudgetKind, number>> {
   /** The number of servers that exist so far. */
   readonly serverCount: number;

@@ -27,7 +27,10 @@ export class Fingerprints {
     this.symmetryPartId = this.register(fixed);
   }
 
-  /** Assigns a number to a part of a state, such as a node, a message or the ghost state. */
+  /**
+   * Assigns a number to a part of a state, such as a node, a message or the ghost state. `shape` is a list of two-word
+   * hashes of the part: first one that is independent of server ids, and then one for each server.
+   */
   register(shape: HashShape): number {
     const width = 2 * this.serverCount;
     const start = this.partCount * width;

@@ -14,7 +14,10 @@ import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/optio
 import { type CommitGhostState, NO_GHOST_STATE } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
-/** Describes the cluster at the start of a run. Omitted fields default to the state of new servers. */
+/**
+ * Describes the cluster at the start of a run. Omitted fields default to the state of new servers. `PaperOptionValues`
+ * has the protocol options that are on by default.
+ */
 export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly servers: number;
   /** Each server's log as a list of terms, such as '1 1 4'. */
@@ -28,6 +31,7 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly noop?: boolean;
   /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries?: number;
+  /** The number of chunks in which a snapshot is sent. */
   readonly snapshotParts?: number;
 }
 

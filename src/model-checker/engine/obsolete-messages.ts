@@ -67,8 +67,10 @@ const awaitsVote = ({ volatile: { role } }: Server, voter: ServerId): boolean =>
  * matchIndex.
  */
 function isFigure2({ options, bounds, nodes }: RaftModel<unknown>): boolean {
+  // `bounds.changes` is the number of membership changes that the search may make.
   if (options.checkQuorum || bounds.snapshots || bounds.changes || bounds.transfers || bounds.reads) return false;
   return nodes.every(({ server: { persistent, volatile } }) => {
+    // `extras` is the leader's state for extensions, and `log.change` is the latest configuration entry in the log.
     const hasExtraState = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;
     return !hasExtraState && persistent.log.base.index === 0 && !persistent.log.change;
   });

@@ -9,6 +9,7 @@ import type { ModelCluster } from './types.ts';
 
 /** The reference model packs each server and each message into one integer. */
 const { encodeField, MessageKind } = reference;
+// A log takes three bits for the term of each entry.
 const logOf = (entries: readonly Entry[]) => entries.reduce((log, { index, term }) => log | (term << (3 * index)), 0);
 
 function packedServer({
@@ -16,6 +17,7 @@ function packedServer({
   persistent: { currentTerm, votedFor, log },
   volatile: { role, commitIndex },
 }: Server): number {
+  // A vote is encoded as the offset from this server to the candidate: 1 or 2, 3 for itself, or 0 for no vote.
   const vote = votedFor === NOBODY ? 0 : (votedFor - id + 3) % 3 || 3;
   const commonFields =
     currentTerm |
@@ -70,6 +72,7 @@ function packedCluster({ servers, messagesInFlight }: ModelCluster): string {
     ({ from, to, message }) =>
       message.term | encodeField(reference.FROM, from - 1) | encodeField(reference.TO, to - 1) | packedBody(message),
   );
+  // `canonical` gives the same result for states that differ only in the numbering of the servers.
   return reference.canonical([...servers.map(packedServer), ...messages]).join();
 }
 

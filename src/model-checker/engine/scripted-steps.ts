@@ -3,7 +3,11 @@ import type { ResponseFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
 import type { SearchGoal, ModelStep } from './types.ts';
 
-/** A full choice, or a request identified only by its sender and receiver. */
+/**
+ * A full choice, or a request identified only by its sender and receiver. A choice is one step of the model. A
+ * `request` arrives in the same step, whereas `send` leaves it in flight. `replyFate` says whether the reply arrives,
+ * is lost or is delayed.
+ */
 export type ScriptedStep =
   | ModelChoice
   | { readonly do: 'request' | 'send'; readonly rpc: Omit<ModelMessage, 'message'>; readonly replyFate?: ResponseFate };

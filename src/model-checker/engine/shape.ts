@@ -47,8 +47,8 @@ export function addPerServer(shape: HashShape, valuesByServer: ArrayLike<number>
 }
 
 /**
- * Adds an unordered set of shapes. Shapes that differ only in server ids may differ in just one id, such as the
- * receiver.
+ * Adds an unordered set of shapes, by summing their hashes. If two members are equal except for server ids, they must
+ * differ in only one id, such as the receiver.
  */
 export function addShapes(shape: HashShape, ...members: readonly HashShape[]): void {
   let [low, high] = [0, 0];

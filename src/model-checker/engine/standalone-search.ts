@@ -50,13 +50,16 @@ function modelOf(
   { nodes, messagesInFlight, ghostState }: ModelCluster<CommitGhostState>,
 ): RaftModel<CommitGhostState> {
   const options = initialOptions(initialCluster);
+  // With a disabled rule, a term can have two leaders, so each entry must record which one created it.
   const recordsEntryCreators = initialCluster.disabledRules !== undefined;
   return {
     options,
     bounds,
     nodes,
     messagesInFlight,
+    // The observer updates the ghost state after each step.
     observer: commitObserver(ghostState),
+    // The servers that the symmetry reduction must keep distinct.
     namedServers: dependsOnServerIds ? options.voters : [],
     recordsEntryCreators,
     observesDeliveries: (matchesStep ?? matchesEvent) !== undefined,

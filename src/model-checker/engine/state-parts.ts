@@ -2,6 +2,10 @@
  * Millions of states share a few thousand parts: nodes, messages, ghost states and budgets. Each distinct part is
  * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the node caches the
  * result.
+ *
+ * A node is a server with its disk and its outbox of requests. A budget counts the writes, crashes and other bounded
+ * actions that are still allowed. A shape is a value's hash, which serves as its key. The model's observer updates the
+ * ghost state after each event, and events that it treats alike have the same event key.
  */
 import type { Log, Server } from '../../raft/index.ts';
 import { createPersistentState, createServerState } from '../../raft/core/state.ts';
@@ -35,13 +39,13 @@ export interface MessagePart {
 export interface GhostPart<Ghost> {
   readonly id: number;
   readonly ghost: Ghost;
-  /** By event key, the id of the next ghost. */
+  /** Maps an event key to the id of the ghost state after that event. */
   readonly nextIdByEventKey: Map<number, number>;
 }
 export interface BudgetPart {
   readonly id: number;
   readonly budget: ActionBudget;
-  /** By cost key, the id of the remaining budget, or 0 if the action is not allowed. */
+  /** Maps an action's cost key, which says what it spends, to the remaining budget's id, or to 0 if not allowed. */
   readonly nextIdByCostKey: Map<string, number>;
 }
 
@@ -144,8 +148,8 @@ export class StateParts<Ghost> {
       ? stepServer(node.server, HEARTBEAT, this.model.options).sentMessages
       : [];
     const requests = [
-      ...node.outbox.map((flight) => ({ request: this.internMessage(flight), heartbeat: null })),
-      ...heartbeatRequests.map((flight) => ({ request: this.internMessage(flight), heartbeat })),
+      ...node.outbox.map((modelMessage) => ({ request: this.internMessage(modelMessage), heartbeat: null })),
+      ...heartbeatRequests.map((modelMessage) => ({ request: this.internMessage(modelMessage), heartbeat })),
     ];
     return (node.cachedSteps = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
   }
@@ -165,7 +169,7 @@ export class StateParts<Ghost> {
         event.eventKey,
         (nextGhostId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id),
       );
-      this.estimatedBytes += OBJECT_BYTES.memo;
+      this.estimatedBytes += OBJECT_BYTES.cacheEntry;
     }
     return nextGhostId;
   }
@@ -194,6 +198,7 @@ export class StateParts<Ghost> {
     const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
+    // `isInFirstRound` limits a server to one ReadIndex heartbeat round and one read.
     const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
     this.estimatedBytes += OBJECT_BYTES.transition;
     return { id, input, before, after: nextNode, slot: server.id - 1, response, eventKey, isWithinBounds };
@@ -230,4 +235,4 @@ export class StateParts<Ghost> {
 }
 
 /** Estimated object sizes in V8. */
-const OBJECT_BYTES = { part: 2000, transition: 250, memo: 40, entry: 12 } as const;
+const OBJECT_BYTES = { part: 2000, transition: 250, cacheEntry: 40, entry: 12 } as const;

@@ -1,7 +1,11 @@
 /**
  * The states of a model and the steps between them. A state is a row of part ids: the nodes, the ghost state, the
- * budget, and one slot for each message that may be in flight. Visiting steps allocates no memory. Call `currentStep` during
+ * budget, and one slot for each message that may be in flight. Visiting steps allocates no memory. Call `currentStep`
+ * during
  * a visit to get the step as an object.
+ *
+ * The budget counts the bounded actions, such as writes and crashes, that a run may still take. A message slot of 0 is
+ * empty. The choice `request` sends a request and delivers it in one step, while `send` leaves it in flight.
  */
 import { initialBudget } from './budget.ts';
 import type { ResponseFate, ModelChoice } from './choice.ts';
@@ -142,6 +146,7 @@ export class StateSpace<Ghost> {
       this.endStep();
     }
     for (const action of actions) {
+      // The id is 0 if the budget doesn't allow the action.
       const remainingBudgetId = this.parts.budgetAfter(budget, action);
       if (remainingBudgetId === 0 || (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice)))
         continue;
@@ -237,6 +242,7 @@ export class StateSpace<Ghost> {
   private apply(transition: NodeTransition): void {
     const { nextState, ghostSlot } = this;
     nextState[transition.slot] = transition.after.id;
+    // `eventKey` is -1 if the event never changes the ghost state.
     if (transition.eventKey >= 0) nextState[ghostSlot] = this.parts.ghostAfter(nextState[ghostSlot]!, transition);
     this.events[this.eventCount++] = transition;
   }

@@ -1,6 +1,6 @@
 /**
  * Determines which servers are interchangeable. Anything in the model that refers to a specific server breaks the
- * symmetry.
+ * symmetry. A shape describes a value as one shared hash, plus one hash for each server that the value mentions.
  */
 import { messageShape } from './value-shapes.ts';
 import { emptyShape, addShapes, addServers, addValue, type HashShape } from './shape.ts';

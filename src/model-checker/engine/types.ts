@@ -1,4 +1,9 @@
-/** The engine's types: a model of a cluster without time, the bounds of a search, and its goal. */
+/**
+ * The engine's types: a model of a cluster without time, the bounds of a search, and its goal.
+ *
+ * A shape (`HashShape`) is a hash of a value that keeps server ids separate, so that symmetric states can be
+ * recognized.
+ */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';

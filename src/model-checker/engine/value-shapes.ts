@@ -1,4 +1,9 @@
-/** Computes the hash shapes of Raft's values. Only this file knows which of their fields are server ids. */
+/**
+ * Computes the hash shapes of Raft's values. Only this file knows which of their fields are server ids.
+ *
+ * A shape is a hash that keeps each server's part separate, so that states that differ only in server ids can be
+ * recognized.
+ */
 import type { Configuration, Entry, LeaderExtras, Log, Role, Sending } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
@@ -18,13 +23,14 @@ export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, p
 });
 
 export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {
-  describeBase(shape, base);
-  // `change` is the log's latest configuration entry, and `base` is its snapshot.
+  addLogBaseShape(shape, base);
+  // `change` is the log's latest configuration entry, `applied` is the index of the last applied one, and `base` is the
+  // log's snapshot.
   addValue(shape, length, applied, change?.index ?? 0);
   for (let i = 0; i < length; i++) addShapes(shape, entryShape(entries[i]!));
 });
 
-function describeBase(shape: HashShape, base: Log['base']): void {
+function addLogBaseShape(shape: HashShape, base: Log['base']): void {
   addValue(shape, base.index, base.term, 'data' in base && base.data);
   if (base.lastConfig !== undefined) addConfigurationShape(shape, base.lastConfig);
 }
@@ -54,22 +60,22 @@ export function nodeShape({ server: { id, persistent, volatile }, isDown, diskSt
     addServers(shape, follower);
     addValue(shape, waitsFor, readIndex, round);
   }
-  describeRole(shape, volatile.role);
+  addRoleShape(shape, volatile.role);
   return shape;
 }
 
-function describeRole(shape: HashShape, role: Role): void {
+function addRoleShape(shape: HashShape, role: Role): void {
   addValue(shape, role.name);
   if (role.name === 'follower') addValue(shape, role.hearsLeader === true, ...Object.values(role.receiving ?? {}));
   else if (role.name !== 'leader') addPerServer(shape, role.votes);
   else {
     for (const valuesByServer of [role.nextIndex, role.matchIndex, role.sentIndex]) addPerServer(shape, valuesByServer);
     addValue(shape, role.pending.length, ...role.pending.map(({ index }) => index));
-    describeExtras(shape, role.extras);
+    addLeaderExtrasShape(shape, role.extras);
   }
 }
 
-function describeExtras(
+function addLeaderExtrasShape(
   shape: HashShape,
   { heard: heardServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds }: LeaderExtras,
 ): void {
@@ -92,5 +98,5 @@ function describeExtras(
 const snapshotTransferShape = memoizeShape<Sending>((shape, { to, snapshot, offset, size }) => {
   addServers(shape, to);
   addValue(shape, offset, size);
-  describeBase(shape, snapshot);
+  addLogBaseShape(shape, snapshot);
 });

@@ -65,6 +65,7 @@ export function avoidCondition(target: SearchTarget, preparedWorld: World, condi
   };
 }
 
+/** `preparedWorld` is the simulator's state at the start of the search. */
 function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoal<unknown> {
   if (SUPPORTED_CONDITIONS[name] === 'clients') {
     const responsesIn = ({ before, input }: ModelEvent) =>
@@ -73,6 +74,8 @@ function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoa
       matchesEvent: memoizeByEvent((event) => responsesIn(event).some(({ answer }) => answer.status === 'applied')),
     };
   }
+  // A proxy world is a reusable simulator world that is loaded with each search state, so that the simulator's own
+  // predicates can evaluate it.
   const world = createProxyWorld(preparedWorld);
   const ghost = world.ghostState!;
   const isConditionTrue = predicateFor(name);

@@ -1,4 +1,7 @@
-/** Search goals for elections: whether a server can win, and whether it can vote for a given candidate. */
+/**
+ * Search goals for elections: whether a server can win, and whether it can vote for a given candidate. A target's
+ * `observer` tracks the ghost state that its goal needs, and `namedServers` are excluded from symmetry reduction.
+ */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';

@@ -1,10 +1,13 @@
-/** Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. */
+/**
+ * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target's `observer`
+ * tracks the ghost state that its goal needs, and `namedServers` are excluded from symmetry reduction.
+ */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
 import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
-import { entryHeldAt, isCommitted, toArray, type World } from '../../sim/index.ts';
+import { entryAtEvenIfCompacted, isCommitted, toArray, type World } from '../../sim/index.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import type { EntryQuery } from '../types.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
@@ -17,11 +20,14 @@ export function entryLostTarget(world: World, { index, term }: EntryQuery): Sear
   // entry.
   // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
-  const isReplaced = compactedLogs.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
+  const isReplaced = compactedLogs.some((log) => !sameEntry(entryAtEvenIfCompacted(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST_STATE, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
-/** With a disabled rule, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
+/**
+ * Looks for the loss of any committed entry. With a disabled rule, a server's commitIndex can cover an uncommitted
+ * entry. That entry counts too, because a client may have been told that it succeeded.
+ */
 export function committedEntryLostTarget(world: World): SearchTarget<SafetyGhostState> {
   return {
     observer: safetyObserver(world, [], ['committedEntries']),
@@ -92,7 +98,7 @@ export function entryAppliedTarget(world: World, query: EntryQuery): SearchTarge
     (requestedServer ?? id) === id &&
     status === 'up' &&
     volatile.lastApplied >= index &&
-    isEntry(entryHeldAt(world, persistent.log, index));
+    isEntry(entryAtEvenIfCompacted(world, persistent.log, index));
   if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
   return eventTarget(
     query,

@@ -1,13 +1,13 @@
 /** Finds the entry that a question refers to. */
 import type { Entry, Index, ServerId, Term } from '../../raft/index.ts';
 import { formatList } from '../../sim/util/english.ts';
-import { entryHeldAt, newestLeader, type World } from '../../sim/index.ts';
+import { entryAtEvenIfCompacted, newestLeader, type World } from '../../sim/index.ts';
 import { UnsupportedQueryError } from '../search-target.ts';
 
 /** Returns the entry at `index` of each server that has one. */
 export const entriesAt = (world: World, index: Index): readonly Entry[] =>
   // `durable` is a server's state on disk.
-  world.nodes.flatMap(({ durable }) => entryHeldAt(world, durable.log, index) ?? []);
+  world.nodes.flatMap(({ durable }) => entryAtEvenIfCompacted(world, durable.log, index) ?? []);
 
 export const termsAt = (world: World, index: Index): readonly Term[] =>
   [...new Set(entriesAt(world, index).map(({ term }) => term))].sort((a, b) => a - b);
@@ -28,7 +28,7 @@ export function defaultTermAt(world: World, index: Index, server?: ServerId): Te
   const storedEntries = entriesAt(world, index);
   if (storedEntries.length === 0) throw new UnsupportedQueryError(`No server has an entry at index ${index}.`);
   const logs = [world.nodes.find(({ id }) => id === server)?.durable.log, newestLeader(world)?.server.persistent.log];
-  const [preferredEntry] = logs.flatMap((log) => (log && entryHeldAt(world, log, index)) ?? []);
+  const [preferredEntry] = logs.flatMap((log) => (log && entryAtEvenIfCompacted(world, log, index)) ?? []);
   const entry =
     preferredEntry ??
     storedEntries.find(

@@ -25,6 +25,7 @@ export function expectationTarget(
     breaks: propertiesToViolate = [],
     ...stateExpectations
   } = parseExpectations(rawExpectations) as Expectations & { holds?: CheckId[]; breaks?: CheckId[] };
+  // `store` is an expectation about the contents of the key-value store.
   if ('store' in stateExpectations && bounds.writes > 0) {
     throw new UnsupportedQueryError(
       'The model checker does not try every value that a client could write. It can answer questions about the key-value store only if you set the bound on client writes to 0.',
@@ -36,6 +37,7 @@ export function expectationTarget(
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');
   if ('committed' in stateExpectations) ghostFields.push('committedEntries');
+  // A reusable simulator world, which is loaded with each search state so that the simulator's checks can read it.
   const proxy = createProxyWorld(preparedWorld);
   const checks = Object.entries(stateExpectations).map(([name, value]) => ({
     ...findExpectation(name)!,

@@ -9,21 +9,23 @@ import {
   startModelCheck,
   type ModelCheckQuery,
   type ModelCheck,
-  worldAfter,
+  worldAfterLastCommand,
 } from '../index.ts';
 import { parseQuery } from '../parser/query-parser.ts';
 import { buildRun } from '../problems.ts';
 import { checkQuery, findRun, replayFromStart } from '../testing/queries.ts';
 import { queryText } from '../text.ts';
 
-const withLogs = (...logs: string[]): World => worldAfter(buildRun({ servers: logs.length, logs }));
+// `worldAfterLastCommand` simulates a run through its last command. Each log is written as the terms of its entries.
+const withLogs = (...logs: string[]): World => worldAfterLastCommand(buildRun({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
 /** S1 can never be elected with its entry 3. */
 const UNELECTABLE_S1 = withLogs('2 3 4', '2 6', '2 6');
 const S3_BEHIND = withLogs('1 1', '1 1', '1');
 const EMPTY_LOGS = withLogs('', '', '');
+// S1 is elected with S2's vote, receives a write and replicates it to S2.
 const withCommittedEntry = (): World =>
-  worldAfter(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+  worldAfterLastCommand(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
 
 function parse(text: string): ModelCheckQuery {
   const parseResult = parseQuery(text);
@@ -80,6 +82,7 @@ describe('entries', () => {
   test('a committed entry is overwritten only with a disabled rule', () => {
     const world = withCommittedEntry();
     expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
+    // Disable the election restriction.
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(true);
   });

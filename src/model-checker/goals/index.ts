@@ -93,6 +93,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
   }
 }
 
+/** A claim is a general statement that a lesson relies on. An observer keeps the ghost state that a goal needs. */
 function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { maxLogLength = Infinity, participants = voters } = claim.bounds;
   const assumptions = [];
@@ -103,6 +104,7 @@ function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget
   return {
     observer,
     goal: claim,
+    // The search treats all servers except these as interchangeable.
     namedServers: claim.dependsOnServerIds ? voters : [],
     observesDeliveries: true,
     extraBounds: { maxLogLength, participants },

@@ -11,6 +11,7 @@ import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 export function logsTarget(
   { nodes, options, hasLostSafetyGuarantees }: World,
   logs: readonly PlannedLog[],
+  // The most snapshots, client writes and membership changes that a run may have.
   { snapshots, writes, changes }: ModelCheckBounds,
 ): SearchTarget {
   if (logs.length !== nodes.length) {
@@ -28,6 +29,8 @@ export function logsTarget(
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
+  // The goal needs no ghost state. Every server is named, so the symmetry reduction treats no two servers as
+  // equivalent.
   const target = { observer: NO_GHOST_STATE, namedServers: nodes.map(({ id }) => id), goal: { matchesState } };
 
   // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so

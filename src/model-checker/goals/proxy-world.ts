@@ -59,6 +59,7 @@ export function replayEvent(
   world.heldMessages = [];
   world.violations = emptyList();
   world.ghostState = withoutCachedProgress(ghost);
+  // `firstApplications` records the first entry that any server applied at each index.
   if (!keepsAppliedEntries) world.ghostState.firstApplications = emptyList();
   world.ghostState.durable[id] = node.durable;
 

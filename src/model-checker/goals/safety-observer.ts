@@ -1,4 +1,9 @@
-/** Runs the simulator's safety checks and their ghost state as a search observer. */
+/**
+ * Runs the simulator's safety checks and their ghost state as a search observer.
+ *
+ * A shape is the hash by which the search recognizes equal states. The proxy world is one reusable simulator world,
+ * into which each event is replayed so that the checks can run.
+ */
 import { addConfigurationShape, entryShape, logShape } from '../engine/value-shapes.ts';
 import { isLeading } from '../engine/predicates.ts';
 import {
@@ -83,19 +88,22 @@ export function safetyObserver(
           addValue(shape, term);
           addServers(shape, leader.server);
           if (trackedFields.has('committedEntries'))
-            describeUncommitted(shape, leader, checkerState.committedRecords.length);
+            addUncommittedShape(shape, leader, checkerState.committedRecords.length);
         }
       }
     },
   };
 }
 
-/** The search does not track state machine contents. It finds the differing entry earlier, when that entry is applied. */
+/**
+ * Whether the violation is about the contents of a snapshot. The search ignores those, because it does not track state
+ * machines. It finds the differing entry earlier, when that entry is applied.
+ */
 const comparesStateMachines = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
 
 /**
- * Builds a key from the parts of an event that the checks read. An acknowledgment counts even if its sender is
- * unchanged.
+ * Builds a key from the parts of an event that the checks read. An event that sends a new acknowledgment gets a key
+ * even if the server's state did not change.
  */
 function eventKey(
   { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
@@ -112,6 +120,7 @@ function eventKey(
     (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
   // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
+  // `log.change` is the latest configuration entry.
   if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
   return [
     after.id,
@@ -143,7 +152,7 @@ const entryListShape = memoizeShape<
 });
 
 /** Committed entries never change in the ghost state, so only the entries after them can distinguish two leaders. */
-function describeUncommitted(
+function addUncommittedShape(
   shape: HashShape,
   { log, ackedIndex: acknowledgedIndexes, configuration }: LeaderRecord,
   committedCount: Index,

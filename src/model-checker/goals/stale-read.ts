@@ -47,14 +47,17 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
     observesClientResponses: true,
     observer: {
       initialState: { write: lastCompletedWrite(world), readStatus: 'notStarted' },
+      // Null marks an event that cannot change the read's progress.
       eventKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
       nextState,
+      // A shape is the data that identifies a state, so states with different progress are not merged.
       addToShape: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
     },
     goal: { matchesState: ({ ghostState }) => ghostState.readStatus === 'stale' },
   };
 }
 
+/** Whether the entry writes the key that the model checker's clients write and read. */
 const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry?.payload.kind === 'command' &&
   entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&

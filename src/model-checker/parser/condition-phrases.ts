@@ -10,6 +10,7 @@ import { normalize } from './normalization.ts';
 export interface PhraseArguments {
   /** 0 for any server. */
   readonly server: number;
+  /** The value for a condition's integer parameter, such as a term or an index. */
   readonly number: number;
 }
 

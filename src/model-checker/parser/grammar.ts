@@ -1,4 +1,8 @@
-/** The sentences that the model checker understands, as patterns over normalized text. A pattern must match every word. */
+/**
+ * The sentences that the model checker understands, as patterns over normalized text. A pattern must match every word.
+ *
+ * Normalized text has no articles and mostly uses base forms, as in "entry 2 be lost".
+ */
 import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import { CHECKS, type CommandArgs } from '../../sim/index.ts';
@@ -111,6 +115,7 @@ const RULES: readonly Rule[] = [
     serverConditionGoal('asksFirst'),
     `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`,
   ],
+  // `membersChange` is the condition that a membership change is committed.
   [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
   [() => condition('voteSplits'), existencePattern('split vote'), `vote ${BE}split`],
   [() => condition('candidateTimesOut'), 'candidate start over'],

@@ -85,6 +85,7 @@ describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
   test.each([query, ...wordings])('is the meaning of %j', (text) => expect(restate(text)).toBe(query));
 });
 
+// In a condition, server 0 means any server.
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {
   const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) => findCondition(name)!.sentence(args));
   expect(sentences.length).toBeGreaterThan(0);
@@ -97,6 +98,7 @@ test.each<[string, NamedCondition]>([
   ['asksFirst S2', { name: 'asksFirst', args: { server: 2 } }],
   ['startsPreVote S2', { name: 'asksFirst', args: { server: 2 } }],
   ['Can S2 become a pre-candidate?', { name: 'asksFirst', args: { server: 2 } }],
+  // The remaining ids are also former names. `mismatch` is a rejected AppendEntries.
   ['Can it happen that a change of the members is committed?', { name: 'membersChange', args: {} }],
   ['Can a configuration change be committed?', { name: 'membersChange', args: {} }],
   ['a leader steps down for want of answers', { name: 'leaderResigns', args: { server: 0 } }],

@@ -1,4 +1,8 @@
-/** Finds the supported questions that are closest to text that was not understood. */
+/**
+ * Finds the supported questions that are closest to text that was not understood.
+ *
+ * The patterns match normalized text, which has no articles and mostly uses base forms, as in "if s1 be down".
+ */
 import { CHECKS } from '../../sim/index.ts';
 import { editDistance } from '../../sim/util/spelling.ts';
 import { whyUnsupported } from '../supported-checks.ts';

@@ -15,7 +15,7 @@ import {
   nodeOf,
   type Run,
   type SimEvent,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../../sim/index.ts';
 
@@ -28,10 +28,10 @@ export interface PreparedWorld {
 }
 
 /** Returns the world after the run's last command, once all servers have booted. */
-export function worldAfter(run: Run): World {
+export function worldAfterLastCommand(run: Run): World {
   const world = createWorld(run);
   while (world.nextCommandIndex < run.commands.length || world.nodes.some(({ hasBooted }) => !hasBooted))
-    takeEvent(world);
+    processNextEvent(world);
   return world;
 }
 

@@ -32,6 +32,7 @@ export function createMessageMap(world: World): MessageMap {
   const keysById = new Map<MessageId, string>();
   // Under the manual clock, `heldMessages` contains all messages in flight.
   for (const envelope of world.heldMessages) {
+    // These messages were sent before the search began. Those that only serve a client request convert to null.
     const modelMessage = toEarlierMessage(envelope);
     if (modelMessage !== null) keysById.set(envelope.id, messageKey(modelMessage));
   }

@@ -11,10 +11,10 @@ import { StateSpace } from '../engine/state-space.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { MUTANT_IDS } from '../../raft/mutants/index.ts';
 import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
-import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../../sim/index.ts';
+import { CHECKS, createWorld, stateHash, processNextEvent, toArray, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
-import { prepareWorld, worldAfter } from './manual-world.ts';
+import { prepareWorld, worldAfterLastCommand } from './manual-world.ts';
 import { type SafetyGhostState, safetyObserver } from '../goals/safety-observer.ts';
 import { modelFromWorld } from '../model.ts';
 import { replaySteps } from './replay.ts';
@@ -30,7 +30,8 @@ function randomWorld(seed: number, random: RandomSource): World {
     extraDisabledRules: disabledRules,
   });
   const world = createWorld(run);
-  for (let eventsLeft = random(500); eventsLeft > 0 && world.violations.length === 0; eventsLeft--) takeEvent(world);
+  for (let eventsLeft = random(500); eventsLeft > 0 && world.violations.length === 0; eventsLeft--)
+    processNextEvent(world);
   return world;
 }
 
@@ -86,6 +87,7 @@ test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
 );
 
 test('an entry that a faulty restart skips stays on disk, so a second restart loses no further entry', () => {
+  // With `losesTail`, a restarted server does not load the last entry of its log.
   const run = buildRun({ servers: 1, logs: ['1 1 1'], disabledRules: ['losesTail'] }, [...restart(1), ...restart(1)]);
-  expect(worldAfter(run).nodes[0]!.server.persistent.log.length).toBe(2);
+  expect(worldAfterLastCommand(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

@@ -1,4 +1,9 @@
-/** Replays the steps of a search as simulator commands, and throws if the model and the simulator disagree. */
+/**
+ * Replays the steps of a search as simulator commands, and throws if the model and the simulator disagree.
+ *
+ * The result is a witness: the found run in a form that the simulator can play. A message map pairs the model's
+ * messages with the simulator's.
+ */
 import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import type { ModelMessage } from '../engine/choice.ts';
 import { stepServer, isRepeatedByHeartbeat } from '../engine/server-step.ts';

@@ -1,4 +1,4 @@
-import { createWorld, parseRun, type SimEvent, takeEvent, type World } from '../../sim/index.ts';
+import { createWorld, parseRun, type SimEvent, processNextEvent, type World } from '../../sim/index.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,
@@ -34,7 +34,7 @@ export function replayFromStart(
   if (!parsed.ok) throw new Error(parsed.problem);
   const world = createWorld(parsed.run);
   while (world.events < (steps.at(-1)?.end ?? start).events) {
-    const event = takeEvent(world)!;
+    const event = processNextEvent(world)!;
     if (event.id >= (steps.at(-2)?.end ?? start).events) watch?.(world, event);
   }
   return world;

@@ -1,4 +1,10 @@
-/** Text for CheckQuorum (diss. §6.2). */
+/**
+ * Text for CheckQuorum (diss. §6.2).
+ *
+ * `say` builds rich text, in which `S` marks a server. `decidedOutcomes` lists the outcomes whose reason is replaced by
+ * the `whenDisabled` text if the rule was violated. The fact `of` is the number of voters. `leadsUnheard` is the id for
+ * disabling the quorum check.
+ */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { pluralize } from '../../sim/util/english.ts';

@@ -1,4 +1,7 @@
-/** Text for leader stickiness (§6, diss. §4.2.3). */
+/**
+ * Text for leader stickiness (§6, diss. §4.2.3). `say` builds rich text, in which `S` marks a server id and `T` marks a
+ * term. `ignoresSuccessor` is the bug in which a server ignores the target of a leadership transfer.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';

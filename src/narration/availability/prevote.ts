@@ -1,4 +1,7 @@
-/** Text for PreVote (diss. §9.6). */
+/**
+ * Text for PreVote (diss. §9.6). `say` builds rich text, in which `S` marks a server and `T` a term. `me` is the server
+ * at which the event happened.
+ */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
@@ -58,8 +61,9 @@ export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
   actionSentence('PV-4', becomesCandidateText(me, term), say`${S(me)} has received pre-votes from a majority.`);
 
 /**
- * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server.
- * The fact `outgoing` is reported only during joint consensus.
+ * The text for each rule id. A template lists the reported facts that it needs. The fact `outgoing` is reported only
+ * during joint consensus, and says whether the count is for C_old. `rejectionCauses` lists the earlier outcomes that
+ * can cause a rejection, and `decidedOutcomes` those that get the `whenDisabled` text if the rule was violated.
  */
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-1': {

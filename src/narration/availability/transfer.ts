@@ -1,4 +1,4 @@
-/** Text for leadership transfer (diss. §3.10). */
+/** Text for leadership transfer (diss. §3.10). In a `say` template, `S` formats a server and `T` formats a term. */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ChangeDelayText } from '../core/change-waits.ts';
@@ -91,6 +91,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-4': {
     whenApplied: [
       ...template(
+        // The facts are the old transfer target and the new one.
         ['transferee', 'successor'],
         (me, target, newTarget) =>
           say`${S(me)} aborts the leadership transfer to ${S(target)}, because ${S(newTarget)} is the new target.`,

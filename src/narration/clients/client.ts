@@ -1,4 +1,8 @@
-/** Text for a client: what it sends, what it receives, and what it knows in the end. No rule of Raft applies to a client. */
+/**
+ * Text for a client: what it sends, what it receives, and what it knows in the end. No rule of Raft applies to a
+ * client. The `say` tag builds rich text, in which `S(id)` is a server. The first argument of each sentence is a rule
+ * id, so it is always ''.
+ */
 import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { formatDuration } from '../core/numbers.ts';

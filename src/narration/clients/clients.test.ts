@@ -30,6 +30,7 @@ const onServer = (
   name: 'crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'timeout' | 'compact',
   server: number,
 ): ScriptStep => [name, { server }];
+// `way` is the read mode.
 const ENABLE_LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
 const RESTART_VOTER: readonly ScriptStep[] = [...ENABLE_LEASES, onServer('crash', 2), onServer('restart', 2)];
 /** S2 has just been elected and receives a read before its no-op entry is committed. */
@@ -218,6 +219,7 @@ describe('the explanation of a write', () => {
   test('traces a rejected write to the expiration of its session', () => {
     const history = scriptedHistory([
       enableOption('sessions'),
+      // `mostSessions` is the maximum number of sessions.
       changeSetting('mostSessions', 1),
       writeX('1', 1),
       90,
@@ -280,6 +282,7 @@ describe('client rules that are turned off', () => {
       'S1 does not wait for a majority (3 servers) to confirm that it is still the leader.',
     ],
     [
+      // Leases without leader stickiness.
       'leasesWithoutLoyalty',
       [enableOption('leases'), 100],
       'S1 uses leases even though its followers do not use leader stickiness, so the lease is unsafe.',
@@ -292,6 +295,7 @@ describe('client rules that are turned off', () => {
   ];
 
   test('each have a test case', () => {
+    // `box` is the rule's section in the catalog.
     expect(CASES.map(([id]) => id)).toEqual(
       MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Clients and reads'),
     );

@@ -1,4 +1,7 @@
-/** Text that explains why a client has no response yet, or why a value that it read is stale. */
+/**
+ * Text that explains why a client has no response yet, or why a value that it read is stale. The `say` tag builds rich
+ * text, in which `S(id)` is a server.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';

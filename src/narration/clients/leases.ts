@@ -1,4 +1,10 @@
-/** Text for leader leases (diss. §6.4.1). */
+/**
+ * Text for leader leases (diss. §6.4.1).
+ *
+ * `say` builds a sentence, in which `S` marks a server and `T` marks a term. `whenDisabled` is the text for a violation
+ * of a disabled rule, and replaces the reason of the outcomes in `decidedOutcomes`. The id `leasesWithoutLoyalty`
+ * disables the rule that leases require leader stickiness.
+ */
 import { formatClock } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
 import { disabledRuleNote } from '../core/phrases.ts';

@@ -3,6 +3,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { NoLeaseReason } from '../../history/describe/client-outcome.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 
+// The `say` tag builds rich text from a template, and `S(id)` is a server name in that text.
 export function noLeaseText(leader: ServerId, reason: NoLeaseReason): RichText {
   switch (reason) {
     case 'leasesOff':

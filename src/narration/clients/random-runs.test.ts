@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { explain } from '../../history/explain/index.ts';
 import { isChainStart } from '../../history/explain/causes/chain.ts';
 import { type History, describeEvent } from '../../history/index.ts';
-import { EventMark, forkWorld, type SimEvent, takeEvent, toArray } from '../../sim/index.ts';
+import { EventMark, forkWorld, type SimEvent, processNextEvent, toArray } from '../../sim/index.ts';
 import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';
 import { diagnosisText } from '../explanations/absence.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';
@@ -78,7 +78,9 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
       ];
       const isComplete =
         causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
-      expect({ id, isWhole: isComplete, faults: malformedTextsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
+      const malformedTexts = malformedTextsIn(texts);
+      expect({ id, isComplete, malformedTexts }).toEqual({ id, isComplete: true, malformedTexts: [] });
+      // 'any' and 'leader' are local reads, and 'applying' is a read that waited only for entries to be applied.
       if (diagnosis?.kind === 'stale')
         expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.response.servedBy);
     }
@@ -91,7 +93,11 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
  */
 function responseArrivalTime({ world }: History, request: number, deadline: number): number {
   const futureWorld = forkWorld(world);
-  for (let event = takeEvent(futureWorld); event !== null && event.at <= deadline; event = takeEvent(futureWorld)) {
+  for (
+    let event = processNextEvent(futureWorld);
+    event !== null && event.at <= deadline;
+    event = processNextEvent(futureWorld)
+  ) {
     const { body } = event.envelope ?? {};
     if (event.lossReason === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
   }
@@ -107,6 +113,8 @@ test('a response that is said to be in flight arrives on time, and one that is s
       const { reasons: sentences, serverNotes: lines } = diagnosisText(diagnosis, now);
       expect(malformedTextsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
       const { wait, timeoutAt: deadline } = diagnosis;
+      // `wait.for` says what the operation waits for, such as its `entry` or a heartbeat `round`, or why no response
+      // will come.
       seenWaits.add(wait.for);
       if (wait.for === 'response') expect(responseArrivalTime(history, request, wait.at)).toBe(wait.at);
       if (['lost', 'cut', 'crashed'].includes(wait.for))

@@ -1,4 +1,9 @@
-/** Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads. */
+/**
+ * Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads.
+ *
+ * `say` builds rich text, in which `S(id)` is a server and `T(term)` is a term. `me` is the server at which the event
+ * happened.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
@@ -14,12 +19,14 @@ const leadershipConfirmedText = (me: ServerId): RichText =>
 
 /** The rule to cite for each way of serving a read. No rule allows the two kinds of local read. */
 const READ_RULES = {
+  // `any` and `leader` are local reads, at any server and at a server that considers itself the leader.
   any: '',
   leader: '',
   log: 'LR-2',
   readIndex: 'RI-3',
   lease: 'LL-3',
   follower: 'RI-4',
+  // The read had to wait until the server had applied enough entries.
   applying: 'RI-4',
 } as const;
 

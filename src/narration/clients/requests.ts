@@ -1,4 +1,7 @@
-/** Text for a client's command at a server (§5.3, §8): appending it, redirecting the client, or responding. */
+/**
+ * Text for a client's command at a server (§5.3, §8): appending it, redirecting the client, or responding. The `say`
+ * tag builds rich text, in which `S(id)` is a server and `T(term)` is a term.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';

@@ -1,4 +1,9 @@
-/** Text for client sessions (diss. §6.3). */
+/**
+ * Text for client sessions (diss. §6.3).
+ *
+ * `say` builds rich text, in which `S` marks a server. `decidedOutcomes` lists the outcomes whose reason is replaced by
+ * the `whenDisabled` text if the rule was violated.
+ */
 import { pluralize } from '../../sim/util/english.ts';
 import { S, say } from '../core/parts.ts';
 import { commandName, disabledRuleNote } from '../core/phrases.ts';

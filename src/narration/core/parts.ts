@@ -1,10 +1,12 @@
-/** Sentences as data: text with its terms and servers marked, so that a view can draw them as bullets and tokens. */
+/** Sentences as data: text with its terms and servers marked, so that a view can draw them as icons. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 
 export type TextPart = string | { readonly term: Term } | { readonly server: ServerId };
 export type RichText = readonly TextPart[];
 
+/** Marks a term number in a sentence. */
 export const T = (term: Term): TextPart => ({ term });
+/** Marks a server id in a sentence. */
 export const S = (server: ServerId): TextPart => ({ server });
 
 /** A template tag that builds `RichText` from strings, numbers and parts. It merges adjacent strings. */

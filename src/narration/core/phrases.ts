@@ -1,4 +1,9 @@
-/** Phrases that the text of several features shares. */
+/**
+ * Phrases that the text of several features shares.
+ *
+ * `say` builds a sentence, in which `S` marks a server and `T` marks a term. `me` is the server that the sentence is
+ * about. `template` lists the values of a rule's report that its text needs.
+ */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import { type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';

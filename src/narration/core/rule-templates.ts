@@ -5,7 +5,10 @@ import type { Facts } from '../../raft/core/reports.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** `buildText` receives the values of the facts in `factNames`, in the same order. */
+/**
+ * A fact is a named number that a rule reports. `buildText` receives the server that applied the rule (`me`), and then
+ * the values of the facts in `factNames`, in the same order.
+ */
 export interface RuleTemplate {
   readonly factNames: readonly string[];
   readonly buildText: (me: ServerId, ...values: readonly number[]) => RichText;
@@ -16,7 +19,7 @@ type TextBuilder<Names extends readonly string[]> = (
   ...values: { [K in keyof Names]: number }
 ) => RichText;
 
-/** Creates a template. The compiler infers the number of parameters of `write` from the names in `facts`. */
+/** Creates a template. The compiler infers the number of parameters of `write` from `factNames`. */
 export const template = <const Names extends readonly string[]>(
   factNames: Names,
   write: TextBuilder<Names>,

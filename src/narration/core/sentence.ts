@@ -9,9 +9,10 @@ import type { RichText } from './parts.ts';
 
 /** solid: something happened; hollow: a rule rejected something; fault: a failure; act: an action by the user. */
 export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
-/** The label at the right of the row: the rule that applied, or another source of the event. */
-export type SentenceRule = RuleId | 'you' | LostRule | '';
-type LostRule = 'cut' | 'lost' | 'slow';
+/** The label at the right of the row: the rule that applied, 'you' for a user action, or a network fault. */
+export type SentenceRule = RuleId | 'you' | NetworkFaultLabel | '';
+/** A message was blocked by a cut link, was lost, or is waiting at a paused server. */
+type NetworkFaultLabel = 'cut' | 'lost' | 'slow';
 
 export interface Sentence {
   /** What happened, without a period: "S3 votes for S2". */
@@ -37,6 +38,7 @@ export const rejectionSentence = (rule: SentenceRule, headline: RichText, reason
 
 /** The event that an outcome belongs to. */
 export interface SentenceContext {
+  /** The reports of the rules that were evaluated in the event. */
   readonly fired: readonly RuleReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
   readonly isUserTriggered: boolean;

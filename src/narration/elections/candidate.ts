@@ -1,4 +1,9 @@
-/** Text for an election at the candidate (§5.2): starting it, counting votes, and becoming leader. */
+/**
+ * Text for an election at the candidate (§5.2): starting it, counting votes, and becoming leader.
+ *
+ * `say` builds rich text, in which `S` marks a server and `T` a term. `decidedOutcomes` lists the outcomes whose reason
+ * is replaced by the `whenDisabled` text if the rule was violated. The fact `of` is the number of voters.
+ */
 import { pluralize } from '../../sim/util/english.ts';
 import { electionAfterPreVote } from '../availability/prevote.ts';
 import { electionAfterTransfer } from '../availability/transfer.ts';

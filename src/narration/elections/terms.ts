@@ -1,4 +1,7 @@
-/** Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. */
+/**
+ * Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. In a `say`
+ * template, `S` formats a server and `T` formats a term.
+ */
 import type { RuleReport } from '../../history/describe/types.ts';
 import { S, say, T } from '../core/parts.ts';
 import { OBSOLETE_RESPONSE_REASON, disabledRuleNote } from '../core/phrases.ts';
@@ -57,6 +60,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       (me, sender, term, currentTerm) =>
         say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(currentTerm)}. ${disabledRuleNote('ignoresTermOfReplies')}`,
     ),
+    // If the rule was violated, the `whenDisabled` text replaces the reason that is given for these outcomes.
     decidedOutcomes: ['countsReplica', 'lowersNextIndex', 'ignores'],
   },
   'TM-3': {

@@ -1,4 +1,10 @@
-/** Text for RequestVote at the voter (§5.2, §5.4.1). */
+/**
+ * Text for RequestVote at the voter (§5.2, §5.4.1).
+ *
+ * `say` builds rich text, in which `S` marks a server and `T` a term. `decidedOutcomes` lists the outcomes whose reason
+ * is replaced by the `whenDisabled` text if the rule was violated. `rejectionCauses` lists the earlier outcomes that
+ * can explain a rejection.
+ */
 import { S, say, T } from '../core/parts.ts';
 import {
   ALREADY_VOTED_REASON,

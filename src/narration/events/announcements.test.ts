@@ -33,6 +33,7 @@ const partitionedCluster = cluster(
     server(1, { role: 'leader', currentTerm: 3 }),
     server(2, { currentTerm: 3 }),
     server(3, { currentTerm: 4, votedFor: 4 }),
+    // The arguments are the id, the term, and the votes by server id: 0 for no reply, 1 for granted and 2 for denied.
     candidate(4, 4, [0, 0, 0, 1, 0]),
     server(5, { currentTerm: 3 }),
   ],
@@ -90,6 +91,7 @@ describe('the announcement of new events', () => {
   const electionWinRow = row(1, EventMark.roleChange, [{ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 }]);
   const heartbeatRow = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entryCount: 0 }]);
   test('names the most important event and counts the rest', () => {
+    // The second argument is the number of further events that have no row.
     expect(announcementOf([heartbeatRow, electionWinRow], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
     expect(announcementOf([electionWinRow], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
   });

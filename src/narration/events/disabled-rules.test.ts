@@ -17,7 +17,7 @@ import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { createEventDraft } from '../../sim/state/event-draft.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { type EventRow, describeEvent } from '../../history/index.ts';
-import { createWorld, defaultRun, executeCommand, takeEvent } from '../../sim/index.ts';
+import { createWorld, defaultRun, executeCommand, processNextEvent } from '../../sim/index.ts';
 import type { RunCommand } from '../../sim/state/types.ts';
 import { ruleSentence } from './rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
@@ -27,6 +27,7 @@ import { sentencesOf } from './event-sentence.ts';
 // and the same input.
 
 type ScriptedRun = Pick<SafetyCounterexample, 'disabledRule' | 'setup' | 'run'>;
+/** Runs for the disabled rules that have no safety counterexample. Each id names the resulting bug. */
 const EXTRA_RUNS: readonly ScriptedRun[] = [
   {
     disabledRule: 'wantsLongerLog',
@@ -37,6 +38,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // Denying a vote resets the election timer.
     disabledRule: 'timerHearsRefusals',
     setup: { servers: 3 },
     run: (cluster) => {
@@ -77,6 +79,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // A follower rejects AppendEntries whose previous entry is covered by its snapshot.
     disabledRule: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
@@ -92,6 +95,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // A PreVote request carries the current term instead of the proposed one.
     disabledRule: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
     run: (cluster) => {
@@ -100,6 +104,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // A PreVote request resets the receiver's election timer.
     disabledRule: 'timerHearsPreVotes',
     setup: { servers: 3, logs: ['1', '', ''], options: { preVote: true } },
     run: (cluster) => {
@@ -109,6 +114,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // A leader remains leader although no majority replies.
     disabledRule: 'leadsUnheard',
     setup: { servers: 3, options: { checkQuorum: true } },
     run: (cluster) => {
@@ -117,6 +123,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // Leader stickiness also applies to the target of a leadership transfer.
     disabledRule: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
@@ -131,6 +138,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
 const RUNS = [...SAFETY_COUNTEREXAMPLES, ...EXTRA_RUNS];
 
 test('every disabled rule has a run, except fixed timeouts and the membership and client rules', () => {
+  // A rule's `box` is the key of its group in the catalog.
   const expectedRules = MUTANT_IDS.filter(
     (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[MUTANTS[id].rule].box),
   );
@@ -179,40 +187,44 @@ const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): s
     typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
   );
 
-test.each(RUNS)('$off: every deviation from the published rule is described as one', ({ disabledRule, setup, run }) => {
-  const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
-  run(cluster);
-  let deviationCount = 0;
-  for (const clusterEvent of cluster.history) {
-    const { before, input } = clusterEvent;
-    const row = describeClusterEvent(clusterEvent, cluster.options);
-    const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
-    const disabledRuleTexts = row.firedRules
-      .filter((firing) => firing.isViolated)
-      .map((firing) => plainText(ruleSentence(firing, row)));
-    const actualStep = serializeStep(step(before, input, cluster.options));
-    const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
-    expect(disabledRuleTexts.length > 0, `${disabledRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
-      actualStep !== publishedStep,
-    );
-    if (actualStep === publishedStep) continue;
-    deviationCount++;
-    for (const text of disabledRuleTexts) {
-      expect(text).toMatch(/\. The [^.]* is turned off\.$/);
-      expect(text).not.toMatch(/undefined|NaN|S0/);
+test.each(RUNS)(
+  '$disabledRule: every deviation from the published rule is described as one',
+  ({ disabledRule, setup, run }) => {
+    const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+    run(cluster);
+    let deviationCount = 0;
+    for (const clusterEvent of cluster.history) {
+      const { before, input } = clusterEvent;
+      const row = describeClusterEvent(clusterEvent, cluster.options);
+      const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
+      const disabledRuleTexts = row.firedRules
+        .filter((firing) => firing.isViolated)
+        .map((firing) => plainText(ruleSentence(firing, row)));
+      const actualStep = serializeStep(step(before, input, cluster.options));
+      const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
+      expect(disabledRuleTexts.length > 0, `${disabledRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
+        actualStep !== publishedStep,
+      );
+      if (actualStep === publishedStep) continue;
+      deviationCount++;
+      for (const text of disabledRuleTexts) {
+        expect(text).toMatch(/\. The [^.]* is turned off\.$/);
+        expect(text).not.toMatch(/undefined|NaN|S0/);
+      }
+      // The event's reason doesn't mention the disabled rule in these cases: a denied vote is explained by why it was
+      // denied, and a client's request is explained without the disk.
+      if (disabledRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
+      expect(reasons.some((reason) => disabledRuleTexts.includes(reason))).toBe(true);
     }
-    // The event's reason doesn't mention the disabled rule in these cases: a denied vote is explained by why it was
-    // denied, and a client's request is explained without the disk.
-    if (disabledRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
-    expect(reasons.some((reason) => disabledRuleTexts.includes(reason))).toBe(true);
-  }
-  expect(deviationCount).toBeGreaterThan(0);
-});
+    expect(deviationCount).toBeGreaterThan(0);
+  },
+);
 
 test('no rule is reported as violated in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const random = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
+    // `dials` holds the run's settings.
     const settings = { ...run.options.dials, loss: random(60), duplication: random(60), diskLatency: random(2) * 4000 };
     const world = createWorld({ ...run, options: { ...run.options, dials: settings, noop: random(1) === 0 } });
     for (let i = 0; i < 1500; i++) {
@@ -220,7 +232,7 @@ test('no rule is reported as violated in random runs of correct Raft', () => {
       const runsCommand = random(5) === 0 && definition.id !== 'setRule';
       const event = runsCommand
         ? executeCommand(world, definition.id, randomArgs(world, definition, random))
-        : takeEvent(world);
+        : processNextEvent(world);
       if (event !== null) expect(describeEvent(event).firedRules.filter((firing) => firing.isViolated)).toEqual([]);
     }
   }

@@ -5,6 +5,8 @@ import { sentenceOf, sentencesOf, spokenSentence } from './event-sentence.ts';
 import { eventRow } from '../testing/rows.ts';
 
 type EventOutcomeKind = EventOutcome['what'];
+// `rule` is a rule id, or another source of the event, such as 'you' for the user. `mark` is the event's symbol:
+// 'solid' if something happened, 'hollow' for a rejection, 'fault' for a failure, and 'act' for a user action.
 type Case = readonly [outcome: EventOutcome, headline: string, reason: string, rule: string, mark: string];
 
 const configuration = (voters: readonly number[], outgoing: readonly number[] = []) => ({

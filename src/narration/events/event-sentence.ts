@@ -16,6 +16,7 @@ const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set(['deliver', 'timeout'
 /** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {
   const [firstOutcome] = row.outcomes;
+  // `mark` is the style of the bullet next to the sentence.
   if (firstOutcome === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
   const stepDown = row.outcomes.find((outcome) => outcome.what === 'adoptsTerm' && outcome.previousRole === 'leader');
   const sentence = sentenceOfOutcome(firstOutcome, row);
@@ -76,6 +77,7 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
   if (disabledRule === undefined) return defaultSentence;
   return {
     headline:
+      // A follower advanced commitIndex, but with a rule off the entries may not be committed.
       outcome.what === 'learnsCommit'
         ? treatsAsCommitted(me, outcome.firstIndex, outcome.lastIndex)
         : defaultSentence.headline,

@@ -22,6 +22,7 @@ function runFigure8c(disabledRules: readonly MutantId[]) {
     ...baseRun,
     clock: 'manual',
     initial: [serverState(1, [2]), serverState(2, [2]), serverState(3, [2]), serverState(4, []), serverState(5, [3])],
+    // `unsafe` lists the disabled rules.
     options: { ...baseRun.options, noop: false, unsafe: disabledRules },
   });
   const deliver = (from: number, to: number) => {
@@ -54,6 +55,7 @@ test('the current-term rule does not commit the entry from term 2', () => {
 });
 
 test('with the rule disabled, the entry keeps its term, and the text names the disabled rule', () => {
+  // With `commitsByCount`, a leader also commits entries from earlier terms by counting their replicas.
   const { world, row } = runFigure8c(['commitsByCount']);
   expect(ruleTextIn(row, 'CM-1')).toBe(
     'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',

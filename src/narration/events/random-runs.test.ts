@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Log } from '../../raft/core/log.ts';
-import { entryHeldAt } from '../../sim/analysis/commitment.ts';
+import { entryAtEvenIfCompacted } from '../../sim/analysis/commitment.ts';
 import { explain } from '../../history/explain/index.ts';
 import {
   advance,
@@ -12,7 +12,14 @@ import {
   type ExplanationQuery,
   seekTime,
 } from '../../history/index.ts';
-import { commandDefinition, type CommandName, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
+import {
+  commandDefinition,
+  type CommandName,
+  forkWorld,
+  nodeOf,
+  processNextEvent,
+  type World,
+} from '../../sim/index.ts';
 import { countVoters, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
@@ -49,6 +56,7 @@ test('every event of a busy run has a well-formed explanation', { timeout: 60_00
 test('explanations of membership changes under faults are well-formed and true', { timeout: 60_000 }, () => {
   const seenCases = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
+    // `random(n)` returns an integer from 0 to n.
     const random = createRandomSource(seed);
     const history = createHistory(runWith({ loss: random(60), diskLatency: random(1) * 3000 }, 3 + random(2), seed));
     for (let i = 0; i < 50; i++) {
@@ -56,6 +64,8 @@ test('explanations of membership changes under faults are well-formed and true',
       const { id, params } = commandDefinition(MEMBERSHIP_COMMANDS[random(MEMBERSHIP_COMMANDS.length - 1)]!);
       issueCommand(history, id, randomArgs(history.world, { id, params }, random));
       const { nodes, now } = history.world;
+      // These ask what a membership change is waiting for, why a server is not a voter, and why a server uses a
+      // different configuration than the leader.
       const questions: ExplanationQuery[] = [
         { about: 'change' },
         ...nodes.flatMap(({ id: server }) => [
@@ -79,6 +89,7 @@ test('explanations of membership changes under faults are well-formed and true',
       }
     }
   }
+  // The cases are kinds of non-voter, rules that delay a change, and a server whose log is `behind` the leader's.
   for (const expectedCase of ['learner', 'newServer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
     expect(seenCases).toContain(expectedCase);
 });
@@ -137,7 +148,7 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
         const replicaCountMatch = /(?:is stored on|must be stored on [^.]*, but(?: only)?) (\d+|none)/.exec(text);
         if (replicaCountMatch === null) continue;
         checkedCount++;
-        const hasEntry = (log: Log) => entryHeldAt(world, log, index)?.term === term;
+        const hasEntry = (log: Log) => entryAtEvenIfCompacted(world, log, index)?.term === term;
         const holders = world.nodes.filter(
           (node) => hasEntry(node.durable.log) && (node.status === 'down' || hasEntry(node.server.persistent.log)),
         );
@@ -161,7 +172,7 @@ test('when the text says that no server can win, none wins before the user’s n
     const futureWorld = forkWorld(history.world);
     const initialLeaders = new Set(leadersOf(futureWorld));
     for (let i = 0; i < 400; i++) {
-      const event = takeEvent(futureWorld);
+      const event = processNextEvent(futureWorld);
       // The claim only holds until the user's next command.
       if (event === null || event.kind === 'command') break;
       expect(leadersOf(futureWorld).filter((leader) => !initialLeaders.has(leader))).toEqual([]);

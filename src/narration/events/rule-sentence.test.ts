@@ -3,7 +3,14 @@ import { expect, test } from 'vitest';
 import type { Facts, Fired } from '../../raft/core/reports.ts';
 import { type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
 import { advance, createHistory, type EventRow, issueCommand, describeEvent } from '../../history/index.ts';
-import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, takeEvent } from '../../sim/index.ts';
+import {
+  advanceTo,
+  createWorld,
+  defaultRun,
+  executeCommand,
+  messagesInFlight,
+  processNextEvent,
+} from '../../sim/index.ts';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { OPTION_IDS } from '../../sim/settings/options.ts';
@@ -34,7 +41,9 @@ function* firings(seed: number, servers: number): Generator<Firing> {
   for (let i = 0; i < 1500; i++) {
     const definition = randomCommand(random);
     const event =
-      random(5) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
+      random(5) === 0
+        ? executeCommand(world, definition.id, randomArgs(world, definition, random))
+        : processNextEvent(world);
     if (event === null) continue;
     const row = describeEvent(event);
     for (const report of row.firedRules) yield { report, row };
@@ -53,7 +62,7 @@ function* rareFirings(): Generator<Firing> {
   });
   const runFor = function* (milliseconds: number): Generator<Firing> {
     for (const end = world.now + milliseconds * 1000; world.now < end;) {
-      const row = describeEvent(takeEvent(world)!);
+      const row = describeEvent(processNextEvent(world)!);
       for (const report of row.firedRules) yield { report, row };
     }
   };
@@ -101,10 +110,13 @@ function clientFirings(): Iterable<Firing> {
 /** Facts that are flags, which the text expresses in words. Each pair has the pattern for the values 0 and 1. */
 const FLAG_PATTERNS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   outgoing: [/new/, /old/],
+  // The leader aborted a membership change.
   givenUp: [/./, /aborts the membership change/],
   leases: [/Leader leases are turned off/, /needs leader stickiness/],
   sentTimeoutNow: [/./, /sent TimeoutNow/],
+  // A new server made no progress while catching up.
   silent: [/./, /has made no progress/],
+  // The server that is counting is not in the configuration.
   without: [/./, /not counting itself|configuration/],
 };
 
@@ -128,6 +140,7 @@ test('the text of every rule that fires mentions every value that the rule looke
       ? [...rareFirings(), ...clientFirings()]
       : firings(seed, [1, 3, 5][seed % 3]!)) {
       const text = plainText(ruleSentence(report, row));
+      // `line` is the rule's general statement, which is the fallback if no template matches.
       expect(text, `${report.rule} ${report.verdict} ${JSON.stringify(report.facts)}`).not.toBe(
         RULES[report.rule].line,
       );
@@ -159,6 +172,7 @@ test('a denied vote does not reset the election timer, unless that rule is disab
   expect(timerRuleTexts(1, 2)).toEqual([
     'S2 did not vote for S1, so this RequestVote does not reset its election timer.',
   ]);
+  // With this rule disabled, denying a vote also resets the election timer.
   executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
   expect(timerRuleTexts(2, 1)).toEqual([
     'S1 denies its vote but still resets its election timer. The limit on when election timers reset is turned off.',

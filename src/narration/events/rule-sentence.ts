@@ -11,6 +11,7 @@ import { RULE_TEXT } from './features.ts';
  * were reported.
  */
 export function ruleSentence({ rule, verdict, facts, isViolated }: RuleReport, row: EventRow): RichText {
+  // The verdict `acted` means that the rule took effect. Otherwise, it rejected something.
   const situation = isViolated ? 'whenDisabled' : verdict === 'acted' ? 'whenApplied' : 'whenRejected';
   return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? say`${RULES[rule].line}`;
 }

@@ -1,4 +1,8 @@
-/** Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations. */
+/**
+ * Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations. A
+ * sentence's `mark` is its icon: 'solid' for an ordinary event, 'hollow' for a rejection, 'fault' for a failure, and
+ * 'act' for a user action.
+ */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
@@ -26,6 +30,7 @@ export const SIMULATION_SENTENCES = {
   // A message or a finished disk write is queued at a paused server.
   queuedWhilePaused: ({ from, message, client = FIRST_CLIENT }, me) =>
     actionSentence(
+      // This label appears in the event's row in place of a rule id.
       'slow',
       message === 'write'
         ? say`A disk write is pending at ${S(me)}`

@@ -41,6 +41,7 @@ export function diagnosisText(
       return { headline: strings.staleReadTitle(diagnosis), reasons: strings.whyStale(diagnosis), serverNotes: [] };
     case 'notCommitted':
       return notCommitted(diagnosis, now, strings);
+    // A conflicting entry has been committed at this entry's index or an earlier one.
     case 'superseded': {
       const { index, conflictIndex, maySurvive } = diagnosis;
       return {
@@ -49,6 +50,7 @@ export function diagnosisText(
         serverNotes: [],
       };
     }
+    // The entry is committed, but this server doesn't know that yet.
     case 'commitUnknown':
       return commitUnknown(diagnosis, now, strings);
     case 'compacted':
@@ -89,6 +91,7 @@ function notCommitted(
     headline: safety === undefined ? strings.notCommitted(index) : strings.entrySafetyTitle[safety](index),
     reasons: [
       ...(safety === undefined ? [] : strings.startingEntryNotes(safety)),
+      // During joint consensus, `group` says whether the counts refer to C_old or C_new.
       strings.replicaCount(index, copies, needed, group),
       ...(blocker === '' ? [] : strings.commitBlocker[blocker](term, leader, leaderTerm, ownTermIndex)),
       ...(isOnEveryServer && safety === undefined ? [strings.storedOnEveryServer] : []),
@@ -312,6 +315,8 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
           ]),
       ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
       ...groupCandidates(candidates).map((group) => strings.candidateVoteCounts(group)),
+      // `stickyVoters` still hear from the leader, so they reject other candidates. `checksQuorum` says whether
+      // CheckQuorum will make that leader step down.
       ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.stickyFollowers(stickyVoters, leader)]),
       ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
       ...(upCount === 0 ? [] : timerSentences),

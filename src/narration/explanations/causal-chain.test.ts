@@ -126,6 +126,7 @@ describe('the text of a causal chain', () => {
     const winLink = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 }], 'explainedEvent');
     const { text, rule, mark } = causeSentence(deliveryLink, winLink);
     expect(plainText(text)).toBe('You deliver message m7: S3 votes for S4.');
+    // `mark` selects the sentence's icon, and 'act' is the one for a user action.
     expect([rule, mark]).toEqual(['RV-3', 'act']);
   });
 });

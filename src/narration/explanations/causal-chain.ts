@@ -16,6 +16,7 @@ import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.t
 export interface CauseSentence {
   readonly text: RichText;
   readonly rule: SentenceRule;
+  /** Selects the icon next to the sentence. */
   readonly mark: SentenceMark;
 }
 
@@ -81,8 +82,8 @@ export function causeSentence(
 /** Returns the title of an explanation: what has not happened if the query is about that, and otherwise the event. */
 export function explanationTitle(explanation: Explanation, strings: ExplanationMessages = EXPLANATION_TEXT): RichText {
   const { event, diagnosis, query } = explanation;
-  const asksForMissing = event === null || !['event', 'role', 'message'].includes(query.about);
-  if (diagnosis !== null && asksForMissing) return diagnosisText(diagnosis, explanation.now, strings).headline;
+  const asksWhyNotHappened = event === null || !['event', 'role', 'message'].includes(query.about);
+  if (diagnosis !== null && asksWhyNotHappened) return diagnosisText(diagnosis, explanation.now, strings).headline;
   if (event === null && query.about === 'client') return strings.noRequestsTitle(query.client);
   return event === null ? strings.question(query) : sentenceOf(event).headline;
 }

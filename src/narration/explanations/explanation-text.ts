@@ -1,4 +1,7 @@
-/** The text of "Why?": why something happened, and why something has not happened. */
+/**
+ * The text of "Why?": why something happened, and why something has not happened. In a `say` template, `S` formats a
+ * server and `T` formats a term.
+ */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type {
   Candidacy,

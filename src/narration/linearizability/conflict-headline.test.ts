@@ -12,6 +12,8 @@ import { conflictHeadline, conflictDetail } from './conflict-headline.ts';
 
 const DEPOSED_LEADER_DETAIL = 'S1 read from its local state and did not know that S3 had been elected.';
 
+// In a script, a number waits that many milliseconds. `writeX` takes a value and a server, and `readX` takes a read
+// mode and a server. The modes `leader` and `any` read the local state of a leader or of any server.
 test.each<[string, string, readonly ScriptStep[]]>([
   ['Stale read: C1 got x=1, but x was already 2', DEPOSED_LEADER_DETAIL, readAtOldLeaderScript('leader')],
   [

@@ -7,6 +7,7 @@ import { clientCommandText } from '../../sim/state/state-machine.ts';
 export const requestText = ({ op, key, value }: OperationBar): string =>
   clientCommandText({ op, key, value: value ?? '' });
 
+// The disabled rules that make a lease unsafe: leases without leader stickiness, and voting right after a restart.
 const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRestart'];
 
 const resultText = ({ key, value }: OperationBar): string =>

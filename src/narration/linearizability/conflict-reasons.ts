@@ -17,17 +17,17 @@ export function whyNotLinearizable({
   operations,
   isMinimal,
   involvesInitialWrite: hasInitialWrites,
-  offendingOperation: wrongOperation,
+  offendingOperation,
   missedOperation,
 }: LinearizabilityConflict): string {
   if (hasInitialWrites)
-    return `The starting logs contain writes to ${wrongOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
+    return `The starting logs contain writes to ${offendingOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
   if (operationCount === 1)
-    return `No ordering of the writes to ${wrongOperation.key} produces this result if each write takes effect at most once.`;
+    return `No ordering of the writes to ${offendingOperation.key} produces this result if each write takes effect at most once.`;
   const mainReason =
     missedOperation === null
       ? 'Each operation must take effect once, at some point between its request and its response. No choice of those points explains all the results.'
-      : `C${wrongOperation.client} sent its request after ${missedOperation.client === wrongOperation.client ? 'its own' : `C${missedOperation.client}’s`} earlier operation had completed, so C${wrongOperation.client} must not see an older value.`;
+      : `C${offendingOperation.client} sent its request after ${missedOperation.client === offendingOperation.client ? 'its own' : `C${missedOperation.client}’s`} earlier operation had completed, so C${offendingOperation.client} must not see an older value.`;
   const truncationNote =
     operations.length < operationCount ? ` The last ${operations.length} operations are shown.` : '';
   return `${mainReason}${truncationNote}${isMinimal ? '' : ' A smaller set of operations may show the same violation.'}`;

@@ -1,4 +1,10 @@
-/** Text for membership changes (§6, diss. §4). */
+/**
+ * Text for membership changes (§6, diss. §4).
+ *
+ * `say` builds rich text, in which `S` marks a server and `T` a term. `decidedOutcomes` lists the outcomes whose reason
+ * is replaced by the `whenDisabled` text if the rule was violated. The fact `of` is the number of voters.
+ * `disabledRuleNote` takes the id of a disabled rule, and returns a sentence that says that the rule is off.
+ */
 import type { MembershipChangeWait } from '../../history/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { describeEvent } from '../../history/index.ts';
-import { commandDefinition, createWorld, executeCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
+import { commandDefinition, createWorld, executeCommand, type SimEvent, processNextEvent } from '../../sim/index.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
@@ -13,6 +13,7 @@ import { ruleSentence } from '../events/rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';
 
+// A rule's `box` is its group in the rule catalog.
 const MEMBERSHIP_RULES = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
 
 const COMMAND_NAMES = [
@@ -32,11 +33,14 @@ function* randomEvents(seed: number, disabledRule: MutantId): Generator<SimEvent
   const random = createRandomSource(seed);
   const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
   const randomOptions = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
+  // `unsafe` lists the disabled rules.
   const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, unsafe: [disabledRule] } });
   for (let i = 0; i < 1200; i++) {
     const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
     const event =
-      random(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
+      random(40) === 0
+        ? executeCommand(world, definition.id, randomArgs(world, definition, random))
+        : processNextEvent(world);
     if (event !== null) yield event;
   }
 }
@@ -49,8 +53,9 @@ test.each(MEMBERSHIP_RULES)(
       for (const event of randomEvents(seed, disabledRule)) {
         const row = describeEvent(event);
         const violations = row.firedRules.filter((firing) => firing.isViolated);
+        // Null if the event was not a single protocol step.
         const deviates = deviatesFromStandardRules(event);
-        // The catch-up rule is an exception: while a change is blocked for another reason, skipping catch-up has no
+        // Skipping catch-up (`addsBehind`) is an exception: while a change is blocked for another reason, it has no
         // effect to report yet.
         if (deviates !== null && (disabledRule !== 'addsBehind' || !deviates))
           expect(violations.length > 0).toBe(deviates);

@@ -21,6 +21,7 @@ export function quorumRows(
     agreeingServers: members.filter((id) => agreeingServers.includes(id)),
     quorumSize: majorityOf(members),
   });
+  // `outgoing` is C_old during joint consensus, and otherwise empty.
   return outgoing.length === 0 ? [row('all', voters)] : [row('old', outgoing), row('new', voters)];
 }
 

@@ -9,6 +9,7 @@ import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
 /** Server id 0 stands for a client. */
+// `S(id)` is a server name in rich text, and the `say` tag builds rich text from a template.
 const endpointName = (id: ServerId, client?: number) =>
   id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`;
 
@@ -22,6 +23,7 @@ export const CHOICE_TEXT = {
   timer: {
     election: (server: ServerId): RichText => say`${S(server)}’s election timer`,
     heartbeat: (server: ServerId): RichText => say`${S(server)}’s heartbeat timer`,
+    // This timer measures the time since the server last heard from a leader.
     silence: (server: ServerId): RichText => say`${S(server)}’s minimum election timeout`,
   },
   nothingChanges: say`Then nothing changes.`,

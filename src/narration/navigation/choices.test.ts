@@ -32,6 +32,7 @@ function messageOf(world: World, id: number): MessageView {
   return { id, from, to, kind, term: messageTerm(envelope), deliverAt: Infinity, count, fate: 'held' };
 }
 
+// A choice is an event that the user can trigger next under the manual clock, such as a timer or a delivery.
 const offeredChoices = (world: World) =>
   listChoices(world).map((choice) => {
     const { subject } = choice;

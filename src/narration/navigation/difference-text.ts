@@ -1,4 +1,4 @@
-/** The text for the differences between two branches. */
+/** The text for the differences between two branches. `say` builds rich text, in which `S` marks a server id. */
 import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
 import type { BranchDifference } from '../../history/index.ts';

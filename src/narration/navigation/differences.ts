@@ -1,4 +1,4 @@
-/** Describes the differences between two branches. */
+/** Describes the differences between two branches. `say` builds rich text, in which `S` marks a server id. */
 import type { BranchComparisonResult, BranchDifference } from '../../history/index.ts';
 import { type DifferenceMessages, DIFFERENCE_TEXT } from './difference-text.ts';
 import { type RichText, S, say } from '../core/parts.ts';

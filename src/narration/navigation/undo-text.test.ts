@@ -7,7 +7,7 @@ import { undoText } from './undo-text.ts';
 const undoableCommand = (name: CommandName, args: CommandArgs, message?: MessageSummary) =>
   ({ kind: 'command', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
 
-test('names a command by its own sentence', () => {
+test('names a command by the sentence that describes it', () => {
   expect(undoText('Undo', undoableCommand('crash', { server: 3 }))).toBe('Undo crash S3');
   expect(undoText('Redo', undoableCommand('partition', { sides: [[1, 2]] }))).toBe('Redo partition');
 });
@@ -25,7 +25,8 @@ test('names a message by its sender and type', () => {
   expect(undoText('Redo', drop)).toBe('Redo drop S1’s RequestVote');
 });
 
-test('uses the command’s label if its sentence is too long or is not about the user', () => {
+test('uses the command’s label if its sentence is too long or does not start with “You”', () => {
+  // `setDial` changes a setting.
   expect(undoText('Undo', undoableCommand('setDial', { dial: 'electionTimeoutMax', value: 400_000 }))).toBe(
     'Undo change a setting',
   );

@@ -27,5 +27,6 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   return `${verb} ${action !== undefined && action.length <= MAX_ACTION_LENGTH ? action : label.toLowerCase()}`;
 }
 
+/** Names the rule, option or read mode that a what-if replay turned on. */
 export const whatIfChangeName = (id: WhatIfSwitch): string =>
   isMutantId(id) ? `the ${MUTANTS[id].requirementName}` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

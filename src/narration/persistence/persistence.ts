@@ -1,4 +1,7 @@
-/** Text for persistence (Figure 2): disk writes, and what a server recovers after a crash. */
+/**
+ * Text for persistence (Figure 2): disk writes, and what a server recovers after a crash. The `say` tag builds rich
+ * text, in which `S(id)` is a server and `T(term)` is a term.
+ */
 import type { EventRow } from '../../history/describe/types.ts';
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
@@ -29,7 +32,10 @@ const reportsDurability = ({ firedRules: ruleFirings }: EventRow, fact: string):
 
 const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
 
-/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
+/**
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. If the rule was
+ * violated, the `whenDisabled` text replaces the reason of each outcome in `decidedOutcomes`.
+ */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
     whenApplied: template(

@@ -1,4 +1,7 @@
-/** Text for committing entries (§5.3, §5.4.2) and applying them. */
+/**
+ * Text for committing entries (§5.3, §5.4.2) and applying them. In a `say` template, `S` formats a server and `T`
+ * formats a term.
+ */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
@@ -138,6 +141,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
           say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${voterCount} servers, which is not a majority. ${disabledRuleNote('halfIsEnough')}`,
       ),
     ],
+    // If the rule was violated, the `whenDisabled` text replaces the reason that is given for these outcomes.
     decidedOutcomes: ['commits'],
   },
   'CM-2': {

@@ -1,4 +1,11 @@
-/** Text for AppendEntries at a follower (§5.3). */
+/**
+ * Text for AppendEntries at a follower (§5.3).
+ *
+ * `say` builds a sentence, in which `S` marks a server and `T` marks a term. `rejectionCauses` lists the earlier
+ * outcomes that can explain a rejection. `whenDisabled` is the text for a violation of a disabled rule, and replaces
+ * the reason of the outcomes in `decidedOutcomes`. The id `commitsOwnEnd` disables the rule that limits a follower's
+ * commitIndex to the last entry that the request confirms.
+ */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';

@@ -1,4 +1,7 @@
-/** Text for log replication at the leader (§5.3): heartbeats, nextIndex and matchIndex. */
+/**
+ * Text for log replication at the leader (§5.3): heartbeats, nextIndex and matchIndex. The `say` tag builds rich text,
+ * in which `S(id)` is a server and `T(term)` is a term.
+ */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { entryRangeText } from '../core/phrases.ts';

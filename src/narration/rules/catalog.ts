@@ -6,6 +6,7 @@ export interface RuleText {
   readonly name: string;
   /** The sections of the extended paper and of the dissertation: "§5.3, diss. §3.5". */
   readonly section: string;
+  /** The statement of the rule. */
   readonly line: string;
 }
 
@@ -27,6 +28,7 @@ export interface RuleGroup {
   readonly rules: readonly RuleRow[];
 }
 
+// The keys are the released names of the rule groups, and the values are the titles to show.
 const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
   State: 'State',
   RequestVote: 'RequestVote RPC',

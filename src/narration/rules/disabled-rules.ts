@@ -5,8 +5,8 @@ import { MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
 export const catalogRuleOf = (id: MutantId): RuleId => MUTANTS[id].rule;
 
 /**
- * Returns a summary such as "Rule off: election restriction (RV-3)". This is in the first download, so it avoids the
- * rule catalog.
+ * Returns a summary such as "Rule off: election restriction (RV-3)". This code is part of the initial page load,
+ * so it avoids importing the large rule catalog.
  */
 export function disabledRulesSummary(ids: readonly MutantId[]): string {
   const [firstId] = ids;

@@ -5,6 +5,7 @@ import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { QuorumConflict } from '../../history/explain/types.ts';
 import { disjointQuorumsText } from './disjoint-quorums.ts';
 
+// `outgoing` is C_old during joint consensus, and otherwise empty.
 const configurationOf = (voters: readonly ServerId[], outgoing: readonly ServerId[] = []): Configuration => ({
   voters,
   outgoing,

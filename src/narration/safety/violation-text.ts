@@ -8,7 +8,7 @@ import { type RichText, T } from '../core/parts.ts';
 
 /** Describes the violation in a few words. The full sentence is defined with the check that found it. */
 export function violationText(violation: Violation): RichText {
-  // Mark the term number, so that views draw it like any other term.
+  // `T` marks the term number, so that views draw it like any other term.
   const [textBeforeTerm, term] = checkOf(violation.check)
     .headline(violation)
     .split(/(?<=\bterm )(?=\d)/);

@@ -1,4 +1,7 @@
-/** Text for log compaction and InstallSnapshot (§7). */
+/**
+ * Text for log compaction and InstallSnapshot (§7). The `say` tag builds rich text, in which `S(id)` is a server and
+ * `T(term)` is a term.
+ */
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { entryRangeText, OLD_TERM_REASON, disabledRuleNote } from '../core/phrases.ts';
@@ -53,7 +56,10 @@ export const SNAPSHOT_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
+/**
+ * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. If the rule was
+ * violated, the `whenDisabled` text replaces the reason of each outcome in `decidedOutcomes`.
+ */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-1': {
     whenApplied: template(

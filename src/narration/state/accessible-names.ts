@@ -43,6 +43,7 @@ export function messageAccessibleName(
   now: Micros,
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
+  // The id 0 stands for a client.
   const endpointName = (id: ServerId) => (id === 0 ? nameParts.client(message.client) : `S${id}`);
   const facts = [
     nameParts.fromTo(

@@ -115,6 +115,7 @@ export function leaderCommitProgress(view: StatusView, leader: ServerView): Comm
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
     replicationAt: (index) => quorumStatusForServer(view, leader.id, serversStoringEntryAt(view, leader.id, index)),
+    // With `commitsByCount`, a leader also commits entries from earlier terms by counting their replicas.
     countsAnyTerm: isRuleDisabled(view, 'commitsByCount'),
   });
 }

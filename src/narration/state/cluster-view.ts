@@ -50,6 +50,7 @@ export interface ServerView {
   readonly clockRate?: number;
   /** Set if the server is paused but its clock keeps running. */
   readonly isPausedWithClockRunning?: true;
+  /** The last index up to which the log on disk matches the log in memory. */
   readonly durable: { readonly lastIndexMatchingMemory: Index };
 }
 
@@ -68,6 +69,7 @@ export interface MessageView {
   readonly kind: MessageKind;
   readonly term: Term;
   readonly deliverAt: Micros;
+  /** The number of entries in an AppendEntries request, or the index that a successful reply acknowledges. */
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
   /** The client that sends or receives the message, if `from` or `to` is 0. `requestKind` is absent for a write. */

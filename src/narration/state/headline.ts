@@ -14,7 +14,7 @@ import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
 import { replicationText } from './replication-headline.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { leaderOf, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
+import { leaderCommitProgress, leaderOf, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
 import {
   quorumStatusForServer,
   quorumStatusForCluster,
@@ -171,6 +171,7 @@ function violationHeadline(
 ): Headline | undefined {
   const violation = mainViolation(violations);
   if (violation === undefined) return undefined;
+  // An early check is stricter than Figure 3, so it can fail while all five safety properties still hold.
   const name = isEarlyCheck(violation.check) ? checkOf(violation.check).label : undefined;
   return {
     term: violation.check === 'electionSafety' ? violation.term : highestTerm,
@@ -294,6 +295,7 @@ function explainNoMajority(view: ClusterView, server: ServerView, strings: State
 
 function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
+  // `transferee` is the target of a leadership transfer in progress.
   if (leader.transferee === rival.id) return strings.transferNote(leader.id, rival.id);
   const isApart = sideOf(view, leader.id) !== sideOf(view, rival.id);
   const { id, currentTerm, pendingReads, lease } = leader;
@@ -342,6 +344,7 @@ function explainStuckLeader(view: ClusterView, leader: ServerView, strings: Stat
     whyLeaderIsIsolated(view, leader) === 'majorityInLaterTerm'
       ? strings.higherTerms(leader.id)
       : explainNoMajority(view, leader, strings);
+  // With the disabled rule `leadsUnheard`, a leader does not step down even if no majority responds.
   const checksQuorum = view.network.options?.checkQuorum === true && !isRuleDisabled(view, 'leadsUnheard');
   if (checksQuorum) return say`${reason} ${strings.stepsDownSoon(leader.id)}`;
   return leader.pendingReads ? say`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;

@@ -1,4 +1,7 @@
-/** The text for what one server knows about another. */
+/**
+ * The text for what one server knows about another. `say` builds rich text, in which `S` marks a server id and `T`
+ * marks a term.
+ */
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';
 import { formatDuration } from '../core/numbers.ts';
@@ -14,7 +17,7 @@ export const KNOWLEDGE_TEXT = {
    * Only RequestVote and PreVote requests say exactly where the sender's log ends. Other messages give a lower bound.
    */
   lastLogIndexAtLeast: (index: number): RichText => say`, and its last log index was at least ${index}`,
-  /** The sender's role as part of a sentence. `role` has the short labels. */
+  /** The sender's role as part of a sentence. The `role` object below has the same phrases as short labels. */
   pastRole: {
     leader: (term: number): RichText => say`was the leader of term ${T(term)}`,
     candidate: (term: number): RichText => say`was a candidate in term ${T(term)}`,

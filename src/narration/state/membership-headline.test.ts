@@ -20,6 +20,7 @@ const sharedConfiguration = (
   change: MembershipView['change'] = null,
 ): MembershipView => ({
   current: configuration,
+  // Each server's position in `configurationsInUse`, by server id. Slot 0 is unused.
   configurationByServer: [-1, ...Array<number>(size).fill(0)],
   configurationsInUse: [{ index, configuration }],
   change,
@@ -101,6 +102,8 @@ test('names the servers that are catching up, and what a change is waiting for',
       }),
     );
   };
+  // `waitsFor` is the rule that delays the change: MC-7 for catch-up, MC-4 until the previous change is committed, and
+  // MC-5 until an entry of the leader's term is committed.
   expect(headlineFor({ catchUp: { servers: [4], round: 2, targetIndex: 7 }, waitsFor: 'MC-7' })).toBe(
     'S4 is catching up before becoming a voter. In catch-up round 2, S1 is replicating its log up to index 7.',
   );
@@ -111,6 +114,7 @@ test('names the servers that are catching up, and what a change is waiting for',
 });
 
 test('a removed candidate cannot count its own vote', () => {
+  // S1 is a candidate in term 3. It has the votes of S1 and S2, and no reply from S3.
   const servers = [candidate(1, 3, [1, 1, 0]), ...followers(2, 3)];
   expect(headlineText(cluster(servers, { membership: sharedConfiguration(configurationOf([2, 3]), 3) }))).toBe(
     'Election: S1 needs 1 more vote. S1 has 1 of the 2 votes it needs. S1 is not a voter, so its own vote doesn’t count.',

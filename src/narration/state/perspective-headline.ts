@@ -1,4 +1,8 @@
-/** The headline from one server's point of view, using only what that server can know. */
+/**
+ * The headline from one server's point of view, using only what that server can know.
+ *
+ * `say` builds rich text, in which `S(id)` is a server and `T(term)` is a term.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';

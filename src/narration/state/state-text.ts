@@ -1,4 +1,9 @@
-/** The text for the state of the cluster: headlines and accessible names. */
+/**
+ * The text for the state of the cluster: headlines and accessible names.
+ *
+ * `say` builds a sentence, in which `S` marks a server and `T` marks a term. In a quorum count, `agreedCount` is the
+ * number of voters that count so far, and `needed` is the size of a majority.
+ */
 import { plural, pluralize } from '../../sim/util/english.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';

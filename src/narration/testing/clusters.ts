@@ -23,6 +23,7 @@ export const candidate = (id: number, currentTerm: number, votes: readonly numbe
   server(id, { role: 'candidate', currentTerm, votedFor: id, votes: [0, ...votes] });
 
 export function message(overrides: Partial<MessageView>): MessageView {
+  // `count` is the number of entries, and `fate` says whether the message will arrive, will be lost or is held.
   return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...overrides };
 }
 
@@ -38,6 +39,7 @@ export function cluster(
     const position = entries.findIndex((entry) => entry.index === index && entry.term === term);
     return position === -1 ? entries.push({ index, term }) - 1 : position;
   };
+  // Each row is a server's log, as positions in `entries`, with -1 where the log has no entry.
   const rows = terms.map((log) =>
     Array.from({ length: maxLogLength }, (_, i) => (log[i] ? positionOf(i + 1, log[i]) : -1)),
   );

@@ -2,6 +2,7 @@
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 
+/** `cause` and `previousEventAtServer` are event ids, and `marks` holds `EventMark` bit flags. */
 export const eventRow = (outcomes: readonly EventOutcome[], overrides: Partial<EventRow> = {}): EventRow => ({
   id: 1,
   at: 0,

@@ -29,7 +29,7 @@ export interface RuleEntry {
 
 type RuleFields = [name: string, section: string, line: string, byConstruction?: string];
 
-/* The annotations let the bundler drop the text from bundles that never read it, such as the worker. */
+/* The `__NO_SIDE_EFFECTS__` annotations let the bundler drop the text from bundles that never read it. */
 export const defineStateRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('State', fields);
 export const defineRequestVoteRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('RequestVote', fields);
 export const defineAppendEntriesRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>

@@ -1,4 +1,9 @@
-/** The rules for snapshots and log compaction (§7, Figure 13). */
+/**
+ * The rules for snapshots and log compaction (§7, Figure 13).
+ *
+ * Each rule has a name, its sections in the paper and the dissertation, a statement, and optionally a note on how the
+ * simulator implements it.
+ */
 import { defineSnapshotRule, type RuleEntry } from './define.ts';
 
 export const SNAPSHOT_RULES = {

@@ -25,6 +25,7 @@ export function handleReadIndexRequest(
   options: Options,
 ): void {
   const { currentTerm } = context.server.persistent;
+  // The read first waits for a commit in the leader's term. It has no readIndex or heartbeat round yet.
   const read: WaitingRead = { request, follower: from, waitsFor: 'commit', readIndex: 0, round: 0 };
   if (context.server.volatile.role.name === 'leader' && term === currentTerm) {
     beginReadIndex(context, read, options);

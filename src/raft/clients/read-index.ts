@@ -51,6 +51,7 @@ export function continueReads(context: StepContext, options: Options): void {
   const oldestRead = waitingReadsOf(context.server).find(({ waitsFor }) => waitsFor === 'round');
   if (oldestRead === undefined || oldestRead.round <= heartbeatRoundsOf(context.server).round) return;
   beginHeartbeatRound(context, options);
+  // With 0, AppendEntries goes to every follower, including those that are still catching up.
   replicate(context, 0, options);
   // A leader that is the only voter completes the round immediately.
   advanceAllReads(context, options);
@@ -90,6 +91,7 @@ function awaitRound(context: StepContext, read: WaitingRead, options: Options): 
   const { agreedCount: ackCount, needed } = countRoundAcks(context.server, round, options);
   if (!options.rules.stillLeads(ackCount, needed)) return read;
   addReport(context, actedReportWithFacts('RI-3', { round, heard: ackCount, needed }));
+  // `follower` is the server that requested a readIndex, or `NOBODY` if the read came directly from a client.
   if (follower === NOBODY) return awaitApply(context, { ...read, waitsFor: 'apply' });
   sendAfterTermWrite(
     context,

@@ -19,7 +19,10 @@ export function handleRead(
   options: Options,
 ): void {
   const { role, leaderId, lastApplied } = context.server.volatile;
+  // `follower` and `round` are set only for a read that a follower forwards or that waits for a heartbeat round.
   const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: lastSeenIndex, round: 0 };
+  // The modes 'any' and 'leader' read local state without a check, at any server or only at a leader. With 'follower',
+  // a follower asks the leader for a readIndex.
   if (role.name !== 'leader' && mode !== 'any') {
     if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(context, read, options);
     else redirectClient(context, request, 'CL-1');

@@ -32,6 +32,8 @@ export function handleClientRequest(
   const { currentTerm, log } = context.server.persistent;
   const oldLastIndex = lastIndex(log);
   addReport(context, APPENDED_REPORT);
+  // `rules.logged` returns the part of the command that goes into the log, which is all of it unless a rule is
+  // disabled.
   changeLog(context, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
   const pendingRequests = role.pending.concat({ index: oldLastIndex + 1, request });
   changeRole(context, createLeaderRole(role.nextIndex, role.matchIndex, role.sentIndex, pendingRequests, role.extras));

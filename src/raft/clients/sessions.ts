@@ -25,10 +25,13 @@ export interface Session {
 /** The open sessions, least recently used first. */
 export type Sessions = readonly Session[];
 
+/** The result of applying one entry to the sessions. */
 export interface SessionStep {
   readonly sessions: Sessions;
+  /** 'repeated' means that the command was a duplicate, so `response` is the saved one. */
   readonly outcome: 'executed' | 'repeated' | 'expired';
   readonly response: string;
+  /** The reports of the rules that fired. */
   readonly fired: readonly Fired[];
 }
 

@@ -6,6 +6,10 @@ import { rules } from './rules.ts';
 import { termAt } from './log.ts';
 import { logFromNotation } from '../testing/logs.ts';
 
+/** Builds a reply with `success` false. Its term and its matchIndex don't matter here. */
+const rejectionAt = (prevLogIndex: number, conflictTerm: number, conflictIndex: number) =>
+  appendEntriesResponse(9, false, 0, prevLogIndex, conflictTerm, conflictIndex);
+
 const anyLog = fc.array(fc.constantFrom(0, 0, 1, 2), { minLength: 1, maxLength: 10 }).map((increments) => {
   let term = 1;
   return logFromNotation(increments.map((increment) => (term += increment)).join(' '));
@@ -17,18 +21,16 @@ test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past 
       let lastMatch = 0;
       while (lastMatch < leaderLog.length && termAt(leaderLog, lastMatch + 1) === termAt(followerLog, lastMatch + 1))
         lastMatch++;
+      const matchIndex = 0;
       let nextIndex = leaderLog.length + 1;
       while (termAt(leaderLog, nextIndex - 1) !== termAt(followerLog, nextIndex - 1)) {
         const prevLogIndex = nextIndex - 1;
-        const rejection = appendEntriesResponse(
-          9,
-          false,
-          0,
+        const rejection = rejectionAt(
           prevLogIndex,
           usesHints ? rules.conflictTerm(followerLog, prevLogIndex) : 0,
           usesHints ? rules.conflictIndex(followerLog, prevLogIndex) : 0,
         );
-        const newNextIndex = nextIndexAfterRejection(leaderLog, nextIndex, 0, rejection);
+        const newNextIndex = nextIndexAfterRejection(leaderLog, nextIndex, matchIndex, rejection);
         expect(newNextIndex).toBeLessThan(nextIndex);
         expect(newNextIndex).toBeGreaterThan(lastMatch);
         nextIndex = newNextIndex;
@@ -39,6 +41,7 @@ test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past 
 
 test('LR-5: nextIndex stays above matchIndex regardless of the follower’s hint', () => {
   const log = logFromNotation('1 1 1 1');
-  expect(nextIndexAfterRejection(log, 4, 3, appendEntriesResponse(1, false, 0, 3, 0, 1))).toBe(4);
-  expect(nextIndexAfterRejection(log, 5, 2, appendEntriesResponse(1, false, 0, 4, 0, 1))).toBe(3);
+  // The two numbers after `log` are nextIndex and matchIndex. Both hints point at index 1.
+  expect(nextIndexAfterRejection(log, 4, 3, rejectionAt(3, 0, 1))).toBe(4);
+  expect(nextIndexAfterRejection(log, 5, 2, rejectionAt(4, 0, 1))).toBe(3);
 });

@@ -9,6 +9,7 @@ const UNKNOWN_OUTCOME: Answer = { status: 'unknown' };
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
 
 export function clientResponse(request: RequestId, answer: Answer): Effect {
+  // `after` is the disk write that the response must wait for, and 0 means none.
   return { type: 'answer', request, answer, after: 0 };
 }
 

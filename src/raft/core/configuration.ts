@@ -1,4 +1,8 @@
-/** Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). */
+/**
+ * Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). During joint
+ * consensus, `outgoing` is C_old and `voters` is C_new. `log.change` is the latest configuration entry, and `log.base`
+ * describes the snapshot that precedes the log's entries.
+ */
 import { configurationEntryUpTo, type Entry, type Log } from './log.ts';
 import type { Rules } from './rules.ts';
 import { leaderExtrasOf } from './state.ts';
@@ -123,6 +127,7 @@ export const isJoint = ({ outgoing }: Configuration): boolean => outgoing.length
  */
 export function nextConfiguration(current: Configuration, target: Configuration, rules: Rules): Configuration {
   if (isJoint(current)) return finalConfiguration(current);
+  // `needsBoth` says whether the change needs joint consensus.
   return rules.needsBoth(current.voters, target.voters) ? { ...target, outgoing: current.voters } : target;
 }
 

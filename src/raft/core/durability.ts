@@ -10,6 +10,7 @@ import { emitEffect, addReport, type StepContext } from './step-context.ts';
 import type { Message } from './messages.ts';
 import type { Effect, Options, Persistent, ServerId, Step, Term, WriteId } from './types.ts';
 
+// `actedReport` records that a rule took effect.
 const WAITS_FOR_TERM_REPORT = actedReport('PS-1');
 const WAITS_FOR_VOTE_REPORT = actedReport('RV-4');
 const WAITS_FOR_LOG_REPORT = actedReport('PS-3');
@@ -17,6 +18,7 @@ const WAITS_FOR_LOG_REPORT = actedReport('PS-3');
 /** Changes currentTerm or votedFor, and issues a disk write (PS-1, PS-2). */
 export function changeTermAndVote(context: StepContext, currentTerm: Term, votedFor: ServerId): void {
   const { persistent, volatile } = context.server;
+  // `writes.term` and `writes.log` are the ids of the latest writes of the term and of the log.
   const write = issueWrite(context);
   changePersistent(context, createPersistentState(currentTerm, votedFor, persistent.log), write, volatile.writes.log);
 }

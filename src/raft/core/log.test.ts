@@ -1,3 +1,8 @@
+/**
+ * A log is written as the term of each entry: '1 1 2'. A prefix such as '[5:2]' is a snapshot through index 5, whose
+ * last entry has term 2. `log.base` describes the snapshot. The last argument of `appendReceived` is the position of
+ * the first received entry to append.
+ */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {

@@ -44,7 +44,10 @@ export interface Log {
   readonly length: number;
   /** The last configuration entry in this log, committed or not (MC-2). */
   readonly change?: Entry | null;
-  /** The index of the last applied configuration entry. With `membersAtApply`, a restarted server needs it. */
+  /**
+   * The index of the last applied configuration entry. A restarted server needs it if configurations take effect when
+   * they are applied (`membersAtApply`).
+   */
   readonly applied?: Index;
 }
 

@@ -4,8 +4,10 @@ import { majorityOf } from './configuration.ts';
 import { highestMajorityIndex, countQuorum } from './quorum.ts';
 import { rules } from './rules.ts';
 
+const LEADER_ID = 1;
+/** Counts the voters that store the entry at `index`. `matchIndex` is indexed by server id, so slot 0 is unused. */
 const copiesOf = (index: number, matchIndex: number[], voters: number[]) =>
-  countQuorum(matchIndex, index, [voters], 1, rules).agreedCount;
+  countQuorum(matchIndex, index, [voters], LEADER_ID, rules).agreedCount;
 
 const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((matchIndexes) => ({
   voters: matchIndexes.map((_, i) => i + 1),
@@ -35,6 +37,7 @@ test('CM-1: a majority stores the entry at highestMajorityIndex, and no majority
 });
 
 test('CM-1: servers that are not voters do not count', () => {
+  // The arguments are matchIndex, the voters, the quorum size and commitIndex. S4 is not a voter.
   expect(highestMajorityIndex([0, 1, 9, 9, 9], [1, 2, 3], 2, 0)).toBe(9);
   expect(highestMajorityIndex([0, 1, 1, 9, 9], [1, 2, 3], 2, 0)).toBe(1);
 });

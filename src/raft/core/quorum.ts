@@ -60,6 +60,8 @@ export function majorityIndexOfAllGroups(
   return Math.min(...groups.map((group) => majorityIndexOfGroup(matchIndex, group, commitIndex, self, rules)));
 }
 
+// `rules.counted` returns the servers that count toward the majority, `rules.quorum` the size of that majority, and
+// `rules.agreedIndex` the highest index that so many of those servers store.
 const majorityIndexOfGroup = (
   matchIndex: ValuesByServer,
   group: readonly ServerId[],
@@ -68,22 +70,22 @@ const majorityIndexOfGroup = (
   rules: Rules,
 ) => rules.agreedIndex(matchIndex, rules.counted(group, self), rules.quorum(group), commitIndex);
 
-/** EL-3, CM-1: counts the servers whose slot is at least `threshold`. `self` is the server that is counting. */
+/** EL-3, CM-1: counts the servers whose value is at least `threshold`. `self` is the server that is counting. */
 export function countQuorum(
-  slots: ValuesByServer,
+  values: ValuesByServer,
   threshold: number,
   groups: QuorumGroups,
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
-  const newVotersCount = countInGroup(slots, threshold, groups, 0, self, rules);
+  const newVotersCount = countInGroup(values, threshold, groups, 0, self, rules);
   if (groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
-  const oldVotersCount = countInGroup(slots, threshold, groups, 1, self, rules);
+  const oldVotersCount = countInGroup(values, threshold, groups, 1, self, rules);
   return hasQuorum(oldVotersCount) ? newVotersCount : oldVotersCount;
 }
 
 function countInGroup(
-  slots: ValuesByServer,
+  values: ValuesByServer,
   threshold: number,
   groups: QuorumGroups,
   groupIndex: number,
@@ -92,7 +94,7 @@ function countInGroup(
 ): QuorumCount {
   const members = groups[groupIndex]!;
   let agreedCount = 0;
-  for (const server of rules.counted(members, self)) if (slots[server]! >= threshold) agreedCount++;
+  for (const server of rules.counted(members, self)) if (values[server]! >= threshold) agreedCount++;
   return { agreedCount, needed: rules.quorum(members), groupIndex };
 }
 
@@ -103,10 +105,11 @@ export function countVotes(
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
+  // A ballot is 0 for no reply, 1 for granted and 2 for denied.
   const votes = ballots.map((ballot) => (ballot === 1 ? 1 : 0));
   return countQuorum(votes, 1, groups, self, rules);
 }
 
-/** During joint consensus, adds the counted group to the facts of a report. */
+/** During joint consensus, adds the counted group to the facts of a report: `outgoing` is 1 for C_old. */
 export const withJointConsensusGroup = (facts: Facts, groups: QuorumGroups, { groupIndex }: QuorumCount): Facts =>
   groups.length === 1 ? facts : { ...facts, outgoing: groupIndex };

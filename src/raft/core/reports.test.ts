@@ -22,10 +22,12 @@ function runAll(): ReadonlySet<string> {
     }
   };
   fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
+    // The cluster starts with three servers, and two more can join.
     collect(randomRun(steps, 3, options, 2).history);
     collect(randomRunWithReads(steps, options).history);
   });
   // The session rules are reported by the state machine, not by `step`.
+  // With a limit of one session, the session of entry 2 evicts that of entry 1.
   let lastSessionStep = registerClient(registerClient([], 1, 1).sessions, 2, 1);
   for (const [clientId, sequenceNum] of fc.sample(fc.tuple(fc.nat(2), fc.nat(3)), { numRuns: 50, seed: 1 })) {
     collect([lastSessionStep]);

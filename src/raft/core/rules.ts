@@ -1,6 +1,7 @@
 /**
  * Every decision of the protocol as a table of pure functions. The rest of the module always calls `options.rules`
- * instead of deciding for itself, so a rule can be disabled by replacing exactly one function.
+ * instead of deciding for itself, so a rule can be disabled by replacing exactly one function. The function names are
+ * released and some use former terms, so each comment gives the rule's id, its question and the correct answer.
  */
 import { nextIndexAfterRejection } from './backtracking.ts';
 import { countDifferences, quorumGroupsIn, isVoterIn, majorityOf } from './configuration.ts';
@@ -23,7 +24,7 @@ import {
 export interface Rules {
   // Persistence
 
-  /** PS-1, PS-2, PS-4: the state that a restarted server recovers from its disk. Correctly, all of it. */
+  /** PS-1, PS-2, PS-4: the state that a restarted server recovers from its disk: all of it. */
   readonly recovered: (durable: Persistent) => Persistent;
   /** PS-1, RV-4: the write that a message containing currentTerm or a vote must wait for, or 0 for none. */
   readonly waitsForTerm: (writes: Writes) => WriteId;

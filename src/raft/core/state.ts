@@ -27,16 +27,25 @@ import {
 /** A follower in basic Raft has no state of its own, so all such followers share this object. */
 export const FOLLOWER: Follower = { name: 'follower' };
 
+/**
+ * `hearsLeader` says whether a leader was heard from within the minimum election timeout. `receiving` is a partly
+ * received snapshot.
+ */
 export function createFollowerRole(hearsLeader: boolean, receiving: Receiving | null): Follower {
   return hearsLeader || receiving !== null ? { name: 'follower', hearsLeader, receiving } : FOLLOWER;
 }
 
-/** The extras of a leader in basic Raft. */
+/**
+ * A leader's extras are its state beyond Figure 2: the servers that it has `heard` from since its last quorum check,
+ * the transfer target, the snapshots that it is `sending`, the requested membership `changes`, and the catch-up of new
+ * servers. In basic Raft, they are all empty.
+ */
 export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
 
 /** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
 export function mergeExtras(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
   const mergedExtras = { ...extras, ...changed };
+  // `hasHandedOver` is set once the leader has sent TimeoutNow.
   return usesNoExtensions(mergedExtras) && mergedExtras.hasHandedOver === undefined ? NO_EXTRAS : mergedExtras;
 }
 
@@ -65,6 +74,7 @@ export function createVolatileState(
   return { commitIndex, lastApplied, leaderId, role, writes, reads };
 }
 
+/** The ids of the last disk write issued, the last one finished, and those that hold the current term and log. */
 export function createWriteProgress(issued: WriteId, written: WriteId, term: WriteId, log: WriteId): Writes {
   return { issued, written, term, log };
 }

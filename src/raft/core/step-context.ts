@@ -9,6 +9,7 @@ import type { Clock, Effect, Index, Role, Server, ServerId, Step, Volatile, Wait
 export interface StepContext extends Step {
   server: Server;
   effects: readonly Effect[];
+  // The reports of the rules that this step has evaluated so far.
   fired: readonly Fired[];
   /** The disk write that this step issues, or 0 if the persistent state has not changed. */
   write: WriteId;

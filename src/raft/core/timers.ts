@@ -5,6 +5,10 @@ import type { Effect } from './types.ts';
 export const SET_ELECTION_TIMER: Effect = { type: 'setTimer', timer: 'election' };
 export const CLEAR_ELECTION_TIMER: Effect = { type: 'clearTimer', timer: 'election' };
 export const SET_HEARTBEAT_TIMER: Effect = { type: 'setTimer', timer: 'heartbeat' };
+/**
+ * The `silence` timer lasts the minimum election timeout. A follower sets it on each message from its leader, and a
+ * leader sets it to time a catch-up round.
+ */
 export const SET_SILENCE_TIMER: Effect = { type: 'setTimer', timer: 'silence' };
 export const CLEAR_SILENCE_TIMER: Effect = { type: 'clearTimer', timer: 'silence' };
 export const CLEAR_HEARTBEAT_TIMER: Effect = { type: 'clearTimer', timer: 'heartbeat' };

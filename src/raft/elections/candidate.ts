@@ -63,6 +63,7 @@ export function voteRequestOf({ id, persistent }: Server): RequestVoteRequest {
 export function countOwnVote(context: StepContext, options: Options): void {
   const { id, volatile } = context.server;
   const { role, writes } = volatile;
+  // A slot in `votes` is 0 until that vote is counted. `rules.ownVote` says whether the vote is on disk.
   if (role.name !== 'candidate' || role.votes[id] !== 0 || !options.rules.ownVote(writes)) return;
   countVote(context, id, true, options);
 }
@@ -91,6 +92,7 @@ function countVote(context: StepContext, from: ServerId, granted: boolean, optio
   const ballots = withServerValue(role.votes, from, rules.ballot(role.votes[from]!, granted));
   if (ballots !== role.votes) changeRole(context, createCandidateRole(ballots));
   const { id } = context.server;
+  // The sets of voters that each need a majority: two during joint consensus, and otherwise one.
   const groups = rules.groups(configurationOf(context.server, options));
   const count = countVotes(ballots, groups, id, rules);
   const facts = withJointConsensusGroup({ votes: count.agreedCount, needed: count.needed }, groups, count);
@@ -120,6 +122,7 @@ function becomeLeader(context: StepContext, options: Options): void {
   }
   const nextIndex = perServerArray(members, rules.initialNextIndex(lastLogIndex));
   const matchIndex = perServerArray(members, rules.initialMatchIndex(lastLogIndex));
+  // `writes.log` is the id of the disk write that contains the log, and `writes.written` is the last durable write.
   const durableIndex = volatile.writes.log <= volatile.writes.written ? lastLogIndex : 0;
   matchIndex[id] = rules.ownCopy(durableIndex, lastIndex(context.server.persistent.log));
   changeRole(context, createLeaderRole(nextIndex, matchIndex, perServerArray(members, 0), NO_PENDING_REQUESTS));

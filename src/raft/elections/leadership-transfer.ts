@@ -36,6 +36,7 @@ export function transferLeadership(context: StepContext, to: ServerId, options: 
   const leader = withTransferTarget(leaderWithoutTransfer, to);
   changeRole(context, leader);
   emitEffect(context, SET_ELECTION_TIMER);
+  // `isLevel` is true if the target's log is up to date.
   if (options.rules.isLevel(leader.matchIndex[to]!, lastIndex(persistent.log))) sendTimeoutNow(context, to, options);
   else sendAppendEntries(context, leader, to, options);
 }
@@ -43,6 +44,7 @@ export function transferLeadership(context: StepContext, to: ServerId, options: 
 /** LT-1: whether the leader rejects a client's command because a transfer is in progress. Reports the rejection. */
 export function rejectsCommandDuringTransfer(context: StepContext, leader: Leader, { rules }: Options): boolean {
   const { transferee } = leaderExtrasOf(leader);
+  // `takesCommandDuring` is true if there is no transfer target.
   if (rules.takesCommandDuring(transferee)) return false;
   addReport(context, rejectedReport('LT-1', { transferee }));
   return true;
@@ -61,11 +63,13 @@ const withTransferTarget = (leader: Leader, transferee: ServerId): Leader => wit
 /** LT-3: starts an election immediately and skips PreVote (PV-6). Only a follower in the request's term does so. */
 export function handleTimeoutNowRequest(context: StepContext, request: TimeoutNowRequest, options: Options): void {
   const { persistent, volatile } = context.server;
+  // `leadsOnRequest` is true if a server in this role obeys TimeoutNow.
   const mayLead = options.rules.leadsOnRequest(volatile.role.name) && canCampaign(context.server, options);
   if (request.term !== persistent.currentTerm || !mayLead) {
     addReport(context, rejectedReport('LT-3', { term: request.term, currentTerm: persistent.currentTerm }));
     return;
   }
   addReport(context, TIMEOUT_NOW_RECEIVED);
+  // `true` marks the election as part of a leadership transfer.
   campaign(context, options, true);
 }

@@ -110,5 +110,6 @@ function countPreVote(context: StepContext, from: ServerId, granted: boolean, op
     return;
   }
   addReport(context, actedReportWithFacts('PV-4', facts));
+  // `false` means that the election is not part of a leadership transfer.
   campaign(context, options, false);
 }

@@ -23,6 +23,7 @@ export function haveCaughtUp(context: StepContext, servers: readonly ServerId[],
     beginCatchUp(context, leader, servers, options);
     return false;
   }
+  // `isLevel` means that the new servers have caught up. A round is slow if it outlasts the round's timer.
   if (catchUp.isLevel) return true;
   if (laggingServers(leader, catchUp).length > 0) return false;
   if (catchUp.isSlow) {
@@ -31,6 +32,7 @@ export function haveCaughtUp(context: StepContext, servers: readonly ServerId[],
     return false;
   }
   addReport(context, actedReportWithFacts('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
+  // On a leader, the `silence` timer times the catch-up round.
   emitEffect(context, CLEAR_SILENCE_TIMER);
   changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
   return true;
@@ -52,6 +54,7 @@ function beginCatchUp(context: StepContext, leader: Leader, servers: readonly Se
 }
 
 function beginCatchUpRound(context: StepContext, leader: Leader, servers: readonly ServerId[], round: number): void {
+  // The round ends when every new server has the log up to this index.
   const upTo = lastIndex(context.server.persistent.log);
   addReport(context, rejectedReport('MC-7', { round, upTo }));
   emitEffect(context, SET_SILENCE_TIMER);
@@ -61,8 +64,8 @@ function beginCatchUpRound(context: StepContext, leader: Leader, servers: readon
 
 /**
  * The round's timer has expired, so the round is slow. The change is aborted if none of the servers that the round is
- * waiting for has made progress. A server that has finished the round still acknowledges new entries, which must not
- * hide a dead one.
+ * waiting for has made progress. Progress by a server that has finished the round doesn't count, because it would
+ * hide that another server is down.
  */
 export function handleCatchUpTimeout(context: StepContext, leader: Leader, { rules }: Options): void {
   const { catchUp } = leaderExtrasOf(leader);

@@ -72,9 +72,11 @@ export function continueMembershipChange(context: StepContext, options: Options)
   const latestConfig = latestConfiguration(persistent.log, options);
   const changeIndex = latestConfigurationIndex(persistent.log);
   // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
+  // `leadsOnRemoved` is true while such a leader stays in office, which is until the change is committed.
   if (!isVoterIn(latestConfig, id) && !rules.leadsOnRemoved(changeIndex, commitIndex)) {
     addReport(context, actedReportWithFacts('MC-9', { index: changeIndex }));
-    // With `membersAtApply`, the followers still count on this server until they learn that the change is committed.
+    // If configurations take effect when applied (`membersAtApply`), the followers rely on this server until they learn
+    // that the change is committed. With 0, `replicate` sends to every follower, however far behind it is.
     if (options.membersAtApply === true) replicate(context, 0, options);
     stepDown(context, options);
     return;
@@ -130,6 +132,7 @@ export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Opt
   const { commitIndex, role } = volatile;
   // A transfer target could not catch up if the log kept growing (LT-2).
   if (role.name === 'leader' && leaderExtrasOf(role).transferee !== NOBODY) return 'LT-1';
+  // `mayChangeAfter` requires the previous change to be committed, and `mayChangeIn` an entry from the leader's term.
   if (!rules.mayChangeAfter(latestConfigurationIndex(log), commitIndex)) return 'MC-4';
   return rules.mayChangeIn(currentTerm, termAt(log, commitIndex)) ? null : 'MC-5';
 }

@@ -8,18 +8,21 @@ export const AVAILABILITY_MUTANTS = {
     requirementName: 'requirement that pre-votes carry the proposed term',
     ruleOverride: { termOfPreVote: (_proposedTerm, currentTerm) => currentTerm },
   },
+  // A pre-vote request resets the election timer.
   timerHearsPreVotes: {
     rule: 'PV-4',
     referenceNumber: 'M37',
     requirementName: 'ban on resetting the timer for a pre-vote',
     ruleOverride: { restartsTimerOnPreVote: () => true },
   },
+  // A leader stays in office even if it has not heard from a majority.
   leadsUnheard: {
     rule: 'CQ-1',
     referenceNumber: 'M32',
     requirementName: 'leader’s quorum check',
     ruleOverride: { mayLeadOn: () => true },
   },
+  // Leader stickiness also makes a server ignore the target of a leadership transfer.
   ignoresSuccessor: {
     rule: 'CQ-3',
     referenceNumber: 'M38',

@@ -1,4 +1,9 @@
-/** The rules of Figure 2 that can be disabled, in the order of its boxes. */
+/**
+ * The rules of Figure 2 that can be disabled, in the order of its boxes.
+ *
+ * Each key names a deliberate bug, and `ruleOverride` replaces the function of the same name in `core/rules.ts` with a
+ * faulty one. `referenceNumber` is only a unique, stable label.
+ */
 import { lastIndex } from '../core/log.ts';
 import { rules } from '../core/rules.ts';
 import { createPersistentState } from '../core/state.ts';
@@ -18,6 +23,7 @@ export const FIGURE_2_MUTANTS = {
     requirementName: 'requirement to persist the term',
     ruleOverride: { recovered: ({ votedFor, log }) => createPersistentState(0, votedFor, log) },
   },
+  // A restarted server loses the last entry of its log.
   losesTail: {
     rule: 'PS-3',
     referenceNumber: 'M09',
@@ -87,6 +93,7 @@ export const FIGURE_2_MUTANTS = {
         lastLogTerm > ownLastTerm || (lastLogTerm === ownLastTerm && lastLogIndex > ownLastIndex),
     },
   },
+  // A server resets its election timer even when it denies a vote.
   timerHearsRefusals: {
     rule: 'RV-5',
     referenceNumber: 'M31',
@@ -135,6 +142,7 @@ export const FIGURE_2_MUTANTS = {
     requirementName: 'check for conflicts before truncation',
     ruleOverride: { conflict: (log, { prevLogIndex }) => (prevLogIndex < lastIndex(log) ? prevLogIndex + 1 : 0) },
   },
+  // A follower limits commitIndex by the end of its own log, instead of by the last entry that the request confirmed.
   commitsOwnEnd: {
     rule: 'AE-5',
     referenceNumber: 'M12',

@@ -24,12 +24,13 @@ test.each(MUTANT_IDS)('%s replaces one function, breaks an existing rule, and ha
   expect(help).toMatch(/^.*[a-z]\.$/);
 });
 
-test('numbers are unique', () => {
+test('reference numbers are unique', () => {
   expect(new Set(Object.values(MUTANTS).map(({ referenceNumber }) => referenceNumber)).size).toBe(MUTANT_IDS.length);
 });
 
-test('the rule table differs from the published one only in the rules that are off', () => {
+test('the rule table differs from the standard one only in the rules that are off', () => {
   expect(rulesWith([])).toBe(rules);
+  // `commitsByCount` replaces the commit rule (`mayCommit`), and `forgetsVote` what a restart loads (`recovered`).
   const table = rulesWith(['commitsByCount', 'forgetsVote']);
   const differingRules = Object.keys(rules).filter((name) => table[name as 'quorum'] !== rules[name as 'quorum']);
   expect(differingRules).toEqual(['recovered', 'mayCommit']);

@@ -1,8 +1,9 @@
-/** The rules for snapshots that can be disabled. */
+/** The rules for snapshots that can be disabled. Each key names the faulty behavior, and `referenceNumber` is an id. */
 import { termAt } from '../core/log.ts';
 import type { Mutant } from './define.ts';
 
 export const SNAPSHOT_MUTANTS = {
+  // The follower installs a snapshot even if its commitIndex already covers that snapshot.
   installsOlder: {
     rule: 'SN-6',
     referenceNumber: 'M29',
@@ -15,6 +16,7 @@ export const SNAPSHOT_MUTANTS = {
     requirementName: 'rule for keeping entries after a snapshot',
     ruleOverride: { keepsLog: () => false },
   },
+  // The follower rejects an AppendEntries whose prevLogIndex is inside its snapshot.
   refusesBelowSnapshot: {
     rule: 'SN-9',
     referenceNumber: 'M35',

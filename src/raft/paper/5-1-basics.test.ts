@@ -4,6 +4,10 @@
  * Ids such as EL-3 name rules in `../catalog`. In `reportedRules`, 'LR-1!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
  * prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `appendEntriesRequest` takes the term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit, and
+ * `requestVoteRequest` takes the term, candidateId, lastLogIndex and lastLogTerm. The `...Input` helpers take the
+ * sender, its term and its log.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
@@ -80,6 +84,7 @@ describe('servers and roles', () => {
       { type: 'clientRequest', request: 7, command: {} },
       options,
     );
+    // `after` is the disk write that the response must wait for, or 0 for none.
     expect(effects).toEqual([{ type: 'answer', request: 7, answer: { status: 'notLeader', leaderId: 4 }, after: 0 }]);
     expect(reportedRules({ effects, ...rest })).toEqual(['LR-1!', 'AE-9']);
   });

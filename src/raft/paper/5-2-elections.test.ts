@@ -4,6 +4,9 @@
  * Ids such as RO-1 name rules in `../catalog`. In `reportedRules`, 'RV-2!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
  * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
+ *
+ * `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log. `requestVoteRequest` takes the
+ * term, candidateId, lastLogIndex and lastLogTerm. `cluster.elect` takes the candidate and then its voters.
  */
 import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';

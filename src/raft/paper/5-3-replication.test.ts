@@ -4,6 +4,9 @@
  * Ids such as LR-1 name rules in `../catalog`. In `reportedRules`, 'CM-3!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
  * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
+ * `cluster.elect` takes the candidate, followed by its voters.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';

@@ -4,6 +4,9 @@
  * Ids such as RV-3 name rules in `../catalog`. In `reportedRules`, 'RV-3!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
  * prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `requestVoteInput` takes the candidate, its term and its log. `cluster.elect` takes the candidate and then its
+ * voters.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';

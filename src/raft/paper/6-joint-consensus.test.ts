@@ -11,6 +11,7 @@ import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, reportedFacts, messageFrom, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
+// `voters` is C_new, and `outgoing` is C_old.
 const jointEntry = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
 const spec: ServerSpec = { id: 1, currentTerm: 1, log: [1, jointEntry], commitIndex: 1 };
 const ackFrom = (id: number, index: number): Input =>
@@ -33,6 +34,7 @@ describe('during joint consensus', () => {
       isCommittedWith(2, 4, 5),
       isCommittedWith(3, 4),
     ]).toEqual([false, false, false, true, true]);
+    // The fact `outgoing` says which group the counts refer to: 0 for C_new and 1 for C_old.
     expect(reportedFacts(step(s1, ackFrom(4, 2), options), 'CM-1')).toMatchObject({
       copies: 1,
       needed: 2,
@@ -99,6 +101,7 @@ describe('the transition from C_old to C_new', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3, 4, 5]);
     cluster.deliverUntilIdle();
+    // `log.change` is the latest configuration entry in the log.
     const configurationEntries = cluster.history
       .filter(({ server }) => server === 1)
       .map(({ after }) => after.persistent.log.change);

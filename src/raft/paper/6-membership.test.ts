@@ -29,7 +29,7 @@ const members = (server: Server) => formatTestConfiguration(configurationOf(serv
 const ackFrom = (id: number, index: number): Input =>
   messageFrom(id, appendEntriesResponse(1, true, index, index, 0, 0));
 
-/** Returns a cluster in which S1 is the leader and has committed one entry. */
+/** Returns a cluster in which S1 is the leader and has committed one entry. `newServers` are not members yet. */
 function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof options> = {}): Cluster {
   const cluster = new Cluster({ servers, newServers, options: overrides });
   const others = cluster.options.voters.filter((id) => id > 1);
@@ -234,6 +234,7 @@ describe('a new server', () => {
     expect(cluster.server(4).persistent.currentTerm).toBe(0);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.deliverUntilIdle();
+    // `log.change` is the latest configuration entry in a log.
     const receivedConfiguration = cluster.history.find(
       ({ server, after }) => server === 4 && after.persistent.log.change != null,
     )!;

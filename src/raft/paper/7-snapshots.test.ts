@@ -5,6 +5,12 @@
  * log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. Per-server
  * arrays are indexed by server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex,
  * prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `installSnapshotInput` takes the leader, its term, the snapshot's [index, term] and the chunk's [offset, end].
+ * `installSnapshotResponse` takes the term, the chunk, the length received so far and whether the snapshot is
+ * installed. `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log. `cluster.elect(1, 2)`
+ * elects S1 with S2's vote. `snapshotParts` is the number of chunks. A sent message's `after` is the disk write that it
+ * waits for, or 0.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';

@@ -3,6 +3,9 @@
  * read is stale.
  *
  * Ids such as CL-1 name rules in `../catalog`.
+ *
+ * `cluster.elect(1, 2)` elects S1 with S2's vote. `writeAndReplicate` takes the leader and then the followers that get
+ * the entry. The read modes `leader` and `any` read the local state of a leader or of any server.
  */
 import { describe, expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
@@ -52,6 +55,7 @@ describe('local reads', () => {
 
   test('RI-6: a server that is behind the client’s last seen index waits to catch up, even if its role changes', () => {
     const cluster = deposeS1(createCluster());
+    // The client has already seen index 2.
     const request = cluster.sendRead(1, 'leader', 2);
     expect(cluster.clientResponses.has(request)).toBe(false);
     cluster.replicate(3, 1);
@@ -202,6 +206,7 @@ describe('leases', () => {
   test('LL-2: there is no lease without leader stickiness, or a read could be stale even with perfect clocks', () => {
     const run = (...disabledRules: MutantId[]) =>
       immediateResponse(deposeS1(createCluster({ leases: true }, ...disabledRules)), 1, 'lease');
+    // `leasesWithoutLoyalty` disables the rule that leases require leader stickiness.
     expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, readAt(1)]);
   });
 

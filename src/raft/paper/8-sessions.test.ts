@@ -8,12 +8,18 @@ import { type MutantId, rulesWith } from '../mutants/index.ts';
 import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';
 import { Cluster } from '../testing/cluster.ts';
 
-function counter(sessions: Sessions = registerClient([], 1, 2).sessions) {
+const MAX_SESSIONS = 2;
+
+/**
+ * By default, client 1 has a session. `increment` returns the outcome and the counter's value in the response, such as
+ * 'executed 1'. `firstUnanswered` is the lowest sequence number for which the client has no response yet.
+ */
+function counter(sessions: Sessions = registerClient([], 1, MAX_SESSIONS).sessions) {
   return {
     value: 0,
     sessions,
     register(index: number) {
-      this.sessions = registerClient(this.sessions, index, 2).sessions;
+      this.sessions = registerClient(this.sessions, index, MAX_SESSIONS).sessions;
     },
     increment(clientId: number, sequenceNum: number, firstUnanswered = sequenceNum) {
       const step = executeOnce(this.sessions, { clientId, sequenceNum, firstUnanswered }, () => String(++this.value));
@@ -24,7 +30,7 @@ function counter(sessions: Sessions = registerClient([], 1, 2).sessions) {
 }
 
 test('CL-2: the client’s id is the index of its registration entry', () => {
-  expect(registerClient([], 7, 2)).toMatchObject({ response: '7', sessions: [{ clientId: 7 }] });
+  expect(registerClient([], 7, MAX_SESSIONS)).toMatchObject({ response: '7', sessions: [{ clientId: 7 }] });
 });
 
 test('CL-3: a duplicate gets the original response, even after other clients’ commands', () => {

@@ -79,6 +79,7 @@ describe('a leader with CheckQuorum', () => {
     const answers = [
       messageFrom(2, appendEntriesResponse(3, false, 0, 2, 1, 1)),
       messageFrom(2, appendEntriesResponse(3, true, 1, 0, 0, 0)),
+      // The last two arguments are the length received so far, and whether the snapshot was installed.
       messageFrom(3, installSnapshotResponse(3, { lastIncludedIndex: 1, offset: 0 }, 0, false)),
       messageFrom(4, appendEntriesResponse(2, true, 1, 0, 0, 0)),
       messageFrom(5, requestVoteResponse(3, true)),
@@ -110,6 +111,7 @@ describe('a server with leader stickiness', () => {
   const s2 = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
 
   test('CQ-3: ignores vote requests and their terms while it hears from a leader', () => {
+    // The arguments are the candidate, its term and its log.
     for (const input of [
       requestVoteInput(1, 4),
       requestVoteInput(1, 3),
@@ -142,6 +144,7 @@ describe('a server with leader stickiness', () => {
 
   test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
     const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { firstIndex: 1 }), options);
+    // The `silence` timer measures the minimum election timeout since the last message from the leader.
     expect(setsTimer(afterHeartbeat, 'silence')).toBe(true);
     expect(sentMessagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
     const serverInNewTerm = step(afterHeartbeat.server, messageFrom(4, requestVoteResponse(4, false)), options).server;

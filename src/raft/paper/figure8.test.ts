@@ -18,6 +18,7 @@ import type { Rules } from '../core/rules.ts';
 /** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
 function playThroughPanelC(options: { rules?: Rules } = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
+  // The first argument of `elect` is the candidate, and the others are its voters.
   cluster.elect(1, 2, 3);
   cluster.sendWrite(1);
   cluster.replicate(1, 2);
@@ -53,6 +54,7 @@ test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
   expect(cluster.server(1).volatile.commitIndex).toBe(0);
   expect(cluster.history.at(-1)!.fired).toContainEqual({
     rule: 'CM-1',
+    // The rule declined to advance commitIndex.
     verdict: 'refused',
     facts: { index: 2, term: 2, copies: 3, needed: 3, currentTerm: 4 },
   });

@@ -2,6 +2,10 @@
  * Tests learners and the catch-up phase for new voters (diss. §4.2.1).
  *
  * Ids such as LN-1 name rules in `../catalog`. In `reportedRules`, 'LT-1!' means that the rule rejected something.
+ *
+ * `cluster.elect(1, 2)` elects S1 with S2's vote. `changeMembers` takes the leader, the voters and the learners. A
+ * configuration is written as '1 2 3 + 4', where S4 is a learner. With `membersAtApply`, a configuration takes effect
+ * when it is applied.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
@@ -130,6 +134,8 @@ describe('a server that is being added as a voter', () => {
     // A write during round 1 belongs to round 2.
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
+    // The verdict is `refused` while the change has to wait, and `acted` when it proceeds. `upTo` is the round's last
+    // index.
     const rounds = cluster.history.flatMap(({ fired }) => fired.filter(({ rule }) => rule === 'MC-7'));
     expect(rounds.map(({ verdict, facts }) => [verdict, facts])).toEqual([
       ['refused', { round: 1, upTo: 4 }],
@@ -196,6 +202,7 @@ describe('a server that is being added as a voter', () => {
     };
     expect(resultOfAdding([])).toEqual(['1 2 3', 'applied']);
     // The third change needs four of six servers, and only three are up.
+    // `addsBehind` disables the catch-up phase.
     expect(resultOfAdding(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
   });
 

@@ -44,6 +44,7 @@ test.each(availabilityCases)('%s', (_, { disabledRule, setup, run, reachesGoal }
 });
 
 test(titleOf('fixedTimeouts'), () => {
+  // The arguments are the randomly drawn timeout and the minimum timeout, in microseconds.
   expect(rulesWith(['fixedTimeouts']).electionTimeout(231_000, 150_000)).toBe(150_000);
 });
 
@@ -86,6 +87,8 @@ test('every rule that can be disabled has a test, in this file or elsewhere in t
     ({ disabledRule }) => disabledRule,
   );
   const harmlessToDisable = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
+  // With these rules disabled, a leader commits entries of earlier terms by counting replicas, a voter rejects a log
+  // that is only as up-to-date as its own, and denying a vote resets the election timer.
   const testedInOtherFiles = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
   expect([...testedHere, ...harmlessToDisable, ...testedInOtherFiles].sort()).toEqual([...MUTANT_IDS].sort());
 });

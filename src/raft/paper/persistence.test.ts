@@ -4,6 +4,7 @@
  * Ids such as PS-1 name rules in `../catalog`. A log is written as the term of each entry: '1 1 2'. Per-server arrays
  * are indexed by server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied.
  * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
+ * `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
@@ -22,6 +23,7 @@ import {
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
+/** Returns the id of the disk write that each sent message waits for, or 0 if it waits for none. */
 const awaitedWrites = (result: ReturnType<typeof step>) => effectsOf(result, 'send').map((sent) => sent.after);
 
 describe('persisting before sending', () => {
@@ -77,6 +79,7 @@ describe('persisting before sending', () => {
   test('PS-1: all changes in one step go into a single write', () => {
     const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { firstIndex: 1 }), options);
     expect(effectsOf(result, 'persist')).toHaveLength(1);
+    // These are write ids: the last one issued, the last one completed, and those that contain the term and the log.
     expect(result.server.volatile.writes).toEqual({ issued: 1, written: 0, term: 1, log: 1 });
   });
 });

@@ -4,6 +4,10 @@
  * Ids such as PV-1 name rules in `../catalog`. In `reportedRules`, 'TM-3!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
  * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
+ *
+ * The `...Input` helpers take the sender, the term and the sender's log, or for a snapshot its [last index, last term]
+ * and the chunk's [offset, end]. `preVoteRequest` and `requestVoteRequest` take the term, candidateId, lastLogIndex and
+ * lastLogTerm. The `silence` timer expires after the minimum election timeout without hearing from the leader.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';

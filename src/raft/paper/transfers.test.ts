@@ -4,6 +4,9 @@
  * Ids such as LT-3 name rules in `../catalog`. In `reportedRules`, 'CQ-1!' means that the rule rejected something. A
  * log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1.
  * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `cluster.elect(1, 2)` elects S1 with S2's vote. A sent message's `after` is the disk write that it waits for, or 0.
+ * `transferee` is the transfer target.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';

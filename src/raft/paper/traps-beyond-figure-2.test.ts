@@ -4,7 +4,8 @@
  *
  * In `reportedRules`, 'AE-1!' means that the rule rejected something. A log is written as the term of each entry:
  * '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. `appendEntriesResponse` takes the term, success,
- * matchIndex, prevLogIndex, conflictTerm and conflictIndex.
+ * matchIndex, prevLogIndex, conflictTerm and conflictIndex. The `...Input` helpers take the sender and the term first.
+ * A disabled rule is named after the mistake: with `ignoresSuccessor`, leader stickiness blocks the transfer target.
  */
 import { expect, test } from 'vitest';
 import {

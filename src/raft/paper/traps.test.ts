@@ -6,6 +6,9 @@
  * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
  * In `votes`, 0 is no reply, 1 is granted and 2 is denied. `appendEntriesResponse` takes the term, success, matchIndex,
  * prevLogIndex, conflictTerm and conflictIndex.
+ *
+ * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
+ * `cluster.elect` takes the candidate, followed by its voters.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
@@ -34,6 +37,7 @@ const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntr
 
 describe('elections', () => {
   test('denying a vote does not reset the election timer, so a losing candidate cannot delay other servers', () => {
+    // With `timerHearsRefusals`, denying a vote resets the timer too.
     const outdatedLogRequest = requestVoteInput(3, 4, '1');
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
@@ -92,6 +96,7 @@ describe('elections', () => {
       return cluster;
     };
     expect(run({}).allServers.filter((server) => server.volatile.role.name === 'leader')).toEqual([]);
+    // Returning 0 means that a message waits for no disk write.
     expect([...run({ waitsForTerm: () => 0 }).safetyOracle.violations]).toContain('Election Safety');
   });
 
@@ -174,6 +179,7 @@ describe('AppendEntries', () => {
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
+    // With `commitsOwnEnd`, a follower limits commitIndex only by the end of its own log.
     const staleFollower = follower({ term: 2, log: '1 1 1' });
     const heartbeat = appendEntriesInput(2, 2, '1', { firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);

@@ -33,6 +33,7 @@ export const bootNewServer = (id: ServerId): Server => bootServer(id, createPers
 export function restart(context: StepContext, options: Options): void {
   addReport(context, VOLATILE_STATE_LOST);
   start(context, options);
+  // LL-2: a lease may depend on a heartbeat that this server has forgotten, so it doesn't vote for a while.
   if (options.rules.waitsAfterRestart()) honorLease(context, options);
 }
 
@@ -51,8 +52,9 @@ export function start(context: StepContext, options: Options): void {
 }
 
 /**
- * With `membersAtApply`, reapplies the configuration entries that were applied before the crash. The server must also
- * report them as committed when it replicates the next change. Otherwise, a follower could be two configurations
+ * With the option `membersAtApply`, a configuration takes effect only once it is applied. This function restores
+ * commitIndex to the last configuration entry that was applied before the crash (`log.applied`), so that the server
+ * reports that entry as committed when it replicates the next change. Otherwise, a follower could be two configurations
  * behind, and its majorities might not overlap with current ones. etcd persists commitIndex for the same reason.
  */
 function reapplyConfigurationEntries(context: StepContext, options: Options): void {

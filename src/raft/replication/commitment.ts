@@ -48,6 +48,7 @@ export function advanceCommitIndex(context: StepContext, oldMatch: Index, newMat
   const { rules } = options;
   const { currentTerm, log } = persistent;
   const { matchIndex } = role;
+  // The sets of servers that each need a majority: one, or two during joint consensus.
   const groups = rules.groups(configurationOf(context.server, options));
   const majorityIndex = majorityIndexOfAllGroups(matchIndex, groups, commitIndex, id, rules);
   const canCommit = majorityIndex > commitIndex && rules.mayCommit(log, majorityIndex, currentTerm, commitIndex);
@@ -95,15 +96,20 @@ export function commitTo(context: StepContext, commitIndex: Index, options: Opti
   }
   changeCommitAndApplied(context, commitIndex, lastApplied);
   if (lastApplied === oldLastApplied) return;
+  // `log.change` is the log's latest configuration entry, if it has one.
   if (log.change) persistAppliedConfiguration(context, lastApplied, options);
   addReport(context, APPLIED_REPORT);
   respondToApplied(context, options);
 }
 
-/** Persists the index of the applied configuration entry, so that it survives a restart with `membersAtApply`. */
+/**
+ * Persists the index of the applied configuration entry. With the option `membersAtApply`, a configuration takes effect
+ * only when it is applied, so a restarted server needs this index.
+ */
 function persistAppliedConfiguration(context: StepContext, lastApplied: Index, options: Options): void {
   const { log } = context.server.persistent;
   const change = configurationEntryUpTo(log, lastApplied);
+  // `log.applied` is the index of the last applied configuration entry.
   if (change === null || change.index <= (log.applied ?? 0)) return;
   changeLog(context, withAppliedConfigurationIndex(log, change.index));
   if (options.membersAtApply === true) syncElectionTimer(context, options);

@@ -82,6 +82,7 @@ function rejectRequest(
   const sendsHint = outcome === 'mismatch' && options.fastBacktrack;
   const conflictTerm = sendsHint ? rules.conflictTerm(log, prevLogIndex) : 0;
   const conflictIndex = sendsHint ? rules.conflictIndex(log, prevLogIndex) : 0;
+  // The outcome 'old' means that the request is from an earlier term.
   const isStale = outcome === 'old';
   const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, isStale);
   // Round numbers restart in each term, so a round from an earlier term could be mistaken for a current one (RI-3).
@@ -93,10 +94,12 @@ function acceptRequest(context: StepContext, to: ServerId, request: AppendEntrie
   const { rules } = options;
   const { prevLogIndex, entries } = request;
   const lastVerifiedIndex = prevLogIndex + entries.length;
+  // The outcome 'taken' means that the request was accepted.
   if (rules.restartsTimerOnAppend('taken')) restartElectionTimer(context, options);
   mergeEntries(context, request, options);
   learnCommitIndex(context, request, lastVerifiedIndex, options);
   const { currentTerm } = context.server.persistent;
+  // A success has no conflict hint, so conflictTerm and conflictIndex are 0.
   const response = appendEntriesResponse(currentTerm, true, lastVerifiedIndex, prevLogIndex, 0, 0);
   sendAcknowledgment(context, to, inRound(response, request.round), options);
 }
@@ -121,6 +124,7 @@ function mergeEntries(context: StepContext, request: AppendEntriesRequest, optio
     if (entries.length > 0) addReport(context, DUPLICATE_ENTRIES_REPORT);
     if (keptLog !== log) changeLog(context, keptLog);
   }
+  // `log.change` is the latest configuration entry. A new configuration can start or stop the election timer.
   if (context.server.persistent.log.change !== log.change) syncElectionTimer(context, options);
 }
 

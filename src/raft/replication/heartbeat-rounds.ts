@@ -11,6 +11,8 @@ import { changeRole, addReport, type StepContext, createStepContext } from '../c
 import type { Leader, Options, Rounds, Server, ServerId } from '../core/types.ts';
 
 const LEASE_GIVEN_UP = actedReport('LT-5');
+// `answered` has the last round that each server acknowledged. `renewals` are the lease extensions that take effect
+// once a majority acknowledges their rounds.
 const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
 
 export function heartbeatRoundsOf({ volatile: { role } }: Server): Rounds {
@@ -70,6 +72,7 @@ export function countRoundAcks(server: Server, round: number, options: Options):
  */
 export function giveUpLease(context: StepContext, leader: Leader, options: Options): void {
   if (hasSentTimeoutNow(context.server)) return;
+  // `hasHandedOver` records that the leader has sent TimeoutNow.
   changeRole(context, withExtras(leader, { hasHandedOver: true }));
   if (options.leases === true) addReport(context, LEASE_GIVEN_UP);
   if (leaderExtrasOf(leader).rounds !== undefined) changeRounds(context, { renewals: [], leaseUntil: 0 });

@@ -42,6 +42,8 @@ export function replicate(context: StepContext, sentBefore: Index, options: Opti
   const { id, persistent, volatile } = context.server;
   const { role } = volatile;
   if (role.name !== 'leader') return;
+  // `sentIndex` is the last index sent to each server, `pending` holds the client requests without a response, and
+  // `extras` holds the state of the protocol extensions.
   const { nextIndex, matchIndex, sentIndex, pending, extras } = role;
   const { base } = persistent.log;
   let snapshotReceivers: ServerId[] | null = null;
@@ -147,6 +149,7 @@ export function recordMatch(
     changeRole(context, createLeaderRole(nextIndex, matchIndex, sentIndex, leader.pending, extras));
   }
   if (match > oldMatch) advanceCommitIndex(context, oldMatch, match, options);
+  // `isLevel` checks that the follower is up to date. TimeoutNow is sent only if it is the target of a transfer.
   if (options.rules.isLevel(match, lastLogIndex)) sendTimeoutNow(context, from, options);
   // Send more entries only once everything sent so far is acknowledged. Anything else is in flight, or the next
   // heartbeat resends it. Without this check, every reply would resend the same entries, and every heartbeat to a

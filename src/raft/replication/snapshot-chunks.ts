@@ -1,4 +1,8 @@
-/** The leader's side of InstallSnapshot (Figure 13): splits a snapshot into chunks and tracks the one in flight. */
+/**
+ * The leader's side of InstallSnapshot (Figure 13): splits a snapshot into chunks and tracks the one in flight. A
+ * `Sending` is the state of one transfer, and `LeaderExtras` is the leader's state beyond Figure 2. The option
+ * `snapshotParts` is the number of chunks.
+ */
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { actedReport } from '../core/reports.ts';
 import { type Snapshot, snapshotOf } from '../core/log.ts';

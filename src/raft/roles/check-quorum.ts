@@ -24,10 +24,12 @@ export function checkQuorum(context: StepContext, leader: Leader, options: Optio
   const { heard: repliedServers } = leaderExtrasOf(leader);
   const { rules } = options;
   const { id } = context.server;
+  // The groups of voters that each need a majority: two during joint consensus, and otherwise one.
   const groups = rules.groups(configurationOf(context.server, options));
   const replyFlags = leader.matchIndex.map((_, server) => (server === id || repliedServers.includes(server) ? 1 : 0));
   const count = countQuorum(replyFlags, 1, groups, id, rules);
   const facts = withJointConsensusGroup({ heard: count.agreedCount, needed: count.needed }, groups, count);
+  // `mayLeadOn` says whether the leader may remain leader with this many replies.
   if (!rules.mayLeadOn(count.agreedCount, count.needed)) {
     addReport(context, rejectedReport('CQ-1', facts));
     stepDown(context, options);

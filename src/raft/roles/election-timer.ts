@@ -37,7 +37,7 @@ function configurationBefore(
 ): Configuration {
   const { log } = persistent;
   const index = latestConfigurationIndex(log);
-  // With `membersAtApply`, the configuration in use is always committed.
+  // With `membersAtApply`, a configuration takes effect only when it is applied, so the one in use is always committed.
   if (index <= volatile.commitIndex || options.membersAtApply === true) return currentConfiguration;
   return configurationAt(log, index - 1, options);
 }

@@ -19,6 +19,7 @@ export function recordLeaderContact(context: StepContext, options: Options): voi
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
   emitEffect(context, SET_SILENCE_TIMER);
+  // The arguments are `hearsLeader` and the partly received snapshot, if any.
   if (role.hearsLeader !== true) changeRole(context, createFollowerRole(true, role.receiving ?? null));
 }
 
@@ -60,6 +61,7 @@ export function ignoresVoteRequest(context: StepContext, message: Message, optio
   const { currentTerm } = context.server.persistent;
   if (message.term < currentTerm || !hasRecentLeaderContact(context.server)) return false;
   const isTransfer = message.type === 'RequestVoteRequest' && message.transfer === true;
+  // `staysLoyal` says whether stickiness applies to the request. It does not apply during a leadership transfer.
   if (!options.rules.staysLoyal(isTransfer)) return false;
   addReport(
     context,

@@ -71,6 +71,7 @@ function becomeFollower(context: StepContext, options: Options): void {
   changeRole(context, FOLLOWER);
   if (role.name !== 'leader') return;
   emitEffect(context, CLEAR_HEARTBEAT_TIMER);
+  // A leader uses the `silence` timer to time the catch-up rounds of new servers (MC-7).
   if (leaderExtrasOf(role).catchUp !== null) emitEffect(context, CLEAR_SILENCE_TIMER);
   restartElectionTimer(context, options);
   respondUnknown(context, role.pending);

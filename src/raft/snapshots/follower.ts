@@ -24,6 +24,7 @@ export function handleInstallSnapshotRequest(
   const { currentTerm } = context.server.persistent;
   if (rules.refusesOldLeader(term, currentTerm)) {
     addReport(context, rejectedReport('SN-4', { term, currentTerm }));
+    // The reply says that no data was received, nothing was installed, and the request's term is stale.
     sendAfterTermWrite(context, from, installSnapshotResponse(currentTerm, request, 0, false, true), options);
     return;
   }
@@ -53,6 +54,7 @@ function receiveChunk(context: StepContext, from: ServerId, request: InstallSnap
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
   const earlierData = receivedData(role.receiving ?? null, request);
+  // `takesPart` checks that the chunk starts where the received data ends.
   if (!options.rules.takesPart(offset, earlierData.length)) {
     addReport(context, rejectedReport('SN-5', { offset, received: earlierData.length }));
     requestNextChunk(context, from, request, earlierData.length, options);
@@ -64,6 +66,7 @@ function receiveChunk(context: StepContext, from: ServerId, request: InstallSnap
     install(context, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data }, options);
     acknowledge(context, from, request, options);
   } else {
+    // `hearsLeader` is whether the follower has heard from its leader recently. It stays unchanged.
     changeRole(context, createFollowerRole(role.hearsLeader === true, { lastIncludedIndex, lastIncludedTerm, data }));
     requestNextChunk(context, from, request, data.length, options);
   }
@@ -102,7 +105,7 @@ function requestNextChunk(
   sendAfterTermWrite(context, to, installSnapshotResponse(currentTerm, request, received, false), options);
 }
 
-/** PS-3: once the state is on disk, replies that the follower covers lastIncludedIndex. Drops obsolete chunks. */
+/** PS-3: once the state is on disk, replies that the snapshot is installed or not needed. Drops obsolete chunks. */
 function acknowledge(context: StepContext, to: ServerId, request: InstallSnapshotRequest, options: Options): void {
   const { persistent, volatile } = context.server;
   const { lastIncludedIndex, offset, data } = request;

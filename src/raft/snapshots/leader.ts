@@ -25,6 +25,7 @@ export function handleInstallSnapshotResponse(
     recordMatch(context, leader, from, lastIncludedIndex, options);
   } else if (snapshotTransfer?.snapshot.index === lastIncludedIndex && snapshotTransfer.offset === offset) {
     const newExtras = withSnapshotInFlight(leaderExtrasOf(leader), { ...snapshotTransfer, offset: received });
+    // A leader's extras are its state beyond Figure 2, and `sending` lists the snapshots that it is sending.
     sendSnapshotChunk(context, withExtras(leader, { sending: newExtras.sending }), from, options);
   } else {
     addReport(context, rejectedReport('SN-5', { offset, lastIncludedIndex }));

@@ -1,6 +1,8 @@
 /**
  * For each availability rule, a short run that reaches its goal only if the rule is on. Without these rules, the
- * cluster stays safe but has no leader, or a leader that can't make progress.
+ * cluster stays safe but has no leader, or a leader that can't make progress. `elect` takes the candidate and then its
+ * voters, and `writeAndReplicate` takes the leader and then the followers. `clientResponses` is keyed by request
+ * number.
  */
 import { timeoutNowRequest } from '../core/messages.ts';
 import type { MutantId } from '../mutants/index.ts';
@@ -18,6 +20,7 @@ export interface AvailabilityCounterexample {
 export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[] = [
   {
     // S2's snapshot extends past the leader's matchIndex for S2.
+    // The bug: a follower rejects AppendEntries whose prevLogIndex is inside its snapshot.
     disabledRule: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
@@ -35,6 +38,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // S2 has missed term 1, and S3 needs its pre-vote.
+    // The bug: a granted pre-vote carries the voter's own term.
     disabledRule: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
     run: (cluster) => {
@@ -59,6 +63,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // S1 can send messages but receives none (diss. §6.2).
+    // The bug: a leader stays leader without hearing from a majority.
     disabledRule: 'leadsUnheard',
     setup: { servers: 3, options: { preVote: true, checkQuorum: true } },
     run: (cluster) => {
@@ -79,6 +84,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // S1 transfers leadership to S2 while the voters are still hearing from S1.
+    // The bug: leader stickiness also applies to the target of a transfer.
     disabledRule: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
@@ -111,6 +117,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // S3 and the new server S4 are down. S1 and S2 are a majority of three voters, but not of four.
+    // The bug: a new server becomes a voter without catching up.
     disabledRule: 'addsBehind',
     setup: { servers: 3, newServers: 1 },
     run: (cluster) => {

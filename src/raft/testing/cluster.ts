@@ -152,6 +152,7 @@ export class Cluster {
     return this.lastRequest;
   }
 
+  /** `seen` is the highest log index that the client has already observed, for monotonic reads. */
   sendRead(id: ServerId, mode: ReadMode, seen = 0): RequestId {
     this.stepServer(id, { type: 'read', request: ++this.lastRequest, way: mode, seen });
     return this.lastRequest;
@@ -199,6 +200,7 @@ export class Cluster {
     for (const { write, persistent, lastIndex } of disk.pendingWrites.splice(0, count)) {
       disk.durable = persistent;
       disk.lastCompletedWrite = write;
+      // A send's `after` is the id of the disk write that it waits for.
       const releasedSends = disk.sendsAwaitingWrite.filter((send) => send.after <= write);
       disk.sendsAwaitingWrite = disk.sendsAwaitingWrite.filter((send) => send.after > write);
       for (const { to, message } of releasedSends) this.messagesInFlight.push({ from: id, to, message });

@@ -29,10 +29,13 @@ const input: Input = {
     prevLogIndex: 1,
     conflictTerm: 0,
     conflictIndex: 0,
+    // The request was not rejected for having a stale term.
     oldTerm: false,
   },
 };
 
+// `fired` lists the rules that were evaluated. Each verdict says whether the rule took effect (`acted`) or rejected
+// something (`refused`).
 const { server, effects, fired } = step(s1, input, options);
 export const commitIndex = server.volatile.commitIndex; // 1
 export const reasons = fired.map(({ rule, verdict }) => `${rule} ${verdict}`); // `['LR-4 acted', 'CM-1 refused']`

@@ -1,4 +1,8 @@
-/** For each membership rule, the shortest known run that violates a safety property when the rule is off. */
+/**
+ * For each membership rule, the shortest known run that violates a safety property when the rule is off.
+ *
+ * `elect`, `tryElect` and `writeAndReplicate` take the candidate or leader, and then the servers that it reaches.
+ */
 import type { Cluster } from './cluster.ts';
 import { crashAndRestart, type SafetyCounterexample, tryElect, writeAndReplicate } from './safety-counterexamples.ts';
 
@@ -21,6 +25,7 @@ const addTwoVotersRun: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> 
 };
 
 export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
+  // These three skip joint consensus, count C_old and C_new as one group, and count only C_new.
   { disabledRule: 'switchesDirectly', ...addTwoVotersRun },
   { disabledRule: 'countsUnion', ...addTwoVotersRun },
   { disabledRule: 'newMembersDecide', ...addTwoVotersRun },

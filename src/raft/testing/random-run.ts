@@ -31,7 +31,9 @@ export const anyOptions: fc.Arbitrary<Partial<Options>> = fc.record({
   preVote: fc.boolean(),
   checkQuorum: fc.boolean(),
   stickiness: fc.boolean(),
+  // The number of chunks in a snapshot.
   snapshotParts: fc.constantFrom(1, 3),
+  // Whether a configuration takes effect when it is applied instead of when it is appended.
   membersAtApply: fc.boolean(),
 });
 
@@ -54,6 +56,7 @@ export function randomRunWithReads(steps: readonly RandomStep[], options: Partia
     performStep(cluster, choice);
     cluster.now += 2;
     if (i % 8 === 0)
+      // The last argument is the highest log index that the client has seen.
       cluster.sendRead(1 + (choice.operand % 3), READ_MODES[choice.operand % READ_MODES.length]!, choice.action % 2);
   });
   return cluster;

@@ -112,6 +112,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // A restarted server loses its last log entry.
     disabledRule: 'losesTail',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
@@ -148,6 +149,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // A follower advances commitIndex over entries that the request did not check.
     disabledRule: 'commitsOwnEnd',
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1 2', '1', '1'] },
@@ -155,6 +157,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       cluster.elect(2, 3);
       writeAndReplicate(cluster, 2, 3);
       // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
+      // The arguments are term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit.
       cluster.deliverMessages([{ from: 2, to: 1, message: appendEntriesRequest(3, 2, 1, 1, [], 2) }]);
     },
   },
@@ -265,6 +268,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   {
     disabledRule: 'installsOlder',
     violates: 'State Machine Safety',
+    // The snapshot is sent in one chunk.
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (cluster) => {
       cluster.elect(1, 2);

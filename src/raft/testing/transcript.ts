@@ -1,4 +1,8 @@
-/** Formats a cluster's history as lines of text for the golden files. */
+/**
+ * Formats a cluster's history as lines of text for the golden files.
+ *
+ * In a line, `T3` is term 3, and `2:1` is index 2 with term 1. The rules that fired come after the `|`.
+ */
 import type { Fired } from '../core/reports.ts';
 import type { Entry } from '../core/log.ts';
 import type { Message } from '../core/messages.ts';
@@ -17,6 +21,7 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
         return [`${name}: ${input.timer} timeout   | ${rules}`];
       case 'clientRequest':
         return [`${name}: client request   | ${rules}`];
+      // `way` is the read mode.
       case 'read':
         return [`${name}: read, ${input.way}   | ${rules}`];
       case 'compact':
@@ -30,6 +35,7 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
       case 'start':
       case 'restart':
         return [];
+      // A disk write has completed.
       case 'written':
         return fired.length === 0 ? [] : [`${name}: written   | ${rules}`];
     }

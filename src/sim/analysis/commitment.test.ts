@@ -6,7 +6,7 @@ import {
   defaultRun,
   executeCommand,
   messagesInFlight,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../index.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
@@ -25,7 +25,7 @@ test('an entry is committed before the leader knows it, and is finally applied b
   const index = world.nodes[leader - 1]!.server.persistent.log.length + 1;
   const statusHistory: string[] = [];
   for (let i = 0; i < 200; i++) {
-    takeEvent(world);
+    processNextEvent(world);
     const facts = [leader, follower].map((server) => {
       const commitment = commitmentAt(world, server, index);
       return commitment === null
@@ -82,7 +82,8 @@ function exchange(world: World, deliver: (from: number, to: number) => void): vo
 }
 
 /**
- * Counts the entries that `willBeOverwritten` reports, and asserts that no leader of a term after all commits has one.
+ * Counts the entries that `willBeOverwritten` reports (doomed entries). Asserts that a leader has none of them if its
+ * term is later than every term in which an entry was committed.
  */
 function checkDoomedEntries(world: World): number {
   const { items, length } = world.ghostState!.committedRecords;
@@ -107,6 +108,7 @@ test('an entry reported as doomed is never in a later leader’s log, even with 
   for (let seed = 1; seed <= scaledCaseCount(30); seed++) {
     for (const extraDisabledRules of [[], ['votesTwice']] as const)
       simulateFaultRun(seed, { servers: 3, extraDisabledRules, onStep });
+    // Runs 40 steps, in which a restarted server loses its whole disk.
     simulateLeaderChurn(seed, ({ world }) => onStep(world), 40, 'all');
   }
   expect(doomedCount).toBeGreaterThan(10);

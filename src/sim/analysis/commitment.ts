@@ -1,4 +1,4 @@
-/** Four separate facts about an entry at a server, which are easily confused. */
+/** Determines whether an entry is stored, on a majority, committed or applied. */
 import { isMajority } from '../../raft/core/configuration.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
@@ -22,7 +22,7 @@ export interface Commitment {
 /** Returns the status of the server's entry at `index`, or null if it has no entry there. */
 export function commitmentAt(world: World, server: ServerId, index: Index): Commitment | null {
   const { persistent, volatile } = nodeOf(world, server).server;
-  const entry = entryHeldAt(world, persistent.log, index);
+  const entry = entryAtEvenIfCompacted(world, persistent.log, index);
   if (entry === undefined) return null;
   return {
     isOnMajority: isOnMajority(world, entry),
@@ -39,7 +39,7 @@ export function hasStored(world: World, { status, durable, server }: SimNode, en
 
 /** Compares whole entries, because index and term identify an entry only as long as no term has two leaders. */
 export function isInLog(world: World, log: Log, entry: Entry): boolean {
-  const heldEntry = entryHeldAt(world, log, entry.index);
+  const heldEntry = entryAtEvenIfCompacted(world, log, entry.index);
   return heldEntry !== undefined && sameEntry(heldEntry, entry);
 }
 
@@ -47,7 +47,7 @@ export function isInLog(world: World, log: Log, entry: Entry): boolean {
  * Returns the log's entry at `index`, even if it was compacted (SN-10). A compacted entry is looked up in the list of
  * committed entries, so it is unknown when the checks are off or after a safety violation.
  */
-export function entryHeldAt({ ghostState, violations }: World, log: Log, index: Index): Entry | undefined {
+export function entryAtEvenIfCompacted({ ghostState, violations }: World, log: Log, index: Index): Entry | undefined {
   if (index > log.base.index) return entryAt(log, index);
   return ghostState === null || violations.length > 0
     ? undefined
@@ -68,7 +68,8 @@ export const isOnMajority = (world: World, entry: Entry): boolean =>
 export function isCommitted({ ghostState }: World, entry: Entry): boolean {
   let record = ghostState === null ? undefined : itemAt(ghostState.committedRecords, entry.index - 1);
   if (record === undefined || !sameEntry(record.entry, entry)) return false;
-  // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).
+  // With a disabled rule, a server's commitIndex can cover an uncommitted entry (`isOnlyTreatedAsCommitted`). Such an
+  // entry becomes committed together with a later entry of the same log (§5.3).
   while (record.isOnlyTreatedAsCommitted) {
     const nextRecord: CommittedRecord | undefined = itemAt(ghostState!.committedRecords, record.entry.index);
     if (nextRecord?.entry.prevTerm !== record.entry.term) return false;

@@ -8,10 +8,13 @@ import type { Connectivity } from './reachability.ts';
 import { isCut, nodeOf, type World } from '../state/world.ts';
 
 /**
- * Counts `agreed` toward a quorum, using the server's own configuration (MC-2) and the rules that are currently on.
+ * Counts `agreeingIds` toward a quorum, using the server's own configuration (MC-2) and the rules that are on.
  */
-export const quorumStatusAt = ({ options }: World, { server }: SimNode, agreed: readonly ServerId[]): QuorumStatus =>
-  quorumStatusOf(options.rules, configurationOf(server, options), server.id, agreed);
+export const quorumStatusAt = (
+  { options }: World,
+  { server }: SimNode,
+  agreeingIds: readonly ServerId[],
+): QuorumStatus => quorumStatusOf(options.rules, configurationOf(server, options), server.id, agreeingIds);
 
 export const connectivityOf = (world: World): Connectivity => ({
   servers: world.nodes.map(({ id, status, server }) => ({
@@ -20,5 +23,5 @@ export const connectivityOf = (world: World): Connectivity => ({
     currentTerm: server.persistent.currentTerm,
   })),
   isCut: (from, to) => isCut(world, from, to),
-  isQuorum: (server, agreed) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreed)),
+  isQuorum: (server, agreeingIds) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreeingIds)),
 });

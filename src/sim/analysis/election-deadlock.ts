@@ -1,6 +1,7 @@
 /**
- * The election deadlock that `membersAtApply` allows. A server that has applied its own removal never starts an election,
- * but the others may still need its vote, and it rejects them if its log is more up to date than theirs.
+ * The election deadlock that is possible if configurations take effect when they are applied (`membersAtApply`). A
+ * server that has applied its own removal never starts an election, but the others may still need its vote, and it
+ * rejects them if its log is more up to date than theirs.
  */
 import { configurationOf, allVotersIn, isMajority } from '../../raft/core/configuration.ts';
 import { canCampaign } from '../../raft/roles/election-timer.ts';

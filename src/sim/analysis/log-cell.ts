@@ -1,7 +1,13 @@
 /** The data that the page needs to draw one log entry. */
 import type { Entry, Index, Log, Term } from '../../raft/index.ts';
 import { type Serial, serialOf } from '../../raft/clients/sessions.ts';
-import { entryHeldAt, isCommitted, willBeOverwritten, isFromStartingLogs, isOnMajority } from './commitment.ts';
+import {
+  entryAtEvenIfCompacted,
+  isCommitted,
+  willBeOverwritten,
+  isFromStartingLogs,
+  isOnMajority,
+} from './commitment.ts';
 import { entryText } from './configuration.ts';
 import type { World } from '../state/world.ts';
 
@@ -51,13 +57,14 @@ function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCel
   if (payload.kind !== 'configuration') return undefined;
   if (payload.configuration.outgoing.length > 0) return 'joint';
   for (let earlierIndex = index - 1; earlierIndex >= Math.max(1, index - MAX_LOOKBACK); earlierIndex--) {
-    const earlierPayload = entryHeldAt(world, log, earlierIndex)?.payload;
+    const earlierPayload = entryAtEvenIfCompacted(world, log, earlierIndex)?.payload;
     if (earlierPayload?.kind === 'configuration')
       return earlierPayload.configuration.outgoing.length > 0 ? 'new' : undefined;
   }
   return undefined;
 }
 
+/** Returns the session id and sequence number of an entry's command, or null if it has none. */
 const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
 
@@ -66,7 +73,7 @@ function firstCopyIndex(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;
   for (let index = Math.max(serial.clientId, entry.index - MAX_LOOKBACK); index < entry.index; index++) {
-    const otherSerial = serialIn(entryHeldAt(world, log, index));
+    const otherSerial = serialIn(entryAtEvenIfCompacted(world, log, index));
     if (otherSerial?.clientId === serial.clientId && otherSerial.sequenceNum === serial.sequenceNum) return index;
   }
   return 0;

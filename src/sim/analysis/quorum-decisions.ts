@@ -78,14 +78,15 @@ export function configurationUsedFor(
   { before, after, options, firedRules }: ServerTransition,
   index: Index = 0,
 ): Configuration {
-  // Removing a voter can immediately turn the existing replicas of earlier entries into a majority.
-  const changeCameFirst =
+  // The leader may have appended a configuration entry (MC-1) before it counted replicas. Removing a voter can
+  // immediately turn the existing replicas of earlier entries into a majority.
+  const wasConfigurationAppendedFirst =
     firedRules.find((report) => report.rule === 'MC-1' || isReplicaCountReport(report))?.rule === 'MC-1' &&
     leaderAdvancesCommit({ firedRules });
   const usesNewConfiguration =
     index > 0 &&
     options.membersAtApply !== true &&
-    (changeCameFirst || latestConfigurationIndex(after!.persistent.log) <= index);
+    (wasConfigurationAppendedFirst || latestConfigurationIndex(after!.persistent.log) <= index);
   return configurationOf(usesNewConfiguration ? after! : before!, options);
 }
 export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'firedRules'>;

@@ -25,6 +25,7 @@ export function quorumStatusOf(
 ): QuorumStatus {
   const agreementById: number[] = [];
   for (const id of agreed) agreementById[id] = 1;
+  // The groups that each need their own majority: two during joint consensus, and otherwise one.
   const groups = rules.groups(configuration);
   // A server counts if its value is at least 1. Group 0 is C_new, and group 1 is C_old.
   const count: QuorumCount = countQuorum(agreementById, 1, groups, self, rules);

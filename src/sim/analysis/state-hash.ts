@@ -35,6 +35,7 @@ export function stateHash(world: World): number {
   if (world.isClockManual !== (world.run.clock === 'manual')) add('clock');
   world.disabledRules.forEach(add);
   for (const { id, default: defaultValue, addedAfterFirstRelease: addedAfterRelease } of SETTING_LIST) {
+    // A newer setting is hashed only if it differs from its default, for the same reason.
     if (addedAfterRelease !== true) add(world.settings[id]);
     else if (world.settings[id] !== defaultValue) [id, world.settings[id]].forEach(add);
   }
@@ -107,12 +108,14 @@ function addPersistent(add: AddToHash, { currentTerm, votedFor, log }: Persisten
   for (const value of [currentTerm, votedFor, log.base.index, lastIndex(log), lastTerm(log)]) add(value);
   const snapshot = snapshotOf(log);
   if (snapshot !== null) add(snapshot.data);
+  // `log.change` is the latest configuration entry.
   if (log.change) add(log.change.index);
 }
 
 function addRole(add: AddToHash, role: Role): void {
   add(role.name);
   if (role.name === 'candidate' || role.name === 'preCandidate') role.votes.forEach(add);
+  // `hearsLeader` means recent contact with a leader, and `receiving` is a partly received snapshot.
   if (role.name === 'follower' && role.hearsLeader === true) add('hears');
   if (role.name === 'follower' && role.receiving) add(role.receiving.data);
   if (role.name !== 'leader') return;

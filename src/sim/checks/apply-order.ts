@@ -14,6 +14,7 @@ export const applyOrder: CheckHooks = {
       facts: { lastAppliedBefore: lastApplied },
     });
   },
+  /** `expected` is the index that the server should have applied next. */
   applied: ({ server, report }, { index, term }, expected) => {
     if (index === expected) return;
     report('applyOrder', { conflictingEvent: NO_EVENT, servers: [server], index, term, facts: { expected } });

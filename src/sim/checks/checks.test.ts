@@ -24,6 +24,7 @@ describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   });
 });
 
+// Early checks are stricter than Figure 3, so they can fail while its five properties still hold.
 test('lists the properties in the order of Figure 3, followed by the early checks', () => {
   expect(CHECKS.map(({ id }) => id)).toEqual([
     'electionSafety',

@@ -13,6 +13,7 @@ export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghostState, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
+    // `committedMatchIndex` is how far this server's log is already known to match the committed entries.
     for (
       let index = Math.max(ghostState.committedMatchIndex[server]!, log.base.index) + 1;
       index <= commitIndex;
@@ -22,7 +23,8 @@ export const commitRule: CheckHooks = {
       const entry = entryAt(log, index);
       if (committedRecord !== undefined && entry !== undefined && sameEntry(committedRecord.entry, entry)) continue;
       const conflictingEvent = committedRecord?.event ?? NO_EVENT;
-      // Facts are numbers, so 1 means true.
+      // Facts are numbers, so 1 means true. `unacknowledged` means that no entry is committed at this index.
+      // `isOnlyTreatedAsCommitted` means that a server wrongly treated another entry at this index as committed.
       const facts = {
         unacknowledged: committedRecord === undefined ? 1 : 0,
         isOnlyTreatedAsCommitted: committedRecord?.isOnlyTreatedAsCommitted === true ? 1 : 0,
@@ -47,6 +49,7 @@ export const commitRule: CheckHooks = {
  * consensus, the count is for the configuration that lacks a majority.
  */
 function countReplicas(
+  // `durable` holds the contents of each server's disk, by server id.
   { durable }: GhostState,
   entry: Entry | undefined,
   leader: LeaderRecord | undefined,

@@ -95,7 +95,10 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   },
 };
 
-/** The five safety properties in the order of Figure 3, then the early checks. The safety strip uses this order too. */
+/**
+ * The five safety properties in the order of Figure 3, then two stricter checks that can fail before any property does.
+ * The UI lists them in this order too.
+ */
 export const CHECKS: readonly CheckDefinition[] = (Object.keys(DEFINITIONS) as CheckId[]).map((id) => ({
   id,
   ...DEFINITIONS[id],

@@ -1,4 +1,4 @@
-/** The interface between the monitor and the code of one check. */
+/** The interface between the monitor, which runs all safety checks after each event, and the code of one check. */
 import type { Entry, Snapshot } from '../../raft/core/log.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
 import type { CheckId, EventId, Violation } from '../state/types.ts';
@@ -11,7 +11,7 @@ export interface ServerChange {
   readonly before: Server;
   readonly after: Server;
   readonly event: EventId;
-  readonly report: (check: CheckId, found: ViolationDetails) => void;
+  readonly report: (check: CheckId, details: ViolationDetails) => void;
 }
 type ViolationDetails = Omit<Violation, 'check' | 'event'>;
 
@@ -24,7 +24,7 @@ export interface CheckHooks {
   /** The server has taken or installed a snapshot. */
   readonly snapshotChanged?: (change: ServerChange, snapshot: Snapshot) => void;
   /** An entry has become committed. */
-  readonly entryCommitted?: (change: ServerChange, index: Index, row: CommittedRecord) => void;
+  readonly entryCommitted?: (change: ServerChange, index: Index, record: CommittedRecord) => void;
   /** The server has advanced its commitIndex. */
   readonly commitAdvanced?: (change: ServerChange) => void;
   /** The server has applied an entry. `expected` is the index that it should have applied next. */

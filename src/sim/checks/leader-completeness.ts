@@ -9,6 +9,7 @@ import type { CheckHooks } from './hooks.ts';
  */
 export const leaderCompleteness: CheckHooks = {
   elected: ({ ghostState, server, after, report }) => {
+    // `committedMatchIndex` is how far each server's log is already known to match the committed entries.
     const { currentTerm, log } = after.persistent;
     // Entries that the snapshot covers count as present.
     for (
@@ -37,6 +38,7 @@ export const leaderCompleteness: CheckHooks = {
       if (term <= committedRecord.commitTerm) continue;
       const entry = entryAt(log, index);
       if (entry !== undefined && sameEntry(entry, committedRecord.entry)) continue;
+      // Facts are numbers. `afterElection: 1` means that the entry was committed after this leader was elected.
       const facts = { ...factsOf(committedRecord), afterElection: 1 };
       report('leaderCompleteness', { conflictingEvent: electionEventId, servers: [server], index, term, facts });
     }

@@ -112,7 +112,7 @@ function checkChangeSince(world: World, ghostState: GhostState, node: SimNode, b
       for (const hook of SNAPSHOT_CHANGED_HOOKS) hook(change, snapshot);
     }
   }
-  // A server that was already a leader or follower in this term may be elected with entries of the term in its log.
+  // Also count after a role change: with a disabled rule, a new leader may already have entries of its term on disk.
   const roleChanged = before.volatile.role.name !== after.volatile.role.name;
   if (durableChanged || roleChanged) countOwnReplica(change, node);
   if (hasAcknowledgments) countAcknowledgments(change, node);
@@ -237,6 +237,7 @@ function countReplica(
   durable: Log,
 ): void {
   const { ackedIndex } = leader;
+  // This server's acknowledgments up to `examinedIndex` have already been processed.
   const countedIndex = Math.max(examinedIndex, ackedIndex[server]!);
   const lastReplica = lastReplicaIndex(leader, durable, countedIndex, index);
   if (lastReplica === countedIndex) return;
@@ -278,6 +279,7 @@ function commitMajorityEntries(change: ServerChange, leader: LeaderRecord): void
  * disabled rule.
  */
 function majorityIndex({ configuration, ackedIndex, lastCommittedIndex }: LeaderRecord): Index {
+  // During joint consensus, `voters` is C_new and `outgoing` is C_old.
   const { voters, outgoing } = configuration;
   const newMajorityIndex = majorityIndexIn(ackedIndex, voters, lastCommittedIndex);
   return outgoing.length === 0

@@ -8,7 +8,7 @@ import {
   executeCommand,
   type InitialServer,
   type Run,
-  takeEvent,
+  processNextEvent,
   toArray,
   type World,
 } from '../index.ts';
@@ -45,8 +45,9 @@ const MEMBERSHIP_COMMANDS = [
 ];
 
 /**
- * Simulates a random run and asserts after every event that the checks and the naive oracle agree. With two candidates, two
- * of three servers start an election in the same term, and all later commands are writes, possibly to two leaders.
+ * Simulates a random run and asserts after every event that the checks and the naive oracle agree. With
+ * `hasTwoCandidates`, two of three servers start an election in the same term, and all later commands are writes,
+ * possibly to two leaders. `random(n)` returns an integer from 0 to n.
  */
 function compareWithOracle(
   seed: number,
@@ -54,8 +55,8 @@ function compareWithOracle(
   steps: number,
   {
     hasTwoCandidates = false,
-    common = COMMON_COMMANDS,
-  }: { readonly hasTwoCandidates?: boolean; readonly common?: readonly string[] } = {},
+    commonCommands = COMMON_COMMANDS,
+  }: { readonly hasTwoCandidates?: boolean; readonly commonCommands?: readonly string[] } = {},
 ): World {
   const random = createRandomSource(seed);
   const run: Run = defaultRun(seed, hasTwoCandidates ? 3 : 1 + random(4));
@@ -68,6 +69,7 @@ function compareWithOracle(
     compactAfter: random(1) * random(6),
   };
   const optionValues = toRunOptions(OPTION_IDS.filter(() => random(1) === 0));
+  // A run calls its settings `dials` and its disabled rules `unsafe`.
   const options = { ...run.options, ...optionValues, maxEntries: 1 + random(3), dials: settings };
   const initial = random(1) === 0 && !hasTwoCandidates ? [] : randomLogs(random, run.options.servers);
   const world = createWorld({ ...run, options: { ...options, unsafe: disabledRules }, initial });
@@ -80,22 +82,24 @@ function compareWithOracle(
     );
     expect(reportedViolations.sort()).toEqual(oracle.violations.slice(0, 200).sort());
     if (logMatchingFailed()) return;
-    const ledger = toArray(world.ghostState!.committedRecords).map(
+    const committedRecords = toArray(world.ghostState!.committedRecords).map(
       ({ entry, commitTerm, isOnlyTreatedAsCommitted }) => ({
         entry,
         commitTerm,
         isOnlyTreatedAsCommitted,
       }),
     );
-    expect(ledger).toEqual(oracle.committedRecords);
+    expect(committedRecords).toEqual(oracle.committedRecords);
   };
   if (hasTwoCandidates) {
-    while (world.events < world.nodes.length) oracle.observe(takeEvent(world)!);
+    while (world.events < world.nodes.length) oracle.observe(processNextEvent(world)!);
     for (const server of [1, 2]) oracle.observe(executeCommand(world, 'timeout', { server }));
   }
   for (let step = 0; step < steps && !logMatchingFailed(); step++) {
     if (random(7) === 0) {
-      const name = hasTwoCandidates ? 'write' : (common[random(2 * common.length - 1)] ?? randomCommand(random).id);
+      const name = hasTwoCandidates
+        ? 'write'
+        : (commonCommands[random(2 * commonCommands.length - 1)] ?? randomCommand(random).id);
       const definition = COMMANDS.find(({ id }) => id === name)!;
       const args = randomArgs(world, definition, random);
       oracle.observe(
@@ -106,7 +110,7 @@ function compareWithOracle(
         ),
       );
     } else {
-      const event = takeEvent(world);
+      const event = processNextEvent(world);
       if (event !== null) oracle.observe(event);
     }
     expectAgreement();
@@ -144,7 +148,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     (...disabledRules) => {
       let committedChangeCount = 0;
       for (let seed = 1; seed <= scaledCaseCount(20); seed++) {
-        const world = compareWithOracle(seed, disabledRules, 600, { common: MEMBERSHIP_COMMANDS });
+        const world = compareWithOracle(seed, disabledRules, 600, { commonCommands: MEMBERSHIP_COMMANDS });
         committedChangeCount += toArray(world.ghostState!.committedRecords).filter(
           ({ entry }) => entry.payload.kind === 'configuration',
         ).length;

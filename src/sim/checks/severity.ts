@@ -1,7 +1,7 @@
 /** Ranks violations. Separate from `index.ts`, so that the simulation worker starts without the text of the checks. */
 import type { CheckId, Violation } from '../state/types.ts';
 
-/** Early checks are stricter than Figure 3. They can fail while all five properties still hold. */
+/** These two checks are early warnings: they can fail while all five properties of Figure 3 still hold. */
 export const isEarlyCheck = (id: CheckId): boolean => id === 'commitRule' || id === 'applyOrder';
 
 /** Violations of Figure 3's properties first, then those of the early checks; each group keeps its order. */

@@ -3,7 +3,10 @@ import { restoreStateMachine } from '../state/state-machine.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Checks State Machine Safety (§5.4.3). */
+/**
+ * Checks State Machine Safety (§5.4.3). `firstApplications` records, for each index, the first time that any server
+ * applied an entry there.
+ */
 export const stateMachineSafety: CheckHooks = {
   /** The entries that a snapshot covers are gone, so the check compares the state that they produced (§7). */
   snapshotChanged: ({ ghostState, server, report }, snapshot) => {
@@ -11,6 +14,7 @@ export const stateMachineSafety: CheckHooks = {
     const firstApplication = itemAt(ghostState.firstApplications, index - 1);
     if (firstApplication === undefined || firstApplication.stateHash === restoreStateMachine(snapshot).contentHash)
       return;
+    // Facts are numbers, so 1 means true: the violation was found in a snapshot.
     const facts = { snapshot: 1 };
     report('stateMachineSafety', {
       conflictingEvent: firstApplication.event,

@@ -17,6 +17,7 @@ import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 
+/** Returns the one client operation of a test, whether it has finished or is pending. */
 const onlyOperation = (world: World): SimOperation =>
   itemAt(world.clients.finishedOperations, 0) ?? world.clients.pendingOperations[0]!;
 

@@ -198,6 +198,7 @@ export function retryOperation(world: World, operation: SimOperation): void {
 
 export function startRequestTimer(world: World, { client, request }: SimOperation): void {
   const timeout = clientSetting(world.settings, clientOf(world.clients, client), 'clientTimeout');
+  // `nextSeq` orders the events that are due at the same time.
   enqueue(world.queue, world.now + timeout, world.nextSeq++, ScheduledKind.clientTimeout, request, null);
 }
 

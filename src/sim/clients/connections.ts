@@ -23,9 +23,11 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
   let reply = NO_REPLY;
+  // `applyResults` has the results of the entries applied in this event, starting at log index `firstResultIndex`.
   if (answer.status === 'applied') reply = world.applyResults[answer.index - world.firstResultIndex] ?? NO_REPLY;
   if (answer.status === 'read') reply = readKey(node.stateMachine, String(command['key']));
   const body: ClientResponse = { type: 'ClientAnswer', client, request, answer, result: reply.result };
+  // A remark marks a duplicate command, an expired session, or a read of a key without a value.
   const response = reply.remark === '' ? body : { ...body, remark: reply.remark };
   world.currentEvent.servedRequests = [...world.currentEvent.servedRequests, { request: clientRequest, response }];
   if (answer.status === 'read') world.currentEvent.marks |= EventMark.client;

@@ -7,6 +7,9 @@ import type { SimEvent } from '../state/types.ts';
 import type { SimOperation, OperationOutcome, PendingStep } from '../state/operation.ts';
 
 export interface ClientStatus {
+  /**
+   * What the client is doing while the operation is pending, such as retrying, or otherwise the operation's outcome.
+   */
   readonly state: PendingStep | Exclude<OperationOutcome, 'pending'>;
   /** The server that the client contacted last. */
   readonly target: ServerId;
@@ -23,6 +26,7 @@ export const clientStatusOf = ({ outcome, pendingStep, contactedServer, command 
  * Returns the client's new status after the event, or undefined if the event didn't change it, as with a late response.
  */
 export function clientStatusChange({ operation, command, id }: SimEvent): ClientStatus | undefined {
+  // Duplicating a message in the network doesn't change what the client knows.
   if (operation === null || command?.name === 'duplicate') return undefined;
   return operation.outcome !== 'pending' && operation.returnEventId !== id ? undefined : clientStatusOf(operation);
 }

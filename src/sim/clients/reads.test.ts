@@ -9,7 +9,7 @@ import {
   executeCommand,
   messagesInFlight,
   newestLeader,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../index.ts';
 import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
@@ -33,9 +33,9 @@ function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandA
   const oldLeader = leaderOf(world);
   executeCommand(world, 'partition', { sides: [[oldLeader]] });
   if (fault !== undefined) executeCommand(world, fault, { server: oldLeader, ...args });
-  while ((newestLeader(world)?.id ?? oldLeader) === oldLeader) takeEvent(world);
+  while ((newestLeader(world)?.id ?? oldLeader) === oldLeader) processNextEvent(world);
   executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
-  while (world.clients.pendingOperations.length > 0) takeEvent(world);
+  while (world.clients.pendingOperations.length > 0) processNextEvent(world);
   executeCommand(world, 'resume', { server: oldLeader });
   executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader });
   wait(world, 3000);
@@ -73,6 +73,7 @@ describe('a read at a deposed leader', () => {
   );
 
   test('is safe with a lease, even after a stall, but stale if the clock was slow or paused', () => {
+    // A stall stops the process but not its clock, and a pause stops both. The drift `rate` is a percentage.
     const resultAfterFault = (fault?: CommandName, args?: CommandArgs) =>
       lastOperation(withDeposedLeader('lease', fault, args)).result;
     expect([
@@ -123,7 +124,7 @@ test('each client runs one operation at a time at its own rate, until the settin
 test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
   executeCommand(world, 'setReads', { way: 'lease' });
-  // The command is rejected, because the read mode is already set.
+  // The command is rejected with 'readsAreSo', which means that the read mode is already set.
   expect(executeCommand(world, 'setReads', { way: 'lease' }).rejection?.reason).toBe('readsAreSo');
   executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
   executeCommand(world, 'setReads', { way: 'lease' });
@@ -139,7 +140,7 @@ test.each([
   if (hasTransfer) {
     executeCommand(world, 'transfer', { server: leader, to: followerOf(world) });
     // Drop every TimeoutNow until the leader aborts the transfer. The leader can't tell a lost one from a late one.
-    for (const end = world.now + 400 * MS; world.now < end; takeEvent(world)) {
+    for (const end = world.now + 400 * MS; world.now < end; processNextEvent(world)) {
       for (const { id, body } of messagesInFlight(world)) {
         if (body.type === 'TimeoutNowRequest') executeCommand(world, 'drop', { message: id });
       }

@@ -5,7 +5,10 @@ import type { World } from '../state/world.ts';
 import type { SimOperation } from '../state/operation.ts';
 import { type SimClient, clientOf, type ClientPool } from '../state/clients.ts';
 
-/** Assigns a write its sequence number once the client has a session. Retries keep the same number (CL-3). */
+/**
+ * Assigns a write its sequence number once the client has a session. Retries keep the same number (CL-3). `clientId` is
+ * the id of the session, or 0 if there is none.
+ */
 export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {
   if (!operation.needsSession || client.clientId === 0) return operation;
   return { ...operation, needsSession: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
@@ -26,6 +29,7 @@ export function requestFor(world: World, operation: SimOperation): ClientRequest
   const { client, request, readMode } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
   if (readMode === null || readMode === 'log') return body;
+  // `way` is the read mode.
   return world.options.monotonicReads === true
     ? { ...body, way: readMode, seen: clientOf(world.clients, client).highestSeenIndex }
     : { ...body, way: readMode };

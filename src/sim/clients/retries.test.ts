@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
-import { advanceTo, executeCommand, messagesInFlight, takeEvent, type World } from '../index.ts';
+import { advanceTo, executeCommand, messagesInFlight, processNextEvent, type World } from '../index.ts';
 import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 import { clientHistory } from './client-history.ts';
 
 /**
  * Drops the response to an executed increment. Returns the client's outcome, result and remark, and x at every server.
+ * The remark is 'repeated' for a cached response, and 'expired' if the session had expired.
  */
 function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) {
   // `mostSessions` is the session limit, so a second client's session expires the first.
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
-  while (world.nodes.every(({ stateMachine }) => stateMachine.keys.length === 0)) takeEvent(world);
+  while (world.nodes.every(({ stateMachine }) => stateMachine.keys.length === 0)) processNextEvent(world);
   executeCommand(world, 'drop', {
     message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
   });
@@ -69,5 +70,6 @@ test('concurrent writes from one client share one session', () => {
   const summaries = clientHistory(world).operations.map(
     ({ outcome, clientId, sequenceNum }) => `${outcome} ${clientId} ${sequenceNum}`,
   );
+  // A session's id is the index of the entry that opened it, which is 2 here.
   expect(summaries).toEqual(['done 2 1', 'done 2 2', 'done 2 3']);
 });

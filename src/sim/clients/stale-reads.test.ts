@@ -11,6 +11,7 @@ function finishedOperation(
   index: number,
   overrides: Partial<SimOperation> = {},
 ): SimOperation {
+  // The read mode 'any' lets any server answer from its own state machine.
   const mode = op === 'get' ? 'any' : null;
   const times = { invokeEventId: 1, returnEventId: 2 };
   return {
@@ -47,6 +48,7 @@ test.each<[string, SimOperation[], boolean]>([
 });
 
 test('counts a cached response only if its first execution is known to be later than the read', () => {
+  // 'repeated' marks the cached response to a retry, so index 8 is not where the write was executed.
   const world = worldWith([finishedOperation('set', 'new', 8, { remark: 'repeated' })]);
   const evidenceIfExecutedAt = (index: number) =>
     findStaleReadEvidence(world, toServedRead(READ), { executedAt: () => index });

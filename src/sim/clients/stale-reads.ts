@@ -16,6 +16,7 @@ interface KeyState {
 
 export interface ServedRead extends KeyState {
   readonly key: string;
+  /** The event in which the client started the read. */
   readonly invokedBy: EventId;
 }
 

@@ -32,7 +32,7 @@ const rateOf = ({ settings }: World, client: SimClient): number =>
  */
 export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
   const rate = rateOf(world, client);
-  // This invalidates the queue entry of any operation that was already scheduled.
+  // A queue entry runs only if its sequence number is `nextWorkloadSeq`, so this cancels any scheduled operation.
   client.nextWorkloadSeq = -1;
   if (rate === 0 || world.isClockManual || client.awaitedOperationId !== 0) return;
   const meanInterval = Math.round(SECOND / rate);

@@ -1,7 +1,8 @@
 /**
- * Tests the guard on switching `membersAtApply` with random runs that have many membership changes, deposed leaders and
- * very late messages. Each step is a whole exchange of messages, which reaches these rare states far sooner than random
- * faults do.
+ * With the option `membersAtApply`, a configuration takes effect when it is applied. A guard rejects turning the option
+ * on or off when that would be unsafe. These tests check the guard with random runs that have many membership changes,
+ * deposed leaders and very late messages. Each step is a whole exchange of messages, which reaches these rare states
+ * far sooner than random faults do.
  */
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../raft/core/log.ts';

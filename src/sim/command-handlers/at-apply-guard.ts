@@ -1,7 +1,7 @@
 /**
- * Decides when `membersAtApply` may be switched. The option determines which configuration a server uses while its log
- * has an unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and
- * their majorities need not overlap.
+ * Decides when the option `membersAtApply` may be turned on or off. With it, a configuration takes effect when it is
+ * applied instead of when it is appended. Switching at the wrong time can leave two servers two configurations apart,
+ * and their majorities need not overlap.
  */
 import { latestConfigurationIndex } from '../../raft/core/configuration.ts';
 import type { Log } from '../../raft/core/log.ts';
@@ -15,10 +15,11 @@ import { rejectCommand } from './preconditions.ts';
 
 /** Why the option cannot be switched now, or null if it can. */
 export function atApplySwitchRejection(world: World): CommandRejection | null {
-  const unsettledNode = world.nodes.find((node) =>
+  const nodeWithUnappliedConfiguration = world.nodes.find((node) =>
     [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
   );
-  if (unsettledNode !== undefined) return rejectCommand('membersUnsettled', { server: unsettledNode.id });
+  if (nodeWithUnappliedConfiguration !== undefined)
+    return rejectCommand('membersUnsettled', { server: nodeWithUnappliedConfiguration.id });
   return world.options.membersAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 

@@ -14,6 +14,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
     // A `target` of 0 lets the client choose the server.
     check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
     apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
+      // The last argument of `invokeOperation` is the read mode, which is null for a write.
       const command = op === 'set' ? { op, key, value } : { op, key };
       invokeOperation(world, ensureClient(world, client), command, target, null);
     },
@@ -33,7 +34,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   cutClient: {
     check: (world, { client = FIRST_CLIENT, servers }) => {
       const disconnectedServers = world.clients.all[client - 1]?.disconnectedServers ?? [];
-      // Reject the command if the client is already disconnected from exactly these servers.
+      // `clientLinksAreSo` means that the client is already disconnected from exactly these servers.
       if (countDifferences(disconnectedServers, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
       return unknownServer(world, Math.max(1, ...servers));
     },

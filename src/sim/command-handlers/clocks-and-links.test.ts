@@ -1,17 +1,27 @@
 import { expect, test } from 'vitest';
-import { advanceTo, executeCommand, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
+import {
+  advanceTo,
+  executeCommand,
+  isFault,
+  nodeOf,
+  type SimEvent,
+  processNextEvent,
+  toArray,
+  type World,
+} from '../index.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
 function eventsDuring(world: World, millis: number): SimEvent[] {
   const [events, endTime] = [[] as SimEvent[], world.now + millis * MS];
-  while (world.now < endTime) events.push(takeEvent(world)!);
+  while (world.now < endTime) events.push(processNextEvent(world)!);
   return events;
 }
 
 test('a flaky or slow link drops or delays messages in one direction until it is healed', () => {
   const world = settledWorld(runWith({ heartbeatInterval: 5 * MS, jitter: 0 }, 2));
   const [from, to] = [followerOf(world), leaderOf(world)];
+  /** Returns the share of the sender's messages that are lost, in tenths, followed by each distinct delay in ms. */
   const measureLink = (sender: number) => {
     eventsDuring(world, 100);
     const arrivals = eventsDuring(world, 5000).filter(({ envelope }) => envelope?.from === sender);
@@ -36,10 +46,11 @@ test('a clock at half speed doubles the duration of timers, including running on
   const remainingTime = heartbeatTimer.deadline - world.now;
   executeCommand(world, 'drift', { server: 1, rate: 50 });
   expect(heartbeatTimer.deadline - world.now).toBe(2 * remainingTime);
-  takeEvent(world);
+  processNextEvent(world);
   expect(heartbeatTimer.deadline - world.now).toBe(2 * world.settings.heartbeatInterval);
 });
 
+// Both faults stop a server, but its clock keeps running during a stall.
 test('timers are overdue after a stall, but not after a pause', () => {
   const isOverdue = (fault: 'pause' | 'stall') => {
     const world = settledWorld();

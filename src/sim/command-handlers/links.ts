@@ -76,6 +76,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   healAll: {
     check: ({ cutLinks, degradedLinks, clients }) =>
+      // `cutLinks` has a 1 for each direction of a link that is cut.
       cutLinks.includes(1) ||
       degradedLinks.length > 0 ||
       clients.all.some(({ disconnectedServers }) => disconnectedServers.length > 0)

@@ -94,6 +94,7 @@ describe('a requested membership change', () => {
   test('is queued if it is requested during joint consensus', () => {
     const world = settledWorld(defaultRun(1, 3));
     tryCommand(world, 'changeMembers', { voters: [1, 2, 3, 4, 5] });
+    // `outgoing` is C_old during joint consensus, and is empty otherwise.
     while (currentConfiguration(world).outgoing.length === 0) wait(world, 1);
     const server = nonLeader(world);
     expect(tryCommand(world, 'replaceServer', { server })).toBe('');
@@ -231,11 +232,13 @@ test('a new server starts on the leader’s side of a partition', () => {
   tryCommand(world, 'addServer');
   wait(world, 1000);
   expect(members(world)).toBe('S1–6');
+  // `log.change` is the latest configuration entry in a log.
   for (const id of minority) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
 });
 
 describe('undo and redo', () => {
   test.each<[CommandName, CommandArgs]>([
+    // With `leader: 0`, a command goes to the current leader.
     ['addServer', { as: 'voter', leader: 0 }],
     ['removeServer', { server: 1, leader: 0 }],
     ['replaceServer', { server: 2, leader: 0 }],

@@ -1,4 +1,10 @@
-/** Executes the commands that request a membership change from the leader. */
+/**
+ * Executes the commands that request a membership change from the leader.
+ *
+ * `check` returns the reason to reject a command, or null. Among the reasons, `votesAlready` and `learnsAlready` mean
+ * that the server is already a voter or a learner, and `noMember` that it is not a member. `lastMember` means that it
+ * is the only voter, and `cannotChange` that the addressed server is not a leader.
+ */
 import { countDifferences } from '../../raft/core/configuration.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';

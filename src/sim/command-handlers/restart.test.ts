@@ -17,24 +17,25 @@ import { followerOf, settledWorld, write } from '../testing/fixtures.ts';
 
 type DiskLoss = Required<CommandInput<'restart'>>['lose'];
 
-function crashAndRestartFollower(lose: DiskLoss): { world: World; server: number; log: number } {
+function crashAndRestartFollower(lose: DiskLoss): { world: World; server: number; oldLastIndex: number } {
   const world = settledWorld();
   write(world, 'x', '1');
   advanceTo(world, world.now + 500_000);
   const server = followerOf(world);
-  const log = lastIndex(world.nodes[server - 1]!.server.persistent.log);
+  const oldLastIndex = lastIndex(world.nodes[server - 1]!.server.persistent.log);
   executeCommand(world, 'crash', { server });
   executeCommand(world, 'restart', { server, lose });
-  return { world, server, log };
+  return { world, server, oldLastIndex };
 }
 
 describe('a restart', () => {
   const stateAfterRestart = (lose: DiskLoss) => {
-    const { world, server, log } = crashAndRestartFollower(lose);
+    const { world, server, oldLastIndex } = crashAndRestartFollower(lose);
     const node = world.nodes[server - 1]!;
+    // `durable` is the server's state on disk.
     expect(node.server.persistent).toEqual(node.durable);
     const { currentTerm, votedFor } = node.server.persistent;
-    return { currentTerm, voted: votedFor > 0, lostEntries: log - lastIndex(node.server.persistent.log) };
+    return { currentTerm, voted: votedFor > 0, lostEntries: oldLastIndex - lastIndex(node.server.persistent.log) };
   };
 
   test.each([
@@ -58,7 +59,7 @@ describe('a restart', () => {
       const world = settledWorld();
       executeCommand(world, 'crash', { server: 1 });
       const event = executeCommand(world, 'restart', lose === undefined ? { server: 1 } : { server: 1, lose });
-      return { fault: (event.marks & EventMark.fault) > 0, digest: stateHash(world) };
+      return { fault: (event.marks & EventMark.fault) > 0, hash: stateHash(world) };
     };
     expect(restartResult()).toEqual(restartResult('none'));
     expect([restartResult().fault, restartResult('vote').fault]).toEqual([false, true]);

@@ -148,11 +148,13 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const problem = unknownServer(world, server) ?? unknownServer(world, to) ?? notRunning(world, server);
       if (problem !== null) return problem;
       const { role } = nodeOf(world, server).server.volatile;
+      // The rejections' keys are released names. This one means that the server is not a leader.
       if (role.name !== 'leader') return rejectCommand('leadsNobody', { server });
       if (to === server) return rejectCommand('leadsAlready', { server });
       if (!isVoterIn(configurationOf(nodeOf(world, server).server, world.options), to)) {
         return rejectCommand('cannotLead', { server: to });
       }
+      // The leader is already transferring leadership to this target.
       if (to === role.extras.transferee) return rejectCommand('handsOverAlready', { server, to });
       return nodeOf(world, to).status === 'down' ? rejectCommand('serverIsDown', { server: to }) : null;
     },
@@ -180,7 +182,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      // A timer's deadline is Infinity unless it is running.
+      // `waitsForNobody` means that the timer is not running, in which case its deadline is Infinity.
       return nodeOf(world, server).minElectionTimer.deadline === Infinity
         ? rejectCommand('waitsForNobody', { server })
         : null;
@@ -189,6 +191,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       fireTimer(world, nodeOf(world, server), 'silence');
     },
   },
+  // A stall is a pause during which the server's clock keeps running.
   stall: {
     check: (world, { server }) => notRunning(world, server),
     apply: (world, { server }) => {
@@ -196,6 +199,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       nodeOf(world, server).isPausedWithClockRunning = true;
     },
   },
+  // Sets the speed of the server's clock. The rejection `clockRunsSo` means that it already has that speed.
   drift: {
     check: (world, { server, rate }) =>
       notRunning(world, server) ??

@@ -68,6 +68,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       if ((world.options[option] === true) === isOn) {
         return rejectCommand('optionIsSo', { option: optionOf(option).label, state });
       }
+      // `membersAtApply` makes a configuration take effect when it is applied. Switching it is unsafe during a change.
       return option === 'membersAtApply' ? atApplySwitchRejection(world) : null;
     },
     apply: (world, { option, state }) => {

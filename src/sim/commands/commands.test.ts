@@ -16,7 +16,7 @@ import {
   paramProblem,
   parseCommand,
   shortMessageName,
-  takeEvent,
+  processNextEvent,
 } from '../index.ts';
 import { randomArgs } from '../random-runs/random-commands.ts';
 import { createRandomSource } from '../random-runs/random-source.ts';
@@ -84,7 +84,7 @@ test('marks destructive commands as faults, other and rejected commands as actio
 
 test('reports the loss of volatile state (PS-4) on a restart, but not on the first start', () => {
   const world = createWorld(defaultRun(1, 3));
-  const bootEvents = [1, 2, 3].map(() => takeEvent(world)!);
+  const bootEvents = [1, 2, 3].map(() => processNextEvent(world)!);
   expect(bootEvents.map(({ kind, firedRules }) => [kind, firedRules.map(({ rule }) => rule)])).toEqual(
     Array(3).fill(['boot', ['RO-1']]),
   );
@@ -239,7 +239,7 @@ describe('server commands', () => {
     expect(queuedMessageIds.length).toBeGreaterThan(2);
     executeCommand(world, 'resume', { server });
     expect(node.electionTimer.deadline - world.now).toBe(remainingTime);
-    const deliveryEvents = queuedMessageIds.map(() => takeEvent(world)!);
+    const deliveryEvents = queuedMessageIds.map(() => processNextEvent(world)!);
     expect(deliveryEvents.map(({ envelope, at }) => [envelope!.id, at])).toEqual(
       queuedMessageIds.map((id) => [id, world.now]),
     );

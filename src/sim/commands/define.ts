@@ -35,7 +35,7 @@ export interface CommandTarget {
     readonly respondedServers?: readonly ServerId[];
     /** Whether this follower heard from a leader within the minimum election timeout. */
     readonly hasRecentLeaderContact?: boolean;
-    /** Its membership status; absent for a voter. */
+    /** Absent for a voter. `outgoing` is a voter only in C_old, and `none` is not a member. */
     readonly nonVoterStatus?: 'outgoing' | 'learner' | 'none';
   };
   readonly link?: { readonly isForwardCut: boolean; readonly isReverseCut: boolean; readonly isDegraded?: boolean };

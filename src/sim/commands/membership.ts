@@ -17,6 +17,7 @@ export const MEMBERSHIP_COMMANDS = [
     summary: ({ server }) => `S${server} becomes a voter`,
     consequence: 'The server must catch up with the leader’s log before it becomes a voter.',
     shortLabel: 'Promote',
+    // `nonVoterStatus` is undefined for a voter, and 'none' for a server that is not a member.
     isOffered: ({ server }) => server?.nonVoterStatus === 'learner' || server?.nonVoterStatus === 'none',
   }),
   defineCommand({

@@ -1,6 +1,7 @@
 /**
- * The reasons why a command can be rejected, and their text. A key that ends in "So" means that nothing would change.
- * Traces contain these keys, so they are released names.
+ * The reasons why a command can be rejected, and their text. Traces contain these keys, so they are released names, and
+ * each key's sentence defines it. A key that ends in "So" means that nothing would change, `way` is one direction of a
+ * link, and `dial` is a setting.
  */
 
 export const NO_MAJORITY_TEXT =

@@ -168,6 +168,7 @@ export const SERVER_COMMANDS = [
       server?.status === 'up' && server.role === 'leader' && server.respondedServers !== undefined,
   }),
   defineCommand({
+    // The released id of the command that files call `expireMinTimeout`.
     id: 'silence',
     label: 'Expire minimum timeout',
     subject: 'server',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/client-history.ts';
 import { type History, worldAt } from '../../history/index.ts';
-import { type CommandArgs, createWorld, type SimEvent, takeEvent } from '../index.ts';
+import { type CommandArgs, createWorld, type SimEvent, processNextEvent } from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import {
   changeSetting,
@@ -18,7 +18,7 @@ function matchingEvents({ end: finalWorld }: History, name: ConditionName, args:
   const world = createWorld(finalWorld.run);
   const matches: SimEvent[] = [];
   while (world.events < finalWorld.events) {
-    const event = takeEvent(world)!;
+    const event = processNextEvent(world)!;
     if (predicateFor(name)(world, event, args)) matches.push(event);
   }
   return matches;

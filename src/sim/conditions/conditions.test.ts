@@ -12,7 +12,7 @@ import {
   messagesInFlight,
   type SimEvent,
   stateHash,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
@@ -39,7 +39,11 @@ function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEn
         ? createWorld(randomClientHistory(seed / 3).end.run)
         : createWorld(simulateFaultRun(seed, overrides).run, overrides);
     const lastCommandTime = world.run.commands.at(-1)!.at;
-    for (let event = takeEvent(world); event !== null && event.at <= lastCommandTime; event = takeEvent(world)) {
+    for (
+      let event = processNextEvent(world);
+      event !== null && event.at <= lastCommandTime;
+      event = processNextEvent(world)
+    ) {
       onEvent(world, event);
     }
   }
@@ -133,7 +137,7 @@ test('condition ids are unique, and an invalid condition is rejected with an err
 function runUntil(world: World, name: ConditionName, args: CommandArgs): SimEvent {
   const holds = predicateFor(name);
   for (;;) {
-    const event = takeEvent(world);
+    const event = processNextEvent(world);
     if (event === null || event.at > 60_000 * MS) throw new Error(`${name} never became true`);
     if (holds(world, event, args)) return event;
   }
@@ -186,6 +190,7 @@ describe('running until a condition stops', () => {
 
   test('when the leader has committed a whole membership change, single-server or joint', () => {
     const world = settledWorld(defaultRun(1, 3));
+    // `leader: 0` sends the request to the current leader. `membersChange` holds when the change is committed.
     executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
     const s4BecomesVoter = predicateAt('becomesVoter', 4);
     expect(s4BecomesVoter(world, runUntil(world, 'membersChange', {}))).toBe(true);
@@ -235,6 +240,7 @@ describe('running until a condition stops', () => {
     executeCommand(world, 'partition', { sides: [[server]] });
     advanceTo(world, world.now + 1000 * MS);
     executeCommand(world, 'healLink', { a: server, b: followerOf(world) });
+    // The kind 'mismatch' is an AppendEntries rejection, and 'oldTerm' is a rejection for a stale term.
     const event = runUntil(world, 'messageArrives', { kind: 'mismatch', server });
     expect(messageKind(event.envelope!)).toBe('oldTerm');
   });
@@ -259,6 +265,7 @@ describe('running until a condition stops', () => {
   test('when a client gets its result', () => {
     const world = settledWorld();
     write(world, 'x', '1');
+    // `clientHears` holds when a client's request ends with the given outcome.
     expect(runUntil(world, 'clientHears', { outcome: 'done' }).operation!.result).toBe('1');
   });
 
@@ -270,7 +277,7 @@ describe('running until a condition stops', () => {
     const holds = predicateFor('clientHears');
     const results: boolean[] = [];
     while (results.length < 2) {
-      const event = takeEvent(world)!;
+      const event = processNextEvent(world)!;
       if (event.envelope?.body.type === 'ClientAnswer') results.push(holds(world, event, { outcome: 'any' }));
     }
     expect([results, world.currentEvent.operation!.returnedAt]).toEqual([[true, false], world.now]);
@@ -339,6 +346,7 @@ describe('conditions about the user’s actions', () => {
     const world = settledWorld();
     const holdsAfter = (name: CommandName, args: CommandArgs) => {
       const event = executeCommand(world, name, args);
+      // `networkParts` holds when the network becomes partitioned.
       return [predicateAt('networkParts', 0)(world, event), predicateAt('networkHeals', 0)(world, event)];
     };
     expect(holdsAfter('partition', { sides: [[1, 2]] })).toEqual([true, false]);

@@ -4,6 +4,7 @@ import { CONDITIONS } from './definitions.ts';
 
 export { CONDITIONS };
 
+/** A condition is something that a run can wait for, such as a leader being elected. */
 export type ConditionName = (typeof CONDITIONS)[number]['id'];
 
 const BY_NAME = new Map<string, ConditionDefinition<ConditionName>>(

@@ -4,6 +4,7 @@ import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
 test('writes complete in order, even if the disk latency drops while they are pending', () => {
+  // A single server with the default settings, which has elected itself. `durable` is its state on disk.
   const world = settledWorld(runWith({}, 1));
   const node = world.nodes[0]!;
   for (const value of [80 * MS, 30 * MS, 0]) {

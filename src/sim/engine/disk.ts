@@ -47,6 +47,7 @@ function writeJitter({ run, settings }: World, { id }: SimNode, write: WriteId):
 /** Makes the oldest pending write durable and returns it. */
 export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.pendingWrites.shift()!;
+  // `oldestWriteSeq` is the sequence number of the oldest write's entry in the event queue, or -1 if there is none.
   node.oldestWriteSeq = -1;
   makeDurable(world, node, write);
   if (node.pendingWrites.length > 0) scheduleOldest(world, node);

@@ -8,7 +8,7 @@ import {
   parseRun,
   type Run,
   stateHash,
-  takeEvent,
+  processNextEvent,
 } from '../index.ts';
 import { followerOf, leaderOf, write } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
@@ -25,7 +25,7 @@ function slowDiskRun(seed: number, options: Partial<Run['options']>): Run {
  */
 function worldWithCandidate(run: Run) {
   const world = createWorld(run, { runsSafetyChecks: false });
-  for (let boots = 0; boots < 5; boots++) takeEvent(world);
+  for (let boots = 0; boots < 5; boots++) processNextEvent(world);
   executeCommand(world, 'timeout', { server: 1 });
   return world;
 }
@@ -57,10 +57,10 @@ test('RequestVote waits until the candidate’s log is on disk, even with askWit
   const requests = () =>
     messagesInFlight(world).filter(({ from, body }) => from === node.id && body.type === 'RequestVoteRequest');
   write(world, 'x', '1', leaderOf(world));
-  while (node.server.persistent.log.length < 2) takeEvent(world);
+  while (node.server.persistent.log.length < 2) processNextEvent(world);
   executeCommand(world, 'timeout', { server: node.id });
   expect([node.durable.log.length, requests().length]).toEqual([1, 0]);
-  while (node.durable.log.length < 2) takeEvent(world);
+  while (node.durable.log.length < 2) processNextEvent(world);
   advanceTo(world, world.now + MS / 2);
   expect(requests()).toHaveLength(4);
 });
@@ -68,8 +68,9 @@ test('RequestVote waits until the candidate’s log is on disk, even with askWit
 test('the candidate’s own vote counts only once it is on disk (PS-2), even with askWithin', () => {
   const world = worldWithCandidate(slowDiskRun(1, { askWithin: 0 }));
   const role = () => world.nodes[0]!.server.volatile.role;
+  // `votes` is indexed by server id, and 1 means a granted vote. A 'written' event is a finished disk write.
   expect(role()).toMatchObject({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-  while (takeEvent(world)!.kind !== 'written' || world.currentEvent.server !== 1);
+  while (processNextEvent(world)!.kind !== 'written' || world.currentEvent.server !== 1);
   expect(role()).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
 });
 
@@ -87,7 +88,7 @@ test('writeJitter and askWithin have no effect without disk latency', () => {
   const hashes = [{}, { writeJitter: 4 * MS, askWithin: 3 * MS }].map((options) => {
     const run = defaultRun(7);
     const world = createWorld({ ...run, options: { ...run.options, ...options } });
-    for (let events = 0; events < 500; events++) takeEvent(world);
+    for (let events = 0; events < 500; events++) processNextEvent(world);
     return stateHash(world);
   });
   expect(hashes[1]).toBe(hashes[0]);

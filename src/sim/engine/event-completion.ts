@@ -1,10 +1,14 @@
-/** Finishes an event: runs the safety checks and sets the marks that classify it. */
+/**
+ * Finishes an event: runs the safety checks and sets the marks that classify it.
+ *
+ * Marks are `EventMark` bit flags. `eventHash` is a running hash of all events so far.
+ */
 import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
 import { lacksMajority } from '../../raft/replication/commitment.ts';
 import { checkServer } from '../checks/monitor.ts';
-import { entryHeldAt } from '../analysis/commitment.ts';
+import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
 import { mixBits } from '../util/random.ts';
 import { CLIENT, type EventKind, EventMark } from '../state/types.ts';
@@ -62,7 +66,7 @@ function persistentChangeMarks(world: World, before: Persistent, after: Persiste
   // Installing a snapshot is not a truncation if the snapshot covers the same entries that the log had.
   const isCoveredBySnapshot = oldLastIndex < after.log.base.index;
   const termNow = isCoveredBySnapshot
-    ? (entryHeldAt(world, after.log, oldLastIndex)?.term ?? oldLastTerm)
+    ? (entryAtEvenIfCompacted(world, after.log, oldLastIndex)?.term ?? oldLastTerm)
     : termAt(after.log, oldLastIndex);
   if (lastIndex(after.log) < oldLastIndex || termNow !== oldLastTerm) marks |= EventMark.truncate;
   return marks;

@@ -95,6 +95,7 @@ export function reportWrite(world: World, node: SimNode): void {
 }
 
 function notifyWriteDone(world: World, node: SimNode, write: DiskWrite): void {
+  // Send the messages that were waiting for this write.
   releaseHeldMessages(world, node);
   stepServer(world, node, { type: 'written', write: write.write, lastIndex: write.lastIndex });
 }

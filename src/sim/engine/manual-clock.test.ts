@@ -11,7 +11,7 @@ import {
   nextEventTime,
   type RunCommand,
   stateHash,
-  takeEvent,
+  processNextEvent,
   toArray,
   type World,
 } from '../index.ts';
@@ -26,7 +26,7 @@ function worldDuringReplication(diskLatency = 0): World {
   const world = settledWorld(runWith({ diskLatency, electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS }));
   advanceTo(world, 3000 * MS);
   write(world, 'x', '1');
-  while (messagesInFlight(world).length < 4) takeEvent(world);
+  while (messagesInFlight(world).length < 4) processNextEvent(world);
   return world;
 }
 
@@ -51,6 +51,7 @@ describe('switching to the manual clock', () => {
 
   test('also holds messages that were going to be lost', () => {
     const world = settledWorld();
+    // `setDial` changes a setting. The loss rate is in thousandths, so every message is lost.
     executeCommand(world, 'setDial', { dial: 'loss', value: 1000 });
     executeCommand(world, 'heartbeat', { server: leaderOf(world) });
     expect(messagesInFlight(world).every(({ fate }) => fate === 'lose')).toBe(true);
@@ -64,11 +65,11 @@ describe('switching to the manual clock', () => {
     advanceTo(world, 0);
     write(world, 'x', '1', 2);
     // Run until S2 has replied that it knows no leader.
-    while (world.clients.pendingOperations[0]!.request === 1) takeEvent(world);
+    while (world.clients.pendingOperations[0]!.request === 1) processNextEvent(world);
     switchToManual(world);
-    const { operation, at } = takeEvent(world)!;
+    const { operation, at } = processNextEvent(world)!;
     expect([operation!.attempts, at]).toEqual([2, world.now]);
-    expect([messagesInFlight(world)[0]!.fate, takeEvent(world)]).toEqual(['held', null]);
+    expect([messagesInFlight(world)[0]!.fate, processNextEvent(world)]).toEqual(['held', null]);
   });
 });
 
@@ -103,7 +104,7 @@ describe('switching to the automatic clock', () => {
     advanceTo(world, now);
     switchToAuto(world);
     expect(lastTimer!.deadline).toBeGreaterThan(now);
-    const timeoutEvents = [1, 2, 3].map(() => takeEvent(world)!);
+    const timeoutEvents = [1, 2, 3].map(() => processNextEvent(world)!);
     expect(timeoutEvents.map(({ timer, server, at }) => [timer, server, at])).toEqual(
       [firstTimer, secondTimer, thirdTimer].map((timer) => ['election', timer!.id, now]),
     );
@@ -112,7 +113,8 @@ describe('switching to the automatic clock', () => {
 
   test('completes pending disk writes in order, and none in the past', () => {
     const world = worldDuringReplication(40 * MS);
-    while (leaderOf(world) === 0 || world.nodes[leaderOf(world) - 1]!.pendingWrites.length === 0) takeEvent(world);
+    while (leaderOf(world) === 0 || world.nodes[leaderOf(world) - 1]!.pendingWrites.length === 0)
+      processNextEvent(world);
     const node = world.nodes[leaderOf(world) - 1]!;
     const [oldestWrite] = node.pendingWrites;
     switchToManual(world);
@@ -124,7 +126,7 @@ describe('switching to the automatic clock', () => {
     switchToAuto(world);
     const finishedWriteIds: number[] = [];
     while (finishedWriteIds.length < issuedWriteIds.length) {
-      const { kind, server, at } = takeEvent(world)!;
+      const { kind, server, at } = processNextEvent(world)!;
       expect(at).toBeGreaterThanOrEqual(oldestWrite!.dueAt + MS);
       if (kind === 'written' && server === node.id) finishedWriteIds.push(node.lastDurableWriteId);
     }

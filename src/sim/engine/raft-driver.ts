@@ -105,4 +105,5 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
  * could still lose part of that log, they could elect a server that no longer has it.
  */
 const hasWrittenLog = ({ server, lastDurableWriteId }: SimNode): boolean =>
+  // `writes.log` is the id of the disk write that contains the current log.
   server.volatile.writes.log <= lastDurableWriteId;

@@ -132,6 +132,7 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.settings;
   const counter = node.electionDrawCount++;
+  // The last argument of `streamOf` is the other end of a link. It is 0 for a server's own streams.
   const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
   const drawnTimeout = electionTimeoutMin + scaleRandom(randomBits, electionTimeoutMax - electionTimeoutMin);
   const timeout = world.options.rules.electionTimeout(drawnTimeout, electionTimeoutMin);

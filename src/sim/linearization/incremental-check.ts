@@ -125,13 +125,13 @@ function updatesBefore(
   if (count === 0) return [];
   const byKey = new Map<string, SimOperation[]>();
   for (const operation of uncheckedOperations.slice(0, count)) addToGroup(byKey, operationKey(operation), operation);
-  const open = [...uncheckedOperations.slice(count), ...end.clients.pendingOperations]
+  const pendingCalls = [...uncheckedOperations.slice(count), ...end.clients.pendingOperations]
     .filter((operation) => operation.invokeEventId < event)
     .map((operation) => toCheckerCall(operation, event))
     .concat(initialCheckerCalls(end, event));
   return [...byKey].map(([key, finishedOperations]) => [
     key,
-    { finishedOperations, pendingCalls: open.filter(({ checkerOperation }) => checkerOperation.key === key) },
+    { finishedOperations, pendingCalls: pendingCalls.filter(({ checkerOperation }) => checkerOperation.key === key) },
   ]);
 }
 
@@ -145,10 +145,10 @@ function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): E
   for (let attempt = 0; ; attempt++) {
     const keptCount = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
     // The last kept operation's linearization point and resulting value are the start of this attempt.
-    const { point: floor, valueAfter: initial } = order[keptCount - 1] ?? { point: 0, valueAfter: null };
-    const calls = callsAfter(record, keptCount, floor, update);
+    const { point: startPoint, valueAfter: initial } = order[keptCount - 1] ?? { point: 0, valueAfter: null };
+    const calls = callsAfter(record, keptCount, startPoint, update);
     const clampedCalls = calls.map(({ checkerOperation }) =>
-      checkerOperation.call < floor ? { ...checkerOperation, call: floor } : checkerOperation,
+      checkerOperation.call < startPoint ? { ...checkerOperation, call: startPoint } : checkerOperation,
     );
     const verdict = checkHistory(clampedCalls, { initial, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
@@ -166,17 +166,17 @@ function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): E
 }
 
 /**
- * Returns the calls that may follow the first `keptCount` operations, the last of which is linearized at `floor`. Writes
- * that ended with an unknown outcome before `floor` are left for an attempt with a longer suffix.
+ * Returns the calls that may follow the first `keptCount` operations, the last of which is linearized at `startPoint`.
+ * Writes that ended with an unknown outcome before `startPoint` are left for an attempt with a longer suffix.
  */
 function callsAfter(
   { order, unknownOutcomeWrites: unknownWrites }: KeyLinearization,
   kept: number,
-  floor: number,
+  startPoint: number,
   { finishedOperations, pendingCalls }: KeyUpdate,
 ): CheckerCall[] {
   const recentUnknownWrites = unknownWrites.slice(
-    countWhile(unknownWrites, ({ returnEventId }) => returnEventId < floor),
+    countWhile(unknownWrites, ({ returnEventId }) => returnEventId < startPoint),
   );
   const candidateCalls = [
     ...order.slice(kept),
@@ -184,6 +184,7 @@ function callsAfter(
     ...[...recentUnknownWrites, ...finishedOperations].map((operation) => toCheckerCall(operation)),
   ];
   const calls = new Map<number, CheckerCall>(candidateCalls.map((call) => [call.id, call]));
+  // An operation with the outcome 'gaveUp' certainly had no effect, so it is left out of the order.
   for (const { id, outcome } of finishedOperations) if (outcome === 'gaveUp') calls.delete(id);
   // Skip calls that are already in the kept prefix, so that no write takes effect twice.
   const earliestCallEvent = candidateCalls.reduce(

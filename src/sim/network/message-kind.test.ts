@@ -58,6 +58,7 @@ test('classifies InstallSnapshot replies as a stale term, a received chunk or an
   const kindOf = (replyFields: { received: number; installed: boolean; oldTerm: boolean }) =>
     messageKind({ ...envelope, body: { ...reply, ...replyFields } });
   expect(kindOf({ received: 0, installed: false, oldTerm: true })).toBe('oldTerm');
+  // 'snapshotPart' is the reply to a chunk, and 'stored' is a successful acknowledgment.
   expect(kindOf({ received: 4, installed: false, oldTerm: false })).toBe('snapshotPart');
   expect(kindOf({ received: 8, installed: true, oldTerm: false })).toBe('stored');
 });

@@ -19,6 +19,7 @@ export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
       return 'snapshot';
     case 'InstallSnapshotResponse':
       if (body.installed) return 'stored';
+      // `snapshotPart` acknowledges a chunk of a snapshot that is not installed yet.
       return body.oldTerm ? 'oldTerm' : 'snapshotPart';
     case 'PreVoteRequest':
       return 'preVoteRequest';

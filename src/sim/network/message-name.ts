@@ -3,6 +3,10 @@ import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
 
+/**
+ * `stored` and `mismatch` are AppendEntries replies: success, and a failed consistency check. `oldTerm` rejects a
+ * request for its stale term.
+ */
 const NOUNS: Readonly<Record<MessageKind, string>> = {
   voteRequest: 'RequestVote',
   voteGranted: 'vote',

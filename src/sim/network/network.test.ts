@@ -8,7 +8,7 @@ import {
   messageInFlight,
   messagesInFlight,
   partitionSides,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../index.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
@@ -27,7 +27,7 @@ describe('network settings', () => {
     const world = createWorld(runWith({ latency: 20 * MS, jitter: 3 * MS }));
     const transitTimes = new Set<number>();
     for (let i = 0; i < 400; i++) {
-      const { envelope } = takeEvent(world)!;
+      const { envelope } = processNextEvent(world)!;
       if (envelope !== null) transitTimes.add(envelope.deliverAt - envelope.sentAt);
     }
     expect(Math.min(...transitTimes)).toBeGreaterThanOrEqual(20 * MS);
@@ -71,7 +71,7 @@ describe('links', () => {
     const { from, to } = firstRequest!;
     executeCommand(world, 'cutOneWay', { from, to });
     expect(messageInFlight(world, firstRequest!.id)).toBeNull();
-    const lossEvent = takeEvent(world)!;
+    const lossEvent = processNextEvent(world)!;
     expect([lossEvent.kind, lossEvent.lossReason, lossEvent.envelope!.id]).toEqual(['lost', 'cut', firstRequest!.id]);
     expect(executeCommand(world, 'timeout', { server: from }).sentMessageCount).toBe(4);
     expect(voteRequests(world).some((message) => message.to === to)).toBe(false);
@@ -94,6 +94,7 @@ describe('links', () => {
   test('a partition replaces the previous one, and unlisted servers form one more side', () => {
     const world = settledWorld();
     expect(partitionSides(world)).toEqual([]);
+    // Repeating the current partition is rejected as `sidesAsTheyAre`, and a partition with one side as `oneSide`.
     executeCommand(world, 'partition', { sides: [[1, 2]] });
     expect(partitionSides(world)).toEqual([
       [1, 2],
@@ -119,7 +120,7 @@ describe('links', () => {
     const [firstRequest] = voteRequests(world);
     executeCommand(world, 'crash', { server: firstRequest!.to });
     const kinds: EventRow['kind'][] = [];
-    for (let event = takeEvent(world)!; kinds.at(-1) !== 'lost'; event = takeEvent(world)!) {
+    for (let event = processNextEvent(world)!; kinds.at(-1) !== 'lost'; event = processNextEvent(world)!) {
       kinds.push(event.kind);
       if (event.lossReason !== null) expect([event.lossReason, event.at]).toEqual(['down', event.envelope!.deliverAt]);
     }

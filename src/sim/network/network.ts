@@ -66,6 +66,7 @@ function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' 
 }
 
 function scheduleDelivery(world: World, envelope: Envelope): void {
+  // The 0 fills the queue entry's `data`, which only marks the messages that are requeued from an inbox.
   enqueue(world.queue, envelope.deliverAt, world.nextSeq++, ScheduledKind.message, 0, envelope);
 }
 

@@ -18,6 +18,7 @@ test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER
       expect([seed, violations, livenessFailure, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
       for (const { readMode, remark, outcome } of operations) observedValues.add(readMode).add(remark).add(outcome);
     }
+    // The runs must cover every safe read mode, a cached response, an expired session and an unknown outcome.
     expect([...observedValues]).toEqual(expect.arrayContaining([...SAFE_READ_MODES, 'repeated', 'expired', 'unknown']));
   },
 );

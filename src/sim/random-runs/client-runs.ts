@@ -1,6 +1,7 @@
 /**
  * Random runs in which several clients write and read during faults, followed by a linearizability check. A run
- * respects the assumptions of its read modes and retry policy, so the safe ones must always pass.
+ * respects the assumptions of its read modes and retry policy, so the safe ones must always pass. In a run's options,
+ * `dials` are the settings and `unsafe` lists the disabled rules.
  */
 import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -149,7 +150,10 @@ const FAULTS: readonly CommandName[] = [
   'delay',
   'compact',
 ];
-/** Leases assume that none of these happens (LL-2). Forcing a timeout is equivalent to a clock jump. */
+/**
+ * Leases assume that none of these happens (LL-2). Forcing the election timeout (`timeout`) or the minimum election
+ * timeout (`silence`) to expire is equivalent to a clock jump.
+ */
 const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
 
 function executeRandomFault(world: World, random: RandomSource, faults: readonly CommandName[]): void {

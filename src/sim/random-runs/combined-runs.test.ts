@@ -1,10 +1,11 @@
 /** @module-tag slow */
+/** A combined run is a random run that mixes faults, clients, starting logs, option changes and membership changes. */
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../../raft/core/rules.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { MEMBERSHIP_HANDLERS } from '../command-handlers/membership.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
-import { createWorld, newestLeader, takeEvent } from '../index.ts';
+import { createWorld, newestLeader, processNextEvent } from '../index.ts';
 import { findLogProblems } from '../starting-logs/validity.ts';
 
 const SEEDS_PER_TEST = 20;
@@ -14,6 +15,7 @@ test.each(Array.from({ length: scaledCaseCount(1) }, (_, i) => 1 + i * SEEDS_PER
   'combined runs are safe, linearizable and live: seeds from %i',
   (firstSeed) => {
     for (const seed of seedsFrom(firstSeed)) {
+      // `pausedActivity` is the first event in which a paused server acted, which must never happen.
       const { violations, livenessFailure, pausedActivity, verdict } = simulateCombinedRun(seed);
       // `npm run raftarium -- swarm --only combined --seeds <seed>` prints a link to the run.
       expect([seed, violations, livenessFailure, pausedActivity, verdict.kind]).toEqual([
@@ -33,7 +35,7 @@ test('one run can combine starting logs, clients, switched options and several n
     const observedFeatures = new Set<string>();
     while (world.events < events) {
       const serverCountBefore = world.nodes.length;
-      const { command, rejection } = takeEvent(world)!;
+      const { command, rejection } = processNextEvent(world)!;
       if (command?.name === 'setOption' && rejection === null) observedFeatures.add('switch');
       if (world.nodes.length > serverCountBefore + 1) observedFeatures.add('several servers');
     }
@@ -49,6 +51,7 @@ describe('combined runs detect an injected bug:', () => {
     seedsFrom(1).some((seed) => isFailure(simulateCombinedRun(seed)));
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
+    // `extendsRound` decides whether a catch-up round gets more time after a timeout.
     vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
     expect(someRunFails(({ livenessFailure }) => livenessFailure === 'membershipChangeUnfinished')).toBe(true);
   });

@@ -1,7 +1,8 @@
 /**
- * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run, and
- * membership changes that add several servers together. Besides safety and linearizability, they check that every
- * membership change finishes or is aborted once the faults stop, and that a paused server does nothing.
+ * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run,
+ * and membership changes that add several servers together. Besides safety and linearizability, they check that every
+ * membership change finishes or is aborted once the faults stop, and that a paused server does nothing. In commands, a
+ * `dial` is a setting and a `way` is a read mode.
  */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -48,7 +49,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
   const run = randomClientRun(seed, random, modes, options);
   const world = createWorld(random(2) === 0 ? run : { ...run, initial: randomStart(run, random) });
   // Leases assume that no clock stops or jumps (LL-2).
-  const breaksClocks = allowsClockFaults || !modes.includes('lease');
+  const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (10 + random(9))));
@@ -56,13 +57,13 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
     if (action < 2 && enabledOptions === undefined) switchOption(world, random, modes);
     else if (action === 2) changeSetting(world, random);
     else if (action === 3) addSeveralServers(world, random);
-    else if (action === 4) changeMembershipRandomly(world, random, breaksClocks);
-    else if (action === 5) commandPausedServer(world, random, breaksClocks);
-    else injectFault(world, random, modes, breaksClocks);
+    else if (action === 4) changeMembershipRandomly(world, random, mayDisturbClocks);
+    else if (action === 5) commandPausedServer(world, random, mayDisturbClocks);
+    else injectFault(world, random, modes, mayDisturbClocks);
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
   }
-  const isCatchUpStuck = catchUpHangs(world, random);
+  const isCatchUpStuck = isCatchUpPhaseStuck(world, random);
   const result = clientRunResult(world, isCatchUpStuck ? 'membershipChangeUnfinished' : recover(world, random));
   return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
 }
@@ -133,9 +134,10 @@ const SERVER_COMMANDS = COMMANDS.filter(
 );
 
 /** Pauses a server, usually the leader, and issues a random command that is directed at it. */
-function commandPausedServer(world: World, random: RandomSource, breaksClocks: boolean): void {
+function commandPausedServer(world: World, random: RandomSource, mayDisturbClocks: boolean): void {
   const { id: server } = (random(3) > 0 ? newestLeader(world) : null) ?? pickRandom(world.nodes, random);
-  executeCommand(world, breaksClocks && random(1) === 0 ? 'pause' : 'stall', { server });
+  // `pause` also stops the server's clock, while `stall` keeps it running.
+  executeCommand(world, mayDisturbClocks && random(1) === 0 ? 'pause' : 'stall', { server });
   const command = pickRandom(SERVER_COMMANDS, random);
   const args = randomArgs(world, command, random);
   // A membership change either names its leader or, with 0, goes to the current one.
@@ -148,7 +150,7 @@ function commandPausedServer(world: World, random: RandomSource, breaksClocks: b
  * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that stays in office
  * must finish or abort the catch-up phase.
  */
-function catchUpHangs(world: World, random: RandomSource): boolean {
+function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   const { writeRate } = world.settings;
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
@@ -170,6 +172,6 @@ function catchUpOf(world: World): readonly ServerId[] | null {
 function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
-  // Combined runs can always change membership.
+  // `true` says that the run may have changed the membership.
   return checkLiveness(world, random, true);
 }

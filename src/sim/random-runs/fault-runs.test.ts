@@ -46,8 +46,8 @@ test(
 );
 
 /**
- * Disabled rules that so few random runs don't catch. The first two need a specific order of messages, which a scenario
- * sets up. The others cause only delays or harmless oddities. All of them are tested next to their rules.
+ * Disabled rules that this small number of random runs doesn't catch. The first two need a specific order of messages.
+ * The others cause only delays or harmless oddities. All have their own tests, and `raft/mutants` describes each id.
  */
 const RARELY_CAUGHT_RULES: readonly MutantId[] = [
   'commitsOwnEnd',
@@ -61,8 +61,8 @@ const RARELY_CAUGHT_RULES: readonly MutantId[] = [
 ];
 
 /**
- * The first seed to try, for rules that take long to catch from seed 1. If it stops failing, the search continues from
- * there.
+ * The first seed to try, for rules that take long to catch from seed 1. If that seed no longer causes a failure, the
+ * search continues with the next seeds.
  */
 const FIRST_SEED: Partial<Record<MutantId, number>> = {
   forgetsVote: 394,

@@ -1,4 +1,8 @@
-/** Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them. */
+/**
+ * Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them. In a run's
+ * options, `dials` are the settings, `unsafe` lists the disabled rules, and `snapshotParts` is the number of chunks in
+ * a snapshot. `random(max)` returns an integer from 0 to `max`.
+ */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import {

@@ -94,7 +94,7 @@ function settleMembership(world: World, random: RandomSource): readonly ServerId
 
 /**
  * Without the no-op entry, a change that an earlier leader began is committed only with a later write (CM-1). Until then,
- * the servers that it removes may lead in turn (MC-10).
+ * each server that the change removes may still be elected (MC-10).
  */
 function finishMembershipChanges(world: World): void {
   for (let i = 0; i < world.nodes.length && !isMembershipSettled(world); i++) {
@@ -113,14 +113,15 @@ function finishMembershipChanges(world: World): void {
  *   CheckQuorum, a leader that hears too few servers keeps its followers from electing another (CQ-4).
  */
 function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
+  // `random(n)` returns an integer from 0 to n, inclusive.
   const startOffset = random(members.length - 1);
   const rotatedMembers = members.map((_, i) => members[(startOffset + i) % members.length]!);
   const minority = dispensableServers(world, members, rotatedMembers.slice(0, random((members.length - 1) >> 1)));
   const { preVote, checkQuorum } = world.options;
-  const isPartial = random(1) === 0 && preVote === true && checkQuorum === true;
+  const cutsOnlySomeLinks = random(1) === 0 && preVote === true && checkQuorum === true;
   if (minority.length === 0 || random(1) === 0) return members;
-  if (!isPartial) executeCommand(world, 'partition', { sides: [minority] });
-  for (const from of isPartial ? members : []) {
+  if (!cutsOnlySomeLinks) executeCommand(world, 'partition', { sides: [minority] });
+  for (const from of cutsOnlySomeLinks ? members : []) {
     for (const to of members) {
       const touchesMinority = from !== to && (minority.includes(from) || minority.includes(to));
       if (touchesMinority && random(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
@@ -134,7 +135,7 @@ function isolateMinority(world: World, random: RandomSource, members: readonly S
  */
 function checkProgress(world: World, connected: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
-  // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
+  // The only accepted reason for having no leader is the known deadlock when configurations take effect at apply time.
   if (leader === null) return findElectionDeadlock(world) === null ? 'noLeader' : '';
   const operationId = world.clients.nextOperationId;
   // If no server is isolated, let the client find the leader by itself.

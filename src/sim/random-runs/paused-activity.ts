@@ -1,7 +1,7 @@
 /** An invariant of the simulator, checked in random runs: a paused server sends nothing and its state does not change. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { createWorld } from '../world-factory.ts';
-import { takeEvent } from '../event-loop.ts';
+import { processNextEvent } from '../event-loop.ts';
 import { CLIENT, type EventId, type Run } from '../state/types.ts';
 import { linkIndex, type World } from '../state/world.ts';
 
@@ -23,7 +23,7 @@ export function pausedActivityIn(run: Run, events: number): PausedActivity | nul
     const pausedServers = world.nodes
       .filter(({ status }) => status === 'paused')
       .map((node) => ({ node, state: node.server, sent: messagesSentBy(world, node.id) }));
-    const { id: event, command } = takeEvent(world)!;
+    const { id: event, command } = processNextEvent(world)!;
     if (command !== null && EXEMPT_COMMANDS.includes(command.name)) continue;
     const offender = pausedServers.find(
       ({ node, state, sent }) =>

@@ -78,7 +78,8 @@ export function hasDisruptiveServer(world: World): boolean {
 }
 
 /**
- * Returns the configuration that the server uses and the latest one in its log. They can differ with `membersAtApply`.
+ * Returns the configuration that the server uses and the latest one in its log. They can differ if configurations
+ * take effect when they are applied.
  */
 function configurationsUsedBy(world: World, id: ServerId): readonly Configuration[] {
   const { server } = nodeOf(world, id);

@@ -1,6 +1,6 @@
 /** Tests switching options while a cluster is running. */
 import { describe, expect, test } from 'vitest';
-import { advanceTo, executeCommand, takeEvent, type World } from '../index.ts';
+import { advanceTo, executeCommand, processNextEvent, type World } from '../index.ts';
 import { followerOf, leaderOf, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 import type { OptionId } from './options.ts';
@@ -71,7 +71,7 @@ test('a follower remembers hearing from a leader for the minimum election timeou
     const { minElectionTimer } = world.nodes[followerOf(world) - 1]!;
     const durations = new Set<number>();
     for (let i = 0; i < 400; i++) {
-      takeEvent(world);
+      processNextEvent(world);
       if (minElectionTimer.deadline !== Infinity) durations.add(minElectionTimer.deadline - minElectionTimer.setAt);
     }
     return [...durations];
@@ -82,5 +82,5 @@ test('a follower remembers hearing from a leader for the minimum election timeou
   advanceTo(world, world.now + 200 * MS);
   const durationsWithJitter = timerDurations();
   expect(durationsWithJitter.length).toBeGreaterThan(3);
-  expect(durationsWithJitter.every((silence) => silence >= 150 * MS && silence <= 160 * MS)).toBe(true);
+  expect(durationsWithJitter.every((duration) => duration >= 150 * MS && duration <= 160 * MS)).toBe(true);
 });

@@ -46,11 +46,13 @@ test('an entry can be lost even if every server that can win now has it', () => 
   const logs = ['1 2 2 4', '1 2 5', '1 2 5', '1', '1 3'];
   const holders = serverLogsFrom(logs);
   expect(findLogProblems(holders)).toEqual([]);
+  // The callback says whether a server is down.
   expect(electabilityOf(holders, () => false).winners).toEqual([1, 2, 3]);
   expect(describeRanges(...logs)).toContain('open 2-2 123');
 
   const { run } = runStandaloneSearch({
     initialCluster: { servers: 5, logs, maxEntries: 1 },
+    // `campaign` takes a candidate and its voters, and `replicate` takes a leader and its followers.
     // S1 replaces one entry at S2 and S3. Their logs then end in term 2, so they can vote for S5.
     setupSteps: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
     bounds: { term: 7, maxLogLength: 4, steps: 1 },

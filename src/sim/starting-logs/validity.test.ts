@@ -4,6 +4,8 @@ import type { ModelCluster } from '../../model-checker/engine/types.ts';
 import { type ServerLog, findLogProblems, withCurrentTerms } from './validity.ts';
 import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 
+// `serverLogsFrom` takes each server's log as the terms of its entries, and optionally each server's currentTerm. An
+// `unwinnableTerm` is one whose leader could not have been elected.
 const firstProblem = (servers: readonly ServerLog[]) => findLogProblems(servers)[0] ?? null;
 const problemInLogs = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
 
@@ -67,7 +69,7 @@ test.each([
   { term: 3, maxLogLength: 1 },
   { term: 2, maxLogLength: 2 },
 ])(
-  'accepts exactly the three-server states that the model checker reaches within $term terms and $entries entries',
+  'accepts exactly the three-server states that the model checker reaches within $term terms and $maxLogLength entries',
   (bounds) => {
     const reachableStates = new Set<string>([stateKey(serverLogsFrom(['', '', '']))]);
     const recordState = (cluster: ModelCluster) => {

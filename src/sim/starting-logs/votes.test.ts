@@ -3,6 +3,7 @@ import { serverLogsFrom } from './testing/server-logs.ts';
 import { inferVotedFor } from './votes.ts';
 
 test('infers a vote for the term’s leader where possible, and otherwise a vote for the server itself', () => {
+  // Takes each server's log and currentTerm, and returns each server's votedFor, where 0 means no vote.
   const votes = (logs: readonly string[], terms?: readonly number[]) => {
     const servers = serverLogsFrom(logs, terms);
     return servers.map((server) => inferVotedFor(server, servers));

@@ -38,10 +38,11 @@ export interface ClientResponse {
   readonly type: 'ClientAnswer';
   readonly client: number;
   readonly request: RequestId;
+  /** Raft's response to the request, such as a redirect or the index at which the command was applied. */
   readonly answer: Answer;
   /** The state machine's result, or '' if there is none. */
   readonly result: string;
-  /** Absent if the result needs no qualification. */
+  /** Set for a duplicate command, an expired session, or a read of a key without a value. */
   readonly remark?: ResultRemark;
 }
 

@@ -21,6 +21,7 @@ export function createEventDraft(id: number, at: number, firstSentMessageId: num
   return {
     id,
     at,
+    // These are placeholders until the event's handlers and `finishEvent` fill them in.
     kind: 'boot',
     server: CLIENT,
     cause: NO_EVENT,

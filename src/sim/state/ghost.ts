@@ -88,13 +88,14 @@ interface AppliedEntry {
   /** The index that the server should have applied next. */
   readonly expectedIndex: Index;
 }
+/** An applied entry, with the server that applied it and the event in which it did. */
 interface Application extends Omit<AppliedEntry, 'expectedIndex'> {
   readonly server: ServerId;
   readonly event: EventId;
 }
 
 /** More terms than this are rarely active at the same time, except with a disabled rule or very long delays. */
-const MAX_LIVE_TERMS = 8;
+const MAX_ACTIVE_TERMS = 8;
 
 export function createGhost(servers: number): GhostState {
   return {
@@ -114,22 +115,22 @@ export function createGhost(servers: number): GhostState {
 /** Grows the per-server arrays for a newly added server. */
 export function addServerToGhost(ghostState: GhostState): void {
   ghostState.durable.push(null);
-  ghostState.committedMatchIndex = widenSlots(ghostState.committedMatchIndex, ghostState.durable.length);
-  for (const term of ghostState.activeTerms) widenTerm(term, ghostState.durable.length);
+  ghostState.committedMatchIndex = growArray(ghostState.committedMatchIndex, ghostState.durable.length);
+  for (const term of ghostState.activeTerms) growTermArrays(term, ghostState.durable.length);
 }
 
-function widenTerm({ leaders }: TermRecord, length: number): void {
+function growTermArrays({ leaders }: TermRecord, length: number): void {
   for (const leader of leaders) {
-    leader.ackedIndex = widenSlots(leader.ackedIndex, length);
-    leader.examinedIndex = widenSlots(leader.examinedIndex, length);
+    leader.ackedIndex = growArray(leader.ackedIndex, length);
+    leader.examinedIndex = growArray(leader.examinedIndex, length);
   }
 }
 
-function widenSlots(slots: Int32Array, length: number): Int32Array {
+function growArray(slots: Int32Array, length: number): Int32Array {
   if (slots.length === length) return slots;
-  const widerSlots = new Int32Array(length);
-  widerSlots.set(slots);
-  return widerSlots;
+  const grownArray = new Int32Array(length);
+  grownArray.set(slots);
+  return grownArray;
 }
 
 export function forkGhost(ghostState: GhostState): GhostState {
@@ -244,13 +245,13 @@ function reactivateTerm(ghostState: GhostState, term: Term): TermRecord | null {
   const [pastTerm] = past.splice(position, 1);
   ghostState.pastTerms = { items: past, length: past.length };
   const activeTerm = forkTerm(pastTerm!);
-  widenTerm(activeTerm, ghostState.durable.length);
+  growTermArrays(activeTerm, ghostState.durable.length);
   activateTerm(ghostState, activeTerm);
   return activeTerm;
 }
 
 function activateTerm(ghostState: GhostState, term: TermRecord): void {
   ghostState.activeTerms.push(term);
-  if (ghostState.activeTerms.length > MAX_LIVE_TERMS)
+  if (ghostState.activeTerms.length > MAX_ACTIVE_TERMS)
     ghostState.pastTerms = appendItem(ghostState.pastTerms, ghostState.activeTerms.shift()!);
 }

@@ -30,12 +30,12 @@ export interface StateMachine {
 export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
 export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
-const NO_FIRED: readonly Fired[] = [];
+const NO_FIRED_RULES: readonly Fired[] = [];
 
-export const EMPTY_STATE_MACHINE: StateMachine = machineOf(0, [], [], 0, '', []);
+export const EMPTY_STATE_MACHINE: StateMachine = createStateMachine(0, [], [], 0, '', []);
 
 /** Creates every state machine with the same object shape, which keeps the JavaScript engine's optimizations valid. */
-function machineOf(
+function createStateMachine(
   lastApplied: Index,
   keys: readonly string[],
   values: readonly string[],
@@ -43,7 +43,7 @@ function machineOf(
   result: string,
   sessions: Sessions,
 ): StateMachine {
-  return { lastApplied, keys, values, contentHash, result, remark: '', firedRules: NO_FIRED, sessions };
+  return { lastApplied, keys, values, contentHash, result, remark: '', firedRules: NO_FIRED_RULES, sessions };
 }
 
 type Pairs = [key: string, value: string][];
@@ -61,7 +61,7 @@ export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
   const keys = store.map(([key]) => key);
   const values = store.map(([, value]) => value);
   const content = store.reduce((hash, [key, value]) => hash ^ pairHash(key, value), 0);
-  return machineOf(index, keys, values, content, '', sessions);
+  return createStateMachine(index, keys, values, content, '', sessions);
 }
 
 /** Hashes a key-value pair to 30 bits, so that V8 can store the result as a small integer without allocating. */
@@ -111,6 +111,7 @@ export function applyCached(cache: ApplyCache, machine: StateMachine, entry: Ent
 export function applyEntry(machine: StateMachine, { payload, index }: Entry): StateMachine {
   if (payload.kind !== 'command') return withSameStore(machine, index, '');
   const { command } = payload;
+  // The command's session id and sequence number, if it has a session.
   const serial = serialOf(command);
   if (serial === null) return execute(machine, index, command);
   let nextMachine = withSameStore(machine, index, '');
@@ -142,7 +143,7 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
     case 'delete': {
       if (position < 0) return withSameStore(machine, applied, '');
       const remainingHash = contentHash ^ pairHash(String(key), currentValue);
-      return machineOf(
+      return createStateMachine(
         applied,
         withoutPosition(keys, position),
         withoutPosition(values, position),
@@ -168,7 +169,7 @@ const withSameStore = (
   { keys, values, contentHash, sessions }: StateMachine,
   applied: Index,
   result: string,
-): StateMachine => machineOf(applied, keys, values, contentHash, result, sessions);
+): StateMachine => createStateMachine(applied, keys, values, contentHash, result, sessions);
 
 function withSessions(
   machine: StateMachine,
@@ -201,13 +202,13 @@ function withValue(machine: StateMachine, applied: Index, position: number, key:
     const values = machine.values.slice();
     const content = machine.contentHash ^ pairHash(key, values[position]!) ^ pairHash(key, value);
     values[position] = value;
-    return machineOf(applied, machine.keys, values, content, value, machine.sessions);
+    return createStateMachine(applied, machine.keys, values, content, value, machine.sessions);
   }
   const nextKeyPosition = machine.keys.findIndex((other) => other > key);
   const insertAt = nextKeyPosition < 0 ? machine.keys.length : nextKeyPosition;
   const keys = [...machine.keys.slice(0, insertAt), key, ...machine.keys.slice(insertAt)];
   const values = [...machine.values.slice(0, insertAt), value, ...machine.values.slice(insertAt)];
-  return machineOf(applied, keys, values, machine.contentHash ^ pairHash(key, value), value, machine.sessions);
+  return createStateMachine(applied, keys, values, machine.contentHash ^ pairHash(key, value), value, machine.sessions);
 }
 
 const withoutPosition = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);

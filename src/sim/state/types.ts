@@ -42,6 +42,7 @@ export interface Run {
 export interface RunOptions extends RunOptionValues {
   /** The initial number of servers, from 1 to 51. */
   readonly servers: number;
+  /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries: number;
   /** The clients' read mode; absent for ReadIndex. */
   readonly reads?: ReadModeId;
@@ -75,6 +76,7 @@ export interface RunCommand extends NamedCommand {
   readonly after: number;
 }
 
+/** `written` is a finished disk write, `client` is a client's own timer, and `lost` is a lost message. */
 export type EventKind = 'boot' | 'deliver' | 'timeout' | 'written' | 'client' | 'command' | 'lost';
 
 /** An event that has happened. `before` and `after` share all unchanged state, so they are cheap to keep. */
@@ -148,7 +150,10 @@ export const KEY_EVENT_MARKS =
   EventMark.client |
   EventMark.violation;
 
-/** The five safety properties of Figure 3, and two early checks. */
+/**
+ * The five safety properties of Figure 3, and two checks that find a bug earlier: that a commitIndex covers only
+ * committed entries, and that entries are applied in order.
+ */
 export type CheckId =
   | 'electionSafety'
   | 'leaderAppendOnly'
@@ -167,6 +172,7 @@ export interface Violation {
   readonly servers: readonly ServerId[];
   readonly index: Index;
   readonly term: Term;
+  /** The values that the violation's text mentions. */
   readonly facts: Facts;
 }
 
@@ -179,6 +185,7 @@ export interface DegradedLink {
   readonly delay: Micros;
 }
 
+/** Random loss, a cut link, a receiver that is down, or a message that the user dropped. */
 export type LossReason = 'loss' | 'cut' | 'down' | 'dropped';
 
 /** A message's kind, sender and recipient. */
@@ -197,6 +204,7 @@ export type MessageKind =
   | 'voteRefused'
   | 'heartbeat'
   | 'append'
+  /** AppendEntries replies: success (`stored`), a failed consistency check (`mismatch`), and a stale term. */
   | 'stored'
   | 'mismatch'
   | 'oldTerm'

@@ -92,6 +92,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
 
   /** Returns the configuration at an index of a log, which may come from the snapshot. */
   const configurationAt = ({ base, entries, length }: Log, index: number): Voters => {
+    // `base` describes the log's snapshot, and has `data` only if there is one.
     const changes = entries.slice(0, length).flatMap(({ index: at, payload }) => {
       return at <= index && payload.kind === 'configuration' ? [payload.configuration] : [];
     });

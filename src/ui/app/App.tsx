@@ -41,6 +41,7 @@ const pages = {
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);
 
 export function App() {
+  // Tracks whether each element got the focus from a click or from keyboard navigation, which affects shortcuts.
   useEffect(trackPassiveFocus, []);
   return (
     <>
@@ -74,7 +75,7 @@ function Workspace() {
   const OpenPage = page === 'run' ? null : pages[page];
   return (
     <>
-      <a href="#transport" className={styles.skip} onClick={skipToTransport}>
+      <a href="#transport" className={styles.skip} onClick={skipToPlaybackControls}>
         {appText.skip}
       </a>
       {useStore(selectShowsLesson) ? (
@@ -95,7 +96,7 @@ function Workspace() {
 }
 
 /** The URL's hash identifies the run, so the skip link must not change it. */
-function skipToTransport(event: { preventDefault(): void }): void {
+function skipToPlaybackControls(event: { preventDefault(): void }): void {
   event.preventDefault();
   focusPlay();
 }

@@ -37,6 +37,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   preferences({ state }, text) {
     // The first release called the timeline "tape".
     const stored = JSON.parse(text.replace('"tape"', '"timeline"')) as Record<string, unknown>;
+    // These four preferences are stored under their former names.
     const { singleKeys, verbosity, interests, dock, ...sameNameInState } = stored;
     expect(state()).toMatchObject({
       ...sameNameInState,
@@ -66,6 +67,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     for (const scenario of savedScenarios) expect(await actions.testScenario(scenario.text)).toEqual([]);
   },
   draft: async ({ actions }, text) => expect(await actions.fetchDraft()).toBe(text),
+  // The base URL of shared links.
   address: ({ actions }) => expect(actions.getShareBaseUrl()).toBe('https://example.org/class/'),
   async hintSeen({ actions, environment, state }) {
     actions.setSpeed(1);
@@ -81,6 +83,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(scores).toEqual(JSON.parse(text));
     expect(levels.map(({ rule }) => rule)).toEqual(expect.arrayContaining(Object.keys(scores)));
   },
+  // `railWidth` is the former key of `panelWidth`.
   railWidth(_, text) {
     expect(readPreference('panelWidth')).toBe(text);
     savePreference('panelWidth', '400');

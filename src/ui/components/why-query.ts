@@ -9,6 +9,7 @@ export function whyQueryFor(selection: Selection): ExplanationQuery | null {
     case 'client':
       return { about: 'client', client: selection.client };
     case 'server':
+      // Asks why the server has its current role.
       return { about: 'role', server: selection.server };
     case 'message':
       return { about: 'message', message: selection.message };

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rowLayout, screenClassOf, chooseVisibleRows, availableTimelineHeight } from './row-layout.ts';
 
+// 'low' is a small laptop, and 'short' is even less tall, such as a phone in landscape.
 describe('screen classes', () => {
   test.each([
     [1440, 900, 'desktop'],
@@ -52,6 +53,7 @@ describe('row heights', () => {
       const headlineHeight = height < 800 ? 56 : 80;
       expect(layout.rowHeight).toBe(row);
       expect(layout.visibleRowCount).toBe(5);
+      // The playback controls are 52 px high.
       expect(height - headlineHeight - 52 - layout.height - layout.overviewHeight).toBeGreaterThanOrEqual(
         clusterHeight,
       );

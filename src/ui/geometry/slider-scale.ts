@@ -1,10 +1,11 @@
 /**
- * The number of steps on a setting's slider. Durations and entry counts use a cubic scale, so that both small and large
- * values are easy to pick.
+ * Maps slider positions to a setting's values. Durations and entry counts use a cubic scale, so that both small and
+ * large values are easy to pick.
  */
 import { scalePow } from 'd3';
 import type { SettingDefinition } from '../../sim/settings/settings.ts';
 
+/** The number of steps on a setting's slider. */
 export const SLIDER_STEPS = 1000;
 
 /** Returns the scale from slider positions to values. */

@@ -12,16 +12,16 @@ type Field = HTMLInputElement | HTMLTextAreaElement;
  * fallback copies through a selection in `field`. If that fails too, the text stays selected for the user to copy.
  */
 export function useCopy(field: RefObject<Field | null>) {
-  const [{ copied: status, copiedText }, setStatus] = useState<{
-    readonly copied: CopyStatus;
+  const [{ status, copiedText }, setStatus] = useState<{
+    readonly status: CopyStatus;
     readonly copiedText: string;
   }>({
-    copied: 'idle',
+    status: 'idle',
     copiedText: '',
   });
   useEffect(() => {
     if (status !== 'copied') return;
-    const timer = setTimeout(() => setStatus({ copied: 'idle', copiedText }), STATUS_DURATION);
+    const timer = setTimeout(() => setStatus({ status: 'idle', copiedText }), STATUS_DURATION);
     return () => clearTimeout(timer);
   }, [status, copiedText]);
   const copy = async (text: string) => {
@@ -33,7 +33,7 @@ export function useCopy(field: RefObject<Field | null>) {
           )
         : copySelected(field.current!, text);
     if (!isCopied) select(field.current!);
-    setStatus({ copied: isCopied ? 'copied' : 'blocked', copiedText: text });
+    setStatus({ status: isCopied ? 'copied' : 'blocked', copiedText: text });
   };
   return { copyStatus: status, copiedText, copy };
 }

@@ -12,7 +12,7 @@ import {
 
 const NO_STEPS: readonly StoryStep[] = [];
 
-/** Whether the playhead is past the events that this branch shares with the scenario's branch. */
+/** Whether the playhead is past the events that this branch shares with the branch that the scenario created. */
 const isPastSharedEvents = (state: State) => state.eventCount > countEventsSharedWithScenario(state);
 
 export interface ScenarioStoryPosition {

@@ -24,14 +24,14 @@ export const isTimelineCollapsed = (): boolean =>
   screenClassOf(window.innerWidth, window.innerHeight, selectIsTimelineExpanded(useStore.getState())) === 'low';
 /** Whether the user has expanded the timeline on a small laptop, and can therefore collapse it again. */
 export const useCanCollapseTimeline = (): boolean => {
-  const isUnfolded = useStore(selectIsTimelineExpanded);
-  return useWindowValue(() => isUnfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
+  const isExpanded = useStore(selectIsTimelineExpanded);
+  return useWindowValue(() => isExpanded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
 };
 
 /** Returns the window's size class, ignoring presentation mode. */
 export function useBreakpoint(): ScreenClass {
-  const isUnfolded = useStore(selectIsTimelineExpanded);
-  return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, isUnfolded), 'desktop');
+  const isExpanded = useStore(selectIsTimelineExpanded);
+  return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, isExpanded), 'desktop');
 }
 
 /** Returns the height that is available for the timeline and the logs, in pixels. */

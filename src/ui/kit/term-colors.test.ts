@@ -5,6 +5,7 @@ test('gives term 0 no color, and cycles through eight colors for other terms', (
   expect([0, 1, 7, 8, 9, 16, 17, 4711].map(termColorSlot)).toEqual([0, 1, 7, 8, 1, 8, 1, 7]);
 });
 
+// A rim is a ring around a term's colored bullet, which tells apart terms that share a color.
 test('adds a rim each time the colors repeat, up to two rims', () => {
   expect([0, 1, 8, 9, 16, 17, 24, 25, 400].map(termRimCount)).toEqual([0, 0, 0, 1, 1, 2, 2, 2, 2]);
 });

@@ -30,6 +30,10 @@ function contrast(theme: Map<string, string>, a: string, b: string): number {
   return (lighterLuminance! + 0.05) / (darkerLuminance! + 0.05);
 }
 
+/**
+ * Pairs of text and background tokens. `ink` is the text color, `paper` is the page's background, and `hi` is the
+ * highlight. `-2` and `-3` mark fainter text, and `headline-broken` is the headline after a safety violation.
+ */
 const textPairs = [
   ['ink', 'paper'],
   ['ink', 'surface'],
@@ -68,6 +72,7 @@ describe.each([
     expect(contrast(theme, a, b)).toBeGreaterThanOrEqual(3),
   );
   test.each(terms)('term %i has enough contrast for its number and its lines', (term) => {
+    // `t1` is the fill color of term 1, `t1-on` is for text on that fill, and `t1-line` is for lines.
     expect(contrast(theme, `t${term}`, `t${term}-on`)).toBeGreaterThanOrEqual(4.4);
     expect(contrast(theme, `t${term}-line`, 'paper')).toBeGreaterThanOrEqual(4.5);
   });

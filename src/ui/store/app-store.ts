@@ -75,6 +75,7 @@ export interface Actions
 
 export interface AppStore {
   readonly store: UseBoundStore<StoreApi<State>>;
+  /** The values that change on every animation frame, which are kept out of the state. */
   readonly live: WritableLiveState;
   readonly actions: Actions;
   /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
@@ -89,6 +90,7 @@ export interface AppStore {
 
 export function createAppStore(environment: StoreEnvironment): AppStore {
   const store = create<State>()(() => ({ ...initialState }));
+  // Decides what the user may do while a lesson is open.
   const policy = createLessonPolicy(store.getState);
 
   // Notices, storage and view
@@ -115,9 +117,11 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   // Commentary
   const announcer = createAnnouncer({ store, environment, frames });
   const eventList = createEventList({ store, live, session, frames, player });
+  // The first-visit hint, which suggests crashing the leader.
   const hint = createHint({ store, storage, player });
 
   // Lifecycle
+  // Captures everything that is needed to reopen the run.
   const capture = createRunCapture({ store, session, policy });
   const previousRun = createPreviousRun({ store, environment, storage });
   const runs = createRuns({ store, environment, notices, session, frames, player, capture, previousRun, policy });
@@ -131,6 +135,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
 
   // Scenarios
   const scenarios = createScenarios({ store, environment, notices, storage, session, runs, policy });
+  // Edits a scenario's story: its notes and questions.
   const storyEditor = createStoryEditor({ store, notices, playback });
 
   // Lessons
@@ -164,6 +169,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
     lessonActions: lessons.actions,
     syllabusActions,
   });
+  // Counts the show of hands in a class poll.
   const handCount = createHandCount(store, lessons.actions);
 
   const actions: Actions = {

@@ -31,6 +31,7 @@ export const browserEnvironment: StoreEnvironment = {
   },
   getPageUrl: () => window.location.href.replace(/[?#].*$/s, ''),
   getFullUrl: () => window.location.href,
+  // A build can set the base URL of shared links with `VITE_ADDRESS`.
   getDefaultBaseUrl: () => (import.meta.env['VITE_ADDRESS'] as string | undefined) ?? '',
   isEmbeddedPage: () => /[?&]embed\b/.test(window.location.search),
   copyToClipboard: copy,

@@ -1,4 +1,9 @@
-/** The store's entry point for views: the state, the actions, selectors, and the types that they use. */
+/**
+ * The store's entry point for views: the state, the actions, selectors, and the types that they use.
+ *
+ * A story is the list of a scenario's notes and questions. `catalog` holds the definitions of commands, settings and
+ * checks. An early check is stricter than Figure 3, so it can fail while the five safety properties still hold.
+ */
 import { appStore } from './instance.ts';
 
 export { whyCommandsBlocked } from './lessons/restrictions.ts';

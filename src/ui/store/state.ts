@@ -1,4 +1,4 @@
-/** The state of all slices, lowest first. Views read it through selectors and change it only through actions. */
+/** The state of all slices, in creation order. Views read it through selectors and change it only through actions. */
 import { type CommentaryState, initialCommentaryState } from './commentary/state.ts';
 import { initialLessonState, type LessonState } from './lessons/state.ts';
 import { initialLifecycleState, type LifecycleState } from './lifecycle/state.ts';

@@ -183,6 +183,7 @@ describe('runs', () => {
     actions.newRun({ servers: 3 });
     await flushPromises();
     expect(state()).toMatchObject({ serverCount: 3, playing: true });
+    // The fake environment always picks 4242 as a random seed.
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
     expect(
       state()
@@ -225,6 +226,7 @@ describe('runs', () => {
     expect(state().run!.seed).toBe(4242);
     expect(state().run!.seed).not.toBe(seed);
     expect(state().clock).toBe(0);
+    // `dials` holds the settings.
     expect(options.dials.latency).not.toBe(20_000);
   });
 

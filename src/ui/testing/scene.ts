@@ -49,6 +49,7 @@ export function makeServer(id: number, overrides: Partial<ServerState> = {}): Se
     durable: { currentTerm, votedFor, lastIndex, lastIndexMatchingMemory: lastIndex },
     pendingWriteCount: 0,
     queuedInputCount: 0,
+    // The contents of the key-value state machine.
     store: [
       ['x', '2'],
       ['y', '9'],
@@ -69,6 +70,7 @@ export function makeMessage(id: number, overrides: Partial<MessageInFlight> = {}
     term: 3,
     sentAt: SAMPLE_TIME - 12 * MS,
     deliverAt: SAMPLE_TIME + 8 * MS,
+    // The number of entries that the message carries.
     count: 0,
     fate: 'arrive',
     duplicate: false,
@@ -88,6 +90,7 @@ export const sampleServers: readonly ServerState[] = [
   }),
   makeServer(2, { lastIndex: 6 }),
   makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
+  // `votes` is indexed by server id: 0 for no reply and 1 for granted.
   makeServer(4, { role: 'candidate', currentTerm: 4, votedFor: 4, leaderId: 0, votes: [0, 0, 0, 0, 1, 0] }),
   makeServer(5, { lastIndex: 4, commitIndex: 4, lastApplied: 4 }),
 ];

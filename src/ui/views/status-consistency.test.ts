@@ -88,7 +88,10 @@ function expectSides(view: PageView, world: World): void {
   }
 }
 
-/** Returns what a text says the leader needs in order to commit, or '' if the text is about something else. */
+/**
+ * Returns what a text says the leader needs in order to commit: an entry from its own term (`ownEntry`), more replicas
+ * (`copies`) or more acknowledgments (`answers`). Returns '' if the text is about something else.
+ */
 function statedNeed(text: string): string {
   if (/needs an entry from its term|replicates an entry from its own term/.test(text)) return 'ownEntry';
   if (/needs replies|hasn’t (received enough acknowledgments|advanced commitIndex) yet/.test(text)) return 'answers';
@@ -301,7 +304,9 @@ test(
         }
       });
     }
-    // Make sure that the random runs covered every kind of diagnosis.
+    // Make sure that the random runs covered every kind of diagnosis. An item with a kind also has its obstacle, which
+    // may be empty. `unreached` means that the leader cannot reach the server, and `slow` that a vote round can take
+    // longer than the minimum election timeout.
     for (const diagnosisKind of [
       'notCommitted olderTerm',
       'commitUnknown olderTerm',
@@ -351,6 +356,7 @@ test("the headline and the logs match the simulator's state in runs with many co
         expectLogs(view, world);
         for (const leader of oracle.runningLeaders(world).filter((item) => oracle.canCommit(world, item))) {
           expectHeadline(view, world, leader, oracle.commitRequirement(world, leader).needs);
+          // The second view includes only the last 8 log indexes.
           for (const pageView of [view, pageViewOf(world, 8)]) expectFollowers(pageView, world, leader);
         }
       },

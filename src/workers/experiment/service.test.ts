@@ -30,7 +30,6 @@ test('returns as many trials as fit into one time slice, but at least one', asyn
 
 test('returns the scenario of a trial', async () => {
   const reply = await createExperimentService(stoppedClock)({ ...params, type: 'getTrialScenario', seed: 5 });
-  // `from` is the moment just before the measurement starts.
   expect(reply).toMatchObject({ value: { measurementStart: { events: expect.any(Number) } } });
 });
 
@@ -42,7 +41,7 @@ test.each(EXPERIMENTS)(
       for (const [i, point] of publishedCurve.entries()) {
         const previousPoint = publishedCurve[i - 1];
         if (previousPoint === undefined) continue;
-        // A point gives the fraction of trials (`share`) that had finished by the time `at`.
+        // A point gives the fraction of trials that had finished by its time.
         expect(point.time).toBeGreaterThan(previousPoint.time);
         expect(point.fraction).toBeGreaterThan(previousPoint.fraction);
       }

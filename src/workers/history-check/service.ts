@@ -1,4 +1,8 @@
-/** The methods of the worker that checks a history file. */
+/**
+ * The methods of the worker that checks a history file.
+ *
+ * An excerpt is the part of the history that the page shows at one time.
+ */
 import { checkHistory } from '../../linearizability/check.ts';
 import type { RegisterValue, LinearizabilityVerdict } from '../../linearizability/types.ts';
 import { decodeText } from '../../formats/scenario/file/encoding.ts';
@@ -54,7 +58,6 @@ function summarize(
   const failedKey = failedKeyOf(verdict);
   if (failedKey !== null) keys.add(failedKey);
   const explanation = conflict === null ? [] : explainConflict(file, conflict);
-  // `at` identifies the operation at which the search gave up.
   if (verdict.kind === 'undecided')
     explanation.push(`The search stopped at line ${sourcePositionOf(file, verdict.stuckOperationIndex)}.`);
   return {

@@ -5,14 +5,14 @@ import { lastIndex } from '../../raft/index.ts';
 import { type Moment, describeEvent } from '../../history/index.ts';
 import {
   CLIENT,
-  entryHeldAt,
+  entryAtEvenIfCompacted,
   forkWorld,
   mainViolation,
   messageTerm,
   namedViolationSentence,
   type SimEvent,
   type SimNode,
-  takeEvent,
+  processNextEvent,
   toArray,
   type World,
 } from '../../sim/index.ts';
@@ -27,10 +27,7 @@ import {
   MAX_DIAGRAM_ENTRIES,
 } from './protocol.ts';
 
-export function buildRunDiagram(
-  startWorld: World,
-  { run, start, steps, decisiveEvent: decisiveStep }: WitnessRun,
-): RunDiagram {
+export function buildRunDiagram(startWorld: World, { run, start, steps, decisiveEvent }: WitnessRun): RunDiagram {
   const world = forkWorld(startWorld);
   world.run = run;
   takeUntil(world, start);
@@ -64,7 +61,7 @@ export function buildRunDiagram(
   return {
     run,
     start,
-    decisiveEvent: decisiveStep,
+    decisiveEvent,
     violationText,
     // The commands that the found steps add to the original run.
     addedCommands: run.commands.slice(startWorld.nextCommandIndex),
@@ -74,7 +71,7 @@ export function buildRunDiagram(
 }
 
 function takeUntil(world: World, end: Moment): readonly SimEvent[] {
-  return Array.from({ length: end.events - world.events }, () => takeEvent(world)!);
+  return Array.from({ length: end.events - world.events }, () => processNextEvent(world)!);
 }
 
 function deliveredMessagesIn({ envelope, lossReason, after }: SimEvent): RunDiagramStep['messages'] {
@@ -91,7 +88,7 @@ export function buildDiagramCluster(world: World): RunDiagramCluster {
     const { id, status, server } = node;
     const { currentTerm, log } = persistentOf(node);
     const entries = indices
-      .flatMap((index) => entryHeldAt(world, log, index) ?? [])
+      .flatMap((index) => entryAtEvenIfCompacted(world, log, index) ?? [])
       .map((entry) => logCell(entry, log, world));
     return { id, status, role: status === 'down' ? 'follower' : server.volatile.role.name, term: currentTerm, entries };
   });

@@ -51,7 +51,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         startModelCheck(startStateFor(start).searchWorld, question, bounds, { takenSteps: priorSteps }),
       );
       activeCheck = { search, start, question, elapsedMs: 0 };
-      // Only some rules can be shown to be necessary by a search. For those, `from` describes the start state.
+      // Only some rules can be shown to be necessary by a search. For those, a note describes the start state.
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.startDescription}.`] : [];
       return [...startNotes, ...search.notes, ...search.assumptions];
@@ -83,6 +83,7 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
         const { query, bounds } = necessity.problem;
         return [{ rule, property: necessity.property, shortestStepCount: necessity.steps, question: query, bounds }];
       }),
+    // Replays the steps that the player has chosen in "Break it", and lists the possible next steps.
     getGamePosition({ start, question, bounds, priorSteps = [] }) {
       const { world, searchWorld } = startStateFor(start);
       const {

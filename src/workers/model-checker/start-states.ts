@@ -7,7 +7,7 @@ import {
   getRuleNecessity,
   SMALL_CLUSTER_PROBLEM,
   withAllRules,
-  worldAfter,
+  worldAfterLastCommand,
 } from '../../model-checker/index.ts';
 import type { ModelCheckProblem } from '../../model-checker/types.ts';
 import type { ModelCheckStart } from './protocol.ts';
@@ -32,11 +32,13 @@ export function createStartState(start: ModelCheckStart): StartState {
 function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   if (start.kind !== 'moment') {
     const problem = problemFor(start);
-    return { world: worldAfter(problem.run), problem };
+    // The search starts after the last command of the problem's run.
+    return { world: worldAfterLastCommand(problem.run), problem };
   }
   const { run, moment } = start;
   const history = createHistory(run);
   // The model checker has no steps to choose from until every server has booted.
+  // The callback says whether the time budget is used up. This replay has no limit.
   catchUp(history, { ...moment, events: Math.max(moment.events, run.options.servers) }, () => false);
   return { world: history.world, problem: null };
 }
@@ -51,7 +53,7 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
       return problemForClaim(start.claim);
     case 'rule': {
       const necessity = getRuleNecessity(start.rule);
-      // No search can show that this rule is necessary, and `why` gives the reason.
+      // No search can show that this rule is necessary, and `reason` gives the reason.
       if (necessity.kind !== 'search') throw new Error(necessity.reason);
       return start.keepsRuleEnabled ? withAllRules(necessity.problem) : necessity.problem;
     }

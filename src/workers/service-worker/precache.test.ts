@@ -7,9 +7,9 @@ const SCOPE = 'http://host/raft/';
 const manifestFor = (version: string): PrecacheManifest => ({
   version,
   files: [
-    ['', `of the page of ${version}`],
-    [`assets/a-${version}.js`, `of a of ${version}`],
-    ['icon.svg', 'of the icon'],
+    ['', `hash of the page of ${version}`],
+    [`assets/a-${version}.js`, `hash of script a of ${version}`],
+    ['icon.svg', 'hash of the icon'],
   ],
 });
 
@@ -43,19 +43,20 @@ const caches = {
 } as unknown as CacheStorage;
 
 /**
- * Like a browser, rejects a response that doesn't match the request's integrity hash. Here, the hash of "x" is "of x".
+ * Like a browser, rejects a response that doesn't match the request's integrity hash. The fake hash of "x" is
+ * "hash of x".
  */
 async function fetch(request: Request): Promise<Response> {
   requestedUrls.push(request.url);
   const text = serverFiles.get(request.url);
   if (text === undefined) return new Response(null, { status: 404 });
-  if (request.integrity !== '' && request.integrity !== `of ${text}`) throw new TypeError('Failed to fetch');
+  if (request.integrity !== '' && request.integrity !== `hash of ${text}`) throw new TypeError('Failed to fetch');
   return new Response(text);
 }
 
 function publish(version: string, scope = SCOPE): void {
   for (const [path, integrity] of manifestFor(version).files)
-    serverFiles.set(scope + path, integrity.replace(/^of /, ''));
+    serverFiles.set(scope + path, integrity.replace(/^hash of /, ''));
 }
 const precacheOf = (version: string, scope = SCOPE) => createPrecache(manifestFor(version), { scope, caches, fetch });
 const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: RequestInit) => {
@@ -71,7 +72,7 @@ test('after an install, serves every file from the cache, whatever the URL’s q
   expect(await get(precache, SCOPE)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}?embed&theme=dark#figure-8`)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}index.html`)).toBe('the page of 1');
-  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('a of 1');
+  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
   expect(requestedUrls).toEqual([]);
 });
 
@@ -105,9 +106,9 @@ test('an install succeeds if an optional file is missing or has the wrong conten
   const precache = precacheOf('1');
   await precache.install();
   expect(await get(precache, SCOPE)).toBe('the page of 1');
-  serverFiles.set(`${SCOPE}icon.svg`, 'an excuse');
+  serverFiles.set(`${SCOPE}icon.svg`, 'wrong content');
   await precacheOf('1').install();
-  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('a of 1');
+  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
 });
 
 test('caches a redirected response without its redirect flag, which browsers reject for a page', async () => {
@@ -131,7 +132,7 @@ test('keeps the previous version for tabs that still use it, and deletes older v
   const precache = precacheOf('3');
   await precache.deleteOldCaches();
   expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 2`, `raftarium ${SCOPE} 3`]);
-  expect(await get(precache, `${SCOPE}assets/a-2.js`)).toBe('a of 2');
+  expect(await get(precache, `${SCOPE}assets/a-2.js`)).toBe('script a of 2');
   expect(await get(precache, SCOPE)).toBe('the page of 3');
 });
 

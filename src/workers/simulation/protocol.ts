@@ -242,6 +242,7 @@ export type BranchChange =
 /** Selects the firings of a rule up to the current moment, newest first. */
 export interface FiringsQuery {
   readonly rule: RuleId;
+  /** 'acted' selects the firings in which the rule took effect, and `'refused'` those in which it rejected something. */
   readonly verdict: 'acted' | 'refused' | 'both';
   /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;
@@ -249,6 +250,7 @@ export interface FiringsQuery {
 }
 
 export interface EventsQuery {
+  /** 'key' selects the key events, and `'refused'` the events in which a rule rejected something. */
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   /** Only this server's events are included. 0 includes all servers. */
   readonly server: ServerId;

@@ -5,7 +5,8 @@ import type { SimulationReply } from './protocol.ts';
 import { createSimulationService } from './service.ts';
 import { TEST_VIEWPORT } from './testing/test-client.ts';
 
-// Checks the maximum size of replies after structured cloning, under heavy load and many faults.
+// Checks the maximum size of replies after structured cloning, under heavy load and many faults. In commands and runs,
+// a `dial` is a setting.
 
 /** Measures a copy, because V8's representation of integers in the original depends on which code it has optimized. */
 const sizeOf = (value: unknown): number => serialize(structuredClone(value)).byteLength;

@@ -18,7 +18,7 @@ const command = (name: string, args = {}) => client.frame({ type: 'runCommand', 
 const leaderIn = (frame: Frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0;
 
 describe('over a real channel', () => {
-  test('replies to the methods of the main chunk in order', async () => {
+  test('replies in order to the methods that are not loaded on demand', async () => {
     const requests: SimulationRequest[] = [
       { type: 'openRun', run: defaultRun(1), at: SECOND },
       { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } },
@@ -90,6 +90,7 @@ describe('over a real channel', () => {
     const stopTimes = [];
     let frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true });
     for (; frame.now < SECOND; frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true })) {
+      // 'stored' is a successful AppendEntries reply.
       const sentMessages = frame.messages.filter(({ sentAt }) => sentAt === frame.now);
       expect(sentMessages.some(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')).toBe(true);
       stopTimes.push(frame.now);
@@ -99,6 +100,7 @@ describe('over a real channel', () => {
 
   test('stopOnMarks stops at the first event with one of the marks, and reports its marks', async () => {
     await openRun();
+    // Marks are bit flags that classify an event.
     const leaderAtEachStop = [];
     for (let now = 0; now < SECOND;) {
       const frame = await advanceTo(SECOND, { stopOnMarks: EventMark.roleChange });

@@ -28,6 +28,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       'takeRandomChoice',
       'replayWith',
       'addBranch',
+      // Hides everything after a given moment, while a lesson question is open.
       'setHold',
       'watchCondition',
     ]),
@@ -67,7 +68,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     ),
   });
 
-  // `restoreRun` waits for a chunk. Requests that arrive meanwhile are about the restored run, so they wait too.
+  // `restoreRun` waits for code to load. Requests that arrive meanwhile are about the restored run, so they wait too.
   let pendingRestore: Promise<unknown> | null = null;
   const handleInOrder: SimulationCall = (request) => {
     if (pendingRestore !== null) return pendingRestore.then(() => handleInOrder(request));

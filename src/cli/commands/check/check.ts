@@ -84,6 +84,7 @@ async function checkOne(
     for (const line of error.lines) terminal.err(`  ${line}`);
     return 2;
   }
+  // `notice` is a warning about the input, such as a different simulator version, or an empty string.
   const { history, failures, notice } = playInput(source, { task: task?.scenario });
   const failureLines = [
     ...failures.map((failure) => formatFailure(source, name, failure)),

@@ -82,6 +82,7 @@ describe('--expect', () => {
 
   test('allows a safety violation only if the task expects it', async () => {
     const taskWithoutViolation = files.writeFile('bare.json', anyClusterTask({ leader: 'S5' }));
+    // `breaks` lists the safety properties that the run must violate.
     const taskWithViolation = files.writeFile(
       'breaks.json',
       anyClusterTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }),

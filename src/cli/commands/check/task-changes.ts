@@ -29,6 +29,8 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
   };
+  // `unsafe` lists the rules that are off from the start. A task defines the start if it has a cluster or opening
+  // steps.
   for (const rule of history.end.run.options.unsafe ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'At the start');
   }
@@ -86,6 +88,7 @@ function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld
 }
 
 function readChange(readMode: ReadModeId, { statedFields }: HomeworkTask, { run, clients }: World): string | null {
+  // `statedFields` are the cluster fields that the task's file specifies. `reads` and `setReads` set the read mode.
   const isFixed = statedFields.has('reads') || run.commands.some(({ name }) => name === 'setReads');
   return isFixed && readMode !== clients.readMode
     ? `uses the read mode “${readMode}” instead of “${clients.readMode}”`

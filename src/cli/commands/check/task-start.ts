@@ -11,6 +11,8 @@ import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** `end` is the world at the end of the submission. */
 export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
+  // The opening steps are the task's own steps, which play before the student acts. `openingWorld` is the world after
+  // them, or null if there are none.
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0 || task.openingWorld === null) return differences;

@@ -164,6 +164,7 @@ describe('changes during the run', () => {
     ...cluster,
     preVote: false,
     reads: 'log',
+    // `commitsByCount` turns off the rule that a leader counts replicas only for entries from its own term.
     unsafe: ['commitsByCount'],
     dials: { loss: 100, retries: 1, clients: 2 },
   };

@@ -1,7 +1,7 @@
 /** `search --rule all`: prints the Markdown tables in `docs/model-checker.md` that show why each rule is needed. */
 import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
-import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
+import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';
 import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
 import { searchToEnd } from './progress.ts';
@@ -48,7 +48,7 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     const {
       progress: { result, stateCount },
       seconds,
-    } = searchToEnd(worldAfter(run), query, bounds, terminal);
+    } = searchToEnd(worldAfterLastCommand(run), query, bounds, terminal);
     // The witness is the shortest run that violates the property.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(

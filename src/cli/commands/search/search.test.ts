@@ -30,6 +30,7 @@ test.each([
   [['search', '--logs', '1; 1; -'], 0, 'takes 4 steps'],
   [['search', '--logs', '2 1, 1, 1'], 1, 'Terms in a log never decrease'],
   [['search', '--rule', 'forgetsVote'], 0, 'crashes and restarts'],
+  // `addsBehind` adds a voter before it has caught up. The output refers to the scenario `added-behind`.
   [['search', '--rule', 'addsBehind'], 0, 'added-behind'],
 ])('%j exits with code %i', async (args, code, text) => {
   expect(await callCli(...args)).toEqual({ code, out: expect.stringContaining(text), err: '' });

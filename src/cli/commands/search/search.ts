@@ -8,7 +8,7 @@ import {
   getRuleNecessity,
   type WitnessRun,
   type ModelCheckQuery,
-  worldAfter,
+  worldAfterLastCommand,
 } from '../../../model-checker/index.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
@@ -167,6 +167,7 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
   }
   const [rule, ...extraRules] = readRules('--rule', name);
   if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
+  // `necessity` is the evidence that the rule is needed: a search to run, or else an example to refer to.
   const necessity = getRuleNecessity(rule);
   const { requirementName: shortName, rule: id, label } = disabledRuleText(rule);
   terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
@@ -176,7 +177,7 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
   }
   terminal.out(`Starting state: ${necessity.startDescription}.`);
   const { run, query, bounds } = necessity.problem;
-  return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
+  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, terminal);
 }
 
 function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Terminal): number | Promise<number> {
@@ -188,8 +189,9 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Term
     for (const line of ['Raft cannot produce these logs.', ...reasons]) terminal.out(line);
     return 1;
   }
+  // This search starts from empty logs, and its goal is to reach the given ones.
   const { run, query, bounds } = problemForLogs(logs);
-  return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
+  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, terminal);
 }
 
 function rejectOtherOptions(
@@ -255,7 +257,7 @@ async function printResult(
   terminal: Terminal,
 ): Promise<void> {
   steps.forEach(({ description }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${description}.`));
-  const violations = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
+  const violations = toArray(worldAfterLastCommand(run).violations).filter(({ event }) => event >= start.events);
   for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);

@@ -6,7 +6,7 @@ import {
   findLogProblems,
   withCurrentTerms,
 } from '../../../narration/safety/impossible-logs.ts';
-import { worldAfter } from '../../../model-checker/index.ts';
+import { worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
 import { buildRun } from '../../../model-checker/problems.ts';
 import type { Term } from '../../../raft/index.ts';
@@ -31,6 +31,7 @@ export async function readSearchStart(
   if (name === undefined && at !== undefined)
     throw new UsageError('--at can be used only with a file, a link or a scenario name.');
   const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
+  // `--unsafe` lists the rules to turn off.
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
     const rejection = world.disabledRules.includes(rule)
       ? null
@@ -43,9 +44,10 @@ export async function readSearchStart(
 async function worldAtMoment(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
   const until = at === undefined ? undefined : readDuration('--at', at);
   const source = await readSubmittedLink(name);
+  // If nothing says where to stop, the search starts right after the last command of the run.
   if (source.kind === 'run' && source.end === null && until === undefined) {
     warn(impossibleStartWarning(source.run), terminal);
-    return worldAfter(source.run);
+    return worldAfterLastCommand(source.run);
   }
   const { history, failures, notice } = playInput(source, { until });
   if (notice !== '') terminal.out(notice);
@@ -59,13 +61,13 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
 
 function worldFromLogs(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
   if (text === undefined)
-    return worldAfter(buildRun({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
+    return worldAfterLastCommand(buildRun({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
   const logs = readLogs(text, terminal);
   const parsed = parseRun(buildRun({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
   // The simulator can't start from decreasing terms or a Log Matching violation. Other problems only cause a warning.
   if (!parsed.ok) throw logsError(impossibleReasons(logs));
   warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);
-  return worldAfter(parsed.run);
+  return worldAfterLastCommand(parsed.run);
 }
 
 function warn(text: string, terminal: Terminal): void {

@@ -39,6 +39,7 @@ export interface TimeoutRangeSetting extends ExperimentSetting {
 
 /** The timeout ranges, in the order of the published figure. */
 export const TIMEOUT_RANGES: readonly TimeoutRangeSetting[] = [
+  // This curve has no maximum, so it has one point fewer than the others.
   setting(150, curve(9870, 17411, 28511, 41132, 60709, 84999, 121525, 528487), 54_000),
   setting(151, curve(87, 287, 737, 1199, 1944, 3134, 4009, 6015, 8236), 1536),
   setting(155, curve(87, 106, 154, 287, 435, 609, 764, 1243, 2144), 345),

@@ -8,7 +8,7 @@ import { measureTrial, buildTrialScenario, createTrialRun } from './trial.ts';
 const settingOf = (id: string) => TIMEOUT_RANGES.find((setting) => setting.id === id)!;
 
 /** Returns the median downtime in milliseconds. A trial that hit the time limit counts as infinitely long. */
-function medianOf(id: string, trials: number): number {
+function medianDowntimeMs(id: string, trials: number): number {
   const durations = Array.from({ length: trials }, (_, i) => measureTrial(settingOf(id), i + 1) ?? Infinity);
   return durations.sort((a, b) => a - b)[Math.ceil(trials / 2) - 1]! / MS;
 }
@@ -17,18 +17,18 @@ describe('elections take as long as the paper has measured (Figure 16)', () => {
   // `docs/performance.md` has the full comparison, with more trials.
   test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
     const publishedMedianMs = settingOf(id).publishedCurve.find(({ fraction }) => fraction === 0.5)!.time / MS;
-    const median = medianOf(id, 400);
+    const median = medianDowntimeMs(id, 400);
     expect(median).toBeGreaterThan(0.9 * publishedMedianMs);
     expect(median).toBeLessThan(1.1 * publishedMedianMs);
   });
   test.each(['150-151', '150-155'])('%s ms: the median is within a factor of 1.5 of the published one', (id) => {
     const publishedMedianMs = settingOf(id).publishedCurve.find(({ fraction }) => fraction === 0.5)!.time / MS;
-    const median = medianOf(id, 200);
+    const median = medianDowntimeMs(id, 200);
     expect(median).toBeGreaterThan(publishedMedianMs / 1.5);
     expect(median).toBeLessThan(publishedMedianMs * 1.5);
   });
   test('150-150 ms: an election takes tens of seconds with slightly imprecise timers', () => {
-    const median = medianOf('150-150', 15);
+    const median = medianDowntimeMs('150-150', 15);
     expect(median).toBeGreaterThan(10_000);
     expect(median).toBeLessThan(100_000);
   });
@@ -52,6 +52,7 @@ test('a trial opens just before its crash, and lasts as long as it was measured 
   expect(result.run.options).toEqual(createTrialRun(setting, 7).options);
   expect(result.run.commands.at(-1)).toMatchObject({ at: measurementStart.now, name: 'crash', args: { server: 1 } });
   expect(result.end.now - measurementStart.now).toBe(measureTrial(setting, 7));
+  // The story is the list of the scenario's notes.
   expect(result.story.map(({ note }) => note)).toEqual([
     expect.stringMatching(/^S1 crashes\./),
     expect.stringMatching(/^All three followers have heard from the new leader, \d+ ms after the crash\.$/),

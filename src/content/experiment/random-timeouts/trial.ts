@@ -10,7 +10,7 @@ import {
   defaultRun,
   executeCommand,
   type Run,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../../../sim/index.ts';
 import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
@@ -99,7 +99,7 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
  */
 function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
   const world = createWorld(createTrialRun(setting, seed), { runsSafetyChecks: false });
-  while (takeEvent(world)!.timer !== 'heartbeat');
+  while (processNextEvent(world)!.timer !== 'heartbeat');
   advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT_INTERVAL - 1));
   return world;
 }
@@ -113,7 +113,7 @@ function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
   let term = 0;
   let followerCount = 0;
   while (true) {
-    const event = takeEvent(world)!;
+    const event = processNextEvent(world)!;
     if (world.now > deadline) return false;
     // `before` and `after` are the states of the server at which the event happened.
     if (event.after === null) continue;

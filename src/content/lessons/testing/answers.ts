@@ -12,6 +12,7 @@ export function correctAnswerTo(prompt: AnswerPrompt): LessonAnswer {
     case 'entry':
       return { kind: 'entry', ...prompt.correctAnswer[0]! };
     case 'log':
+      // The leading space checks that grading ignores extra whitespace.
       return { kind: 'log', log: ` ${prompt.correctAnswer}` };
     case 'number':
       return { kind: 'number', number: prompt.correctAnswer };
@@ -62,6 +63,7 @@ export function wrongAnswersTo(prompt: AnswerPrompt, clusterSize: number): reado
 const isSameSet = (a: readonly number[], b: readonly number[]) =>
   a.length === b.length && a.every((item) => b.includes(item));
 
+// An observation question asks the student what just happened in the run.
 export const correctObservationOption = ({ observationQuestion }: LessonQuestion): number =>
   observationQuestion!.answers.findIndex(({ right }) => right);
 export const wrongObservationOption = ({ observationQuestion }: LessonQuestion): number =>

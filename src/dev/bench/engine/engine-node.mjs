@@ -5,5 +5,7 @@ import { runInNode } from '../harness/node-runner.mjs';
 export const title = 'Engine, Node';
 
 export async function measure() {
-  return engineRows(await runInNode('engine/engine'), false);
+  // The performance targets apply only in the browser.
+  const hasTargets = false;
+  return engineRows(await runInNode('engine/engine'), hasTargets);
 }

@@ -20,6 +20,7 @@ export function engineRows({ comparisons, slowdown }, hasTargets) {
     ratioWithHistory,
     simulatedSecondsPerSecond,
   } of comparisons) {
+    // Each ratio is a delivery rate of the simulator divided by `referenceRate`, the rate of a minimal Raft loop.
     const checksRatios = hasTargets && servers === 5;
     rows.push({
       metric: `${servers} servers, message deliveries without history`,

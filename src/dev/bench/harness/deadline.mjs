@@ -9,17 +9,17 @@ export const SHORT_WAIT_MS = 60_000;
  * Rejects if `promise` has not settled in time.
  * @template T
  * @param {number} milliseconds
- * @param {string} what continues "waiting for ..."
+ * @param {string} description the thing that is awaited, for the error message
  * @param {Promise<T>} promise
  * @returns {Promise<T>}
  */
-export function withTimeout(milliseconds, what, promise) {
+export function withTimeout(milliseconds, description, promise) {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(timeoutError(milliseconds, what)), milliseconds);
+    const timer = setTimeout(() => reject(timeoutError(milliseconds, description)), milliseconds);
     void promise.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
 
-/** @param {number} milliseconds @param {string} what */
-export const timeoutError = (milliseconds, what) =>
-  new Error(`Timed out after ${milliseconds / 1000} s waiting for ${what}.`);
+/** @param {number} milliseconds @param {string} description */
+export const timeoutError = (milliseconds, description) =>
+  new Error(`Timed out after ${milliseconds / 1000} s waiting for ${description}.`);

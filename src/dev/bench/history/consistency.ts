@@ -15,9 +15,11 @@ import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
 export interface ConsistencyResult {
   readonly events: number;
+  /** The number of random navigation requests. */
   readonly moves: number;
   /** The number of keyframes at positions that had been seen before. */
   readonly compared: number;
+  /** The number of those keyframes that differed from the earlier one. */
   readonly mismatches: number;
   readonly branches: number;
 }
@@ -35,6 +37,7 @@ export async function checkConsistency(
 ): Promise<ConsistencyResult> {
   // A frozen real-time clock makes the replies deterministic.
   const handle = createSimulationService(() => 0);
+  // `random(n)` returns an integer from 0 to n, inclusive.
   const random = createBenchRandom();
   const tracker = new CommandTracker();
   const hashByPosition = new Map<string, number>();

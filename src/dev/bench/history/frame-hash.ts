@@ -11,6 +11,7 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
  */
 export function hashKeyframe(frame: Frame): number {
   if (!frame.isFullState || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
+  // `manual` is true under the manual clock, and `eventsAtNow` counts the events at exactly the time `now`.
   const { now, events, eventsAtNow, manual, servers, timers, messages, omittedMessageCount, logs, network } = frame;
   return hash(
     JSON.stringify(

@@ -4,9 +4,13 @@ import { measureInWorkers } from '../harness/browser-runner.mjs';
 
 export const title = 'History, worker in Chromium';
 
+/** The length of the run that `simulateLongRun` simulates. */
+const SIMULATED_HOURS = 8;
+
 export async function measure() {
   return measureInWorkers(title, async (page) => {
     const workerTimes = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
+    // The same benchmark, requested from the page, so that the times include messaging with the worker.
     const pageTimes = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
     // A worker's heap can't be measured from outside, so the same run is simulated on the main thread instead.
     await page.evaluate('simulateLongRun()');
@@ -16,7 +20,7 @@ export async function measure() {
     return [
       ...navigationRows(workerTimes, 'in the worker'),
       ...navigationRows(pageTimes, 'requested by the page'),
-      heapRow(8, usage.usedSize + (usage.backingStorageSize ?? 0)),
+      heapRow(SIMULATED_HOURS, usage.usedSize + (usage.backingStorageSize ?? 0)),
     ];
   });
 }

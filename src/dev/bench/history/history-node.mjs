@@ -12,6 +12,7 @@ export async function measure() {
     ...navigationRows(navigation, 'in the request handler'),
     heapRow(memory.hours, memory.heap),
     ...memoryRows(memory),
+    // Whether every seek in the long run arrived at the requested event.
     ...reachabilityRows(memory),
     ...consistencyRows(consistency),
   ];

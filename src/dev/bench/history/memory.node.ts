@@ -1,7 +1,7 @@
 /** Measures the memory use of a run that lasts hours, and prints it as one line of JSON. Requires `--expose-gc`. */
 import { shownHistory } from '../../../history/index.ts';
 import { MEMORY_RUN_HOURS, MEMORY_SEEK_COUNT } from '../harness/workloads.ts';
-import { simulateHours, loadRecentEvents, checkReachability } from './memory.ts';
+import { simulateHours, loadRecentEvents, checkSeekAccuracy } from './memory.ts';
 
 const usedBytes = (): number => {
   globalThis.gc!();
@@ -9,13 +9,16 @@ const usedBytes = (): number => {
   return heapUsed + arrayBuffers;
 };
 
+const SERVER_COUNT = 5;
+
 const baselineBytes = usedBytes();
-const longSession = simulateHours(5, MEMORY_RUN_HOURS);
+const longSession = simulateHours(SERVER_COUNT, MEMORY_RUN_HOURS);
 const { events } = shownHistory(longSession.session.branches).end;
 const heap = usedBytes();
 const cachedEvents = loadRecentEvents(longSession);
 const bytesPerCachedEvent = (usedBytes() - heap) / cachedEvents;
-const reachability = checkReachability(longSession, MEMORY_SEEK_COUNT);
+// Counts the seeks that arrive at the wrong event or the wrong state.
+const reachability = checkSeekAccuracy(longSession, MEMORY_SEEK_COUNT);
 console.log(
   JSON.stringify({
     hours: MEMORY_RUN_HOURS,

@@ -21,13 +21,14 @@ export interface LongSession {
   readonly session: SimulationSession;
   /** The hash of the first keyframe (a frame with the full state) seen at each position. */
   readonly hashByPosition: ReadonlyMap<string, number>;
+  /** Reconstructs the run's commands from the frames. */
   readonly tracker: CommandTracker;
 }
 
 /** The simulated time between two frames. */
 const FRAME_INTERVAL = 10 * SECOND;
 const KEYFRAME_COUNT = 400;
-/** One in this many rounds has faults. */
+/** The run is divided into rounds of 20 seconds, and one in this many rounds has faults. */
 const ROUNDS_PER_FAULTY_ROUND = 30;
 /** A time budget that never runs out. */
 const neverExhausted = () => false;
@@ -62,7 +63,7 @@ export interface ReachabilityResult {
   readonly mismatches: number;
 }
 
-export function checkReachability(
+export function checkSeekAccuracy(
   { session, tracker, hashByPosition }: LongSession,
   events: number,
 ): ReachabilityResult {
@@ -76,6 +77,7 @@ export function checkReachability(
     if (frame.events !== event + 1 || foundEvent?.id !== event || foundEvent.at !== frame.now) missing++;
   }
   for (const [position, hash] of hashByPosition) {
+    // A position starts with the event count and the time.
     const [events, now] = position.split(' ').map(Number) as [number, number];
     const frame = buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
     if (tracker.positionOf(frame) !== position || hashKeyframe(toKeyframe(session, frame)) !== hash) mismatches++;

@@ -6,8 +6,10 @@ import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
  * The viewport of the page at 1440x900. It shows the end of the logs, all messages, and S1 in the inspector.
  */
 export const BENCH_VIEWPORT: FrameViewport = {
+  // 0 follows the end of the longest log.
   logEnd: 0,
   logColumns: 40,
+  // 0 includes the messages of all servers.
   messageFilterServer: 0,
   inspectedServer: 1,
   maxMessages: 100,

@@ -1,4 +1,6 @@
 // Formats the history benchmarks' results as table rows, for both Node and the browser.
+// A keyframe is a frame with the full state, and `mismatches` counts the keyframes that differ when they are revisited.
+// A move is a seek, a step, a command, an undo, a redo or a branch switch.
 
 /** @param {import('./navigation.ts').LatencyPercentiles} times */
 const formatPercentiles = ({ p50, p95, max }) =>
@@ -8,10 +10,10 @@ const megabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
 
 /**
  * @param {readonly import('./navigation.ts').NavigationTimes[]} results
- * @param {string} where
+ * @param {string} environmentName
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function navigationRows(results, where) {
+export function navigationRows(results, environmentName) {
   return results.flatMap(({ servers, events, seek, drag, stepBack, find, timeline }) => {
     const [p50, p95] = servers === 5 ? [1, 5] : [10, 10];
     /** @param {import('./navigation.ts').LatencyPercentiles} times */
@@ -20,7 +22,7 @@ export function navigationRows(results, where) {
       target: servers === 5 ? 'p50 <= 1, p95 <= 5' : 'p95 <= 10',
       isTargetMet: times.p50 <= p50 && times.p95 <= p95,
     });
-    const prefix = `${servers} servers, ${(events / 1e6).toFixed(1)} M events, ${where}`;
+    const prefix = `${servers} servers, ${(events / 1e6).toFixed(1)} M events, ${environmentName}`;
     return [
       { metric: `${prefix}, random seek`, ...withTarget(seek) },
       { metric: `${prefix}, timeline drag`, ...withTarget(drag) },

@@ -32,8 +32,9 @@ function rowsOf([mix, operations, clients, keys, targetMs]: Workload): BenchRow[
     { mix: OPERATION_MIXES[mix], operations, clients, keys, unansweredPercent: 2 },
     seededRandomInt(1),
   );
-  // The register has only five values, so an old value is often still correct. Its stale read returns the initial state
-  // instead.
+  // The read in the middle of the history is changed to return an old value. The last argument is that value's minimum
+  // age, in operations. The 'register' mix has only five values, so an old value is often still correct. Its stale read
+  // returns the initial state instead.
   const staleReadHistory = withStaleRead(
     correctHistory,
     operations / 2,

@@ -23,6 +23,7 @@ export async function measure() {
     await runInNode('model-checker/model-checker');
   return [
     {
+      // The reference is an independent model of Figure 2 that packs its states into bits.
       ...rateRow('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', smallModelTiming),
       reference: formatTiming(referenceTiming),
     },

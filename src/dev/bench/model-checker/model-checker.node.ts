@@ -9,7 +9,7 @@ import {
   startModelCheck,
   type ModelCheckQuery,
   SMALL_CLUSTER_PROBLEM,
-  worldAfter,
+  worldAfterLastCommand,
 } from '../../../model-checker/index.ts';
 import { advanceTo, createWorld, defaultRun, type World } from '../../../sim/index.ts';
 
@@ -36,7 +36,7 @@ function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds
 }
 
 const allChecksTiming = timeSearch(() =>
-  statesOf(worldAfter(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.query, SMALL_CLUSTER_PROBLEM.bounds),
+  statesOf(worldAfterLastCommand(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.query, SMALL_CLUSTER_PROBLEM.bounds),
 );
 const peakBytes = process.resourceUsage().maxRSS * 1024;
 
@@ -47,6 +47,7 @@ const fiveServerTiming = timeSearch(() => {
   return statesOf(world, query, defaultBoundsFor(world, query));
 });
 
+// `term` is the highest term in which a server may start an election.
 const bounds = { term: 4, maxLogLength: 2, messagesInFlight: 0 };
 const smallModelTiming = timeSearch(() => {
   const exploration = new BreadthFirstSearch(

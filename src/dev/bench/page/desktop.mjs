@@ -69,11 +69,12 @@ async function seekRow(servers) {
     /** @type {number[]} */
     const frames = [];
     for (let i = 0; i < SEEK_COUNT; i++) {
+      // Multiplying by 37 visits the positions in a scrambled order.
       const fraction = 0.02 + (((i * 37) % SEEK_COUNT) / SEEK_COUNT) * 0.8;
       // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
       await page.evaluate('countFromNextPress()');
       await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
-      const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesToNextClock'));
+      const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesUntilClockChanges'));
       frames.push(/** @type {number} */ (await next));
     }
     return frames.sort((a, b) => a - b);
@@ -99,6 +100,7 @@ async function spaceTimeRows(servers, maxWorkMs) {
     const name = `${servers} servers, ${speed}x, space-time`;
     const { p95, workMsPerFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
       await startPlaying(page, url, servers, speed);
+      // The E key opens the space-time diagram.
       await page.keyboard.press('e');
       await page
         .getByRole('button', { name: /^Back to cluster/ })
@@ -148,7 +150,7 @@ function installSeekCounter() {
   const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#transport')?.textContent ?? '')?.[0];
   Object.assign(window, {
     countFromNextPress() {
-      const framesToNextClock = new Promise((resolve) => {
+      const framesUntilClockChanges = new Promise((resolve) => {
         addEventListener(
           'pointerdown',
           () => {
@@ -165,7 +167,7 @@ function installSeekCounter() {
           { once: true, capture: true },
         );
       });
-      Object.assign(window, { framesToNextClock });
+      Object.assign(window, { framesUntilClockChanges });
     },
   });
 }
@@ -191,6 +193,7 @@ function installMessageCounter() {
       super(url, options);
       this.addEventListener('message', (event) => {
         if (!isMeasuring) return;
+        // Only frames have the field `isFullState`, so other replies are not counted.
         if (event.data.reply.value?.isFullState !== undefined) count++;
         largest = Math.max(largest, sizeOf(event.data));
       });

@@ -5,6 +5,7 @@ import { measureApp } from '../harness/browser-runner.mjs';
 export const title = 'Phone, 390x844, 4x CPU throttling, software rendering';
 
 const CPU_SLOWDOWN = 4;
+// 'follow' is the id of the Auto speed. The numbers are multiples of real time.
 const SPEEDS = ['follow', 1, 100];
 const MAX_DROPPED_PERCENT = 5;
 
@@ -12,7 +13,7 @@ export async function measure() {
   /** @type {import('../harness/row.d.ts').BenchRow[]} */
   const rows = [];
   for (const speed of SPEEDS) {
-    const { frames, seconds } = await measureApp(
+    const { frames, seconds: mainThreadSeconds } = await measureApp(
       `5 servers, speed ${speed}`,
       { width: 390, height: 844 },
       async (page, url) => {
@@ -24,9 +25,10 @@ export async function measure() {
       },
     );
     const droppedPercent = (100 * countDroppedFrames(frames)) / (frames.length + countDroppedFrames(frames));
+    const workPerFrameMs = (mainThreadSeconds * 1000) / frames.length;
     rows.push({
       metric: `5 servers, ${speed === 'follow' ? 'Auto' : `${speed}x`}, dropped frames; frame p95, main-thread work per frame`,
-      value: `${droppedPercent.toFixed(1)}%; ${p95FrameTime(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
+      value: `${droppedPercent.toFixed(1)}%; ${p95FrameTime(frames).toFixed(1)} ms, ${workPerFrameMs.toFixed(2)} ms`,
       target: `<= ${MAX_DROPPED_PERCENT}%`,
       isTargetMet: droppedPercent <= MAX_DROPPED_PERCENT,
     });

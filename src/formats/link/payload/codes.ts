@@ -53,6 +53,7 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['duplicate', 'message'],
   ['hold', 'message'],
   ['release', 'message'],
+  // `setDial` changes a setting.
   ['setDial', 'dial', 'value'],
   ['setClock', 'clock'],
   ['write', 'op', 'key', 'value', 'target'],
@@ -65,6 +66,7 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['setOption', 'option', 'state'],
   ['setPreset', 'preset'],
   ['checkQuorum', 'server'],
+  // `silence` makes a server's minimum election timeout expire.
   ['silence', 'server'],
   ['addServer'],
   ['addServer', 'as', 'leader'],
@@ -114,6 +116,7 @@ export const KEYWORDS: readonly string[] = [
   'on',
   'off',
   'writeJitter',
+  // The former name of `requestVoteWithin`, the time within which a candidate sends RequestVote.
   'askWithin',
   'preVote',
   'checkQuorum',
@@ -125,6 +128,7 @@ export const KEYWORDS: readonly string[] = [
   'hashicorp',
   'voter',
   'learner',
+  // The former name of `configurationAtApply`: a configuration takes effect when it is applied.
   'membersAtApply',
   'usual',
   'any',

@@ -3,6 +3,9 @@
  * its position among the events at that time, its layout's letter, and its arguments. For example, `681944.hy24200`
  * means that 0.68 s later, after one event at that time, a client writes y = 42. Every part is self-delimiting, so the
  * text compresses to half the size of a JSON list.
+ *
+ * A layout is a command's name followed by the names of the arguments that are written. The other arguments have the
+ * values in `OMITTED_ARGS`.
  */
 import {
   commandDefinition,

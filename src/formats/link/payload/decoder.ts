@@ -28,6 +28,7 @@ export function decodePayload(text: string): SharedRun {
   const field = (position: number): unknown => raw[position] ?? 0;
   const version = requireInteger(field(0));
   const run = readRun(field);
+  // The end of the run is stored as an offset from the linked moment, in events and in time.
   const [events, now, extraEvents, extraTime] = isList(field(8)) ? (field(8) as unknown[]).map(requireInteger) : [];
   const moment = requireMoment(events ?? 0, now ?? 0);
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
@@ -43,6 +44,7 @@ export function decodePayload(text: string): SharedRun {
     end,
     viewState: decodeViewState(field(9)),
     title: field(10) === 0 ? '' : cleanTitle(field(10)),
+    // The story is the run's notes and questions.
     ...(field(12) !== 0 && { story: decodeStory(field(12)) }),
   };
 }
@@ -95,6 +97,7 @@ function readBranch(raw: unknown): unknown {
     name: name === 0 ? '' : name,
     parent,
     fork,
+    // Whether the branch was created by its first command.
     acted: commandFlag === 1,
     end,
     shared: sharedCommandCount,

@@ -1,6 +1,8 @@
 /**
  * Encodes a shared run as the JSON text that a link compresses. To keep links short, it uses positional arrays and
  * stores differences instead of absolute values.
+ *
+ * A run's story is its notes and questions.
  */
 import type { StoredBranch, StoredBranches } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
@@ -27,6 +29,7 @@ export function encodePayload({ run, branches, moment, end, viewState, title, st
     zeroIfEmpty(encodeDiff(settings, BASE_SETTINGS)),
     zeroIfEmpty(encodeInitialServers(run)),
     // If there are branches, the commands are stored with them instead.
+    // The second argument is the time from which the first command is measured.
     (branches === null && encodeCommands(run.commands, 0)) || 0,
     [moment.events, moment.now, end.events - moment.events, end.now - moment.now],
     zeroIfEmpty(encodeViewState(viewState)),

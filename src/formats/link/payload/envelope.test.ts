@@ -5,6 +5,7 @@ import { MAX_INFLATED_BYTES } from './deflate.ts';
 import { wrapPayload, wrapBytes } from './envelope.ts';
 import { randomUserHistory, toSharedRun } from '../testing/random-sessions.ts';
 
+// A random run with seed 3 and 30 commands.
 const SHARED_RUN = toSharedRun(randomUserHistory(3, 30), { view: 'logs' }, 'A title');
 const LINK = await writeRunLink(SHARED_RUN);
 
@@ -93,9 +94,10 @@ test('rejects a payload that decompresses beyond the size limit', async () => {
 });
 
 describe('a link with a valid checksum and an invalid payload', () => {
-  const cases: readonly (readonly [text: string, part: string])[] = [
+  const cases: readonly (readonly [text: string, expectedMessage: string])[] = [
     // A payload is [version, seed, servers, clock, options, settings, initial states, commands, moment, view state,
-    // title, branches, story], with 0 for an empty field.
+    // title, branches, notes and questions], with 0 for an empty field. Options and settings are flat lists in which
+    // each numeric code is followed by its value. Commands are one string, in which a letter stands for a command.
     ['', 'does not contain a valid run'],
     ['{}', 'does not contain a valid run'],
     ['[', 'does not contain a valid run'],

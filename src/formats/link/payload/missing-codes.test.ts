@@ -3,9 +3,13 @@ import { defaultRun, parseRun, type RunCommand } from '../../../sim/index.ts';
 import { decodeCommands, encodeCommands } from './commands.ts';
 import { type CommandLayout, COMMAND_LAYOUTS } from './codes.ts';
 
-// Pretend that these two commands were added later and have no letter.
+// A link encodes a command as one letter, which is determined by the command's position in `COMMAND_LAYOUTS`.
+// Pretend that two commands have no letter, by filling their positions with another command (`healAll`).
 const hasNoLetter = ([command]: CommandLayout): boolean => command === 'delay' || command === 'partition';
 const layouts = COMMAND_LAYOUTS.map((layout): CommandLayout => (hasNoLetter(layout) ? ['healAll'] : layout));
+
+/** The time that the first command's time is relative to. */
+const BASE_TIME = 0;
 
 test('a command without a letter is encoded by name, with all of its arguments', () => {
   // `at` is a command's time in microseconds, and `after` counts the earlier events at that time.
@@ -15,11 +19,11 @@ test('a command without a letter is encoded by name, with all of its arguments',
     { at: 900, after: 0, name: 'delay', args: { message: 7, by: 2000 } },
   ];
   expect(parseRun({ ...defaultRun(1, 3), commands }).ok).toBe(true);
-  expect(decodeCommands(encodeCommands(commands, 0, layouts), 0, layouts)).toEqual(commands);
+  expect(decodeCommands(encodeCommands(commands, BASE_TIME, layouts), BASE_TIME, layouts)).toEqual(commands);
 });
 
 test('decoding an unknown command name reports an unknown action', () => {
   const delay: RunCommand = { at: 1, after: 0, name: 'delay', args: { message: 7, by: 2000 } };
-  const textWithUnknownName = encodeCommands([delay], 0, layouts).replace('delay', 'relay');
-  expect(() => decodeCommands(textWithUnknownName, 0)).toThrow(/an unknown action/);
+  const textWithUnknownName = encodeCommands([delay], BASE_TIME, layouts).replace('delay', 'relay');
+  expect(() => decodeCommands(textWithUnknownName, BASE_TIME)).toThrow(/an unknown action/);
 });

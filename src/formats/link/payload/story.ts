@@ -18,6 +18,7 @@ const START: Moment = { events: 0, now: 0 };
  * that is not marked right and has no explanation is stored as just its text.
  */
 export function encodeStory(story: Story): unknown {
+  // A string is the name of a library scenario, whose notes and questions need not be stored.
   if (typeof story === 'string') return story;
   return story.map(({ moment, note, question }, i) => {
     const previousMoment = story[i - 1]?.moment ?? START;

@@ -203,7 +203,7 @@ test.each([
   expect(await readLink(hash)).toEqual(expected);
 });
 
-const invalidLinks: readonly (readonly [hash: string, part: string])[] = [
+const invalidLinks: readonly (readonly [hash: string, expectedText: string])[] = [
   ['#cluster?servers=52', '1 to 51'],
   ['#cluster?servers=0', '1 to 51'],
   ['#cluster?servers=', '1 to 51'],
@@ -238,11 +238,11 @@ const invalidLinks: readonly (readonly [hash: string, part: string])[] = [
   [`#x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
   [`x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
 ];
-test.each(invalidLinks.map(([hash, part]) => [hash.slice(0, 40), hash, part]))(
+test.each(invalidLinks.map(([hash, expectedText]) => [hash.slice(0, 40), hash, expectedText]))(
   'rejects %s with a message that says what is wrong',
-  async (_, hash, part) => {
+  async (_, hash, expectedText) => {
     const problem = await problemOf(hash);
-    expect(problem).toContain(part);
+    expect(problem).toContain(expectedText);
     expect(problem.length).toBeLessThan(240);
   },
 );

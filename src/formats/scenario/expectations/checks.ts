@@ -31,7 +31,8 @@ export const breaks = defineExpectation({
     'Safety properties and stricter checks that must have been violated by this point. A violation of commitRule or applyOrder counts as a violation of stateMachineSafety, unless you list at least one of those two checks.',
   ),
   check: ({ world }, expected) => {
-    // The early checks are commitRule and applyOrder. If the list names one, each name matches only itself.
+    // The early checks, commitRule and applyOrder, are stricter forms of State Machine Safety that normally count as
+    // violations of it. If the list names either of them, each name in the list matches only that exact check.
     const isExact = expected.some(isEarlyCheck);
     const violatedChecks = toArray(world.violations).map(({ check }) => check);
     return expected

@@ -37,5 +37,6 @@ export const lastApplied = counterExpectation(
 export const lastIncludedIndex = counterExpectation(
   'lastIncludedIndex',
   'The index of the last entry in each server’s snapshot, or 0 if the server has no snapshot.',
+  // A log's `base` is the snapshot that precedes its first entry.
   (node) => serverLog(node).base.index,
 );

@@ -18,6 +18,7 @@ const writeSchema = lenientSchema(
 );
 const normalizeWrite = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 
+// The expectation for how many times the state machine executes each write.
 export const executed = defineExpectation({
   id: 'executed',
   schema: v.pipe(
@@ -47,7 +48,7 @@ function executedCommands({ ghostState }: World): string[] {
   // The ghost state (global knowledge that no server has) is null if the safety checks are off.
   for (const { entry } of ghostState === null ? [] : toArray(ghostState.committedRecords)) {
     machine = applyEntry(machine, entry);
-    // A remark marks a duplicate command, an expired session, or a read of a key without a value.
+    // `remark` is '' unless the command was a duplicate, its session had expired, or it read a key without a value.
     if (entry.payload.kind === 'command' && machine.remark === '')
       texts.push(normalizeWrite(clientCommandText(entry.payload.command)));
   }

@@ -7,6 +7,7 @@ import { EXPECTATIONS, type ExpectationName } from './index.ts';
 
 /**
  * S1 is the leader of term 1. It has committed x=1 with S2, and has y=2 only in its own log. S3 has received nothing.
+ * `via` lists the servers that are asked to vote, and a `client` step sends a write to `target`.
  */
 const STEPS = [
   { do: 'elect', server: 'S1', via: ['S2'] },
@@ -17,7 +18,7 @@ const STEPS = [
 const problemsFor = (expected: object) => failureMessagesOf(runSteps(MANUAL_CLUSTER, STEPS, expected));
 const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 
-const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, problem: string]> = {
+const CASES: Record<ExpectationName, readonly [matching: unknown, mismatching: unknown, problem: string]> = {
   log: [{ S1: '1 1', S3: '' }, { S2: '1 1' }, 'S2’s log: expected “1 1”, got “1”.'],
   leader: ['S1', null, 'Leader: expected none, got S1.'],
   leaders: [{ 1: 'S1', 2: null }, { 1: null }, 'Leader of term 1: expected none, got S1.'],
@@ -105,6 +106,7 @@ test('`committed` excludes an entry that a leader only considers committed becau
     { do: 'replicate', from: 'S1', to: 'S2' },
   ];
   const initial = { S1: { currentTerm: 1, log: '1' } };
+  // `commitsByCount` lets a leader commit an entry from an earlier term by counting its replicas.
   const result = runSteps({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
     commitIndex: { S1: 1 },
     committed: '',

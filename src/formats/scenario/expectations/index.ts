@@ -21,6 +21,7 @@ import { votedFor } from './voted-for.ts';
 export const EXPECTATIONS = [
   log,
   leader,
+  // The first leader of each term.
   leaders,
   role,
   currentTerm,
@@ -30,19 +31,27 @@ export const EXPECTATIONS = [
   lastIncludedIndex,
   nextIndex,
   matchIndex,
+  // The voters of the cluster.
   members,
   learners,
   serverConfiguration,
+  // The terms of the committed entries.
   committed,
+  // The contents of each server's key-value store.
   store,
+  // The outcome of each client operation, the response to a client, and the clients that are still waiting.
   clients,
   response,
   waiting,
+  // How many times each write is executed.
   executed,
   linearizable,
+  // The rules that must have fired, and those that must have rejected something.
   fires,
   rejects,
+  // The number of failed AppendEntries consistency checks at each server.
   mismatches,
+  // The safety properties that must hold, and those that must have been violated.
   holds,
   breaks,
 ] as const satisfies readonly AnyExpectation[];

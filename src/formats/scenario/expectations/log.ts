@@ -1,3 +1,4 @@
+/** The `log` expectation: the terms of the entries in each server's log. */
 import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import {

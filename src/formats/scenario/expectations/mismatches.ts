@@ -1,3 +1,4 @@
+/** The `mismatches` expectation: how many AppendEntries consistency checks have failed at each server. */
 import { eventsFrom } from '../../../history/index.ts';
 import { isLogMismatch } from '../../../raft/replication/follower.ts';
 import { integerSchema } from '../values/schemas.ts';

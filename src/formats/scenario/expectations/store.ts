@@ -1,3 +1,4 @@
+/** The `store` expectation: the contents of each server's key-value store. */
 import * as v from 'valibot';
 import { recordSchema, textSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

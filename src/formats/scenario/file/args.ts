@@ -1,6 +1,6 @@
 /**
- * Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. In internal names,
- * `dial` means "setting".
+ * Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. A verb is a step that
+ * expands to several commands, such as `elect`. In internal names, `dial` means "setting".
  */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';

@@ -15,6 +15,7 @@ import {
 
 const COMMIT_X_STEPS = [
   { do: 'elect', server: 'S1', via: ['S2'] },
+  // The `client` step is a client write.
   { do: 'client', key: 'x', value: 1 },
   { do: 'deliverAll' },
 ];
@@ -103,6 +104,7 @@ test('a recording of every client and clock command replays to the same state ha
     { do: 'cutClient', client: 'C2', servers: 'S1-S3' },
     { do: 'setReads', way: 'lease' },
     { do: 'drift', server: 'S1', rate: 50 },
+    // `stall` pauses a server but leaves its clock running.
     { do: 'stall', server: 'S2' },
     { do: 'flakyLink', from: 'S1', to: 'S3', loss: 30 },
     { do: 'slowLink', from: 'S3', to: 'S1', by: 12.5 },

@@ -42,6 +42,7 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     clock: clock ?? defaults.clock,
     options: { ...defaults.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
+  // In a run's options, `unsafe` lists the disabled rules, `dials` holds the settings, and `reads` is the read mode.
   const withDisabledRules =
     disabledRules === undefined || disabledRules.length === 0
       ? baseRun

@@ -9,7 +9,10 @@ import { writeScenario } from './writer.ts';
 
 const whenStep = (condition: string, args = {}) => ({ when: { condition, ...args } });
 
-/** A file as the released versions wrote it, with every former name. */
+/**
+ * A file as the released versions wrote it, with every former name. The names matter here only as strings.
+ * `STANDARD_NAMES` maps each one to the name that replaced it.
+ */
 const RELEASED_FILE = JSON.stringify({
   raftarium: 1,
   title: 'T',

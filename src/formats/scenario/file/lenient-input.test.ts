@@ -58,6 +58,8 @@ describe('the text of a file', () => {
 });
 
 // Some cases use former names: `dials` (settings) and `membersAtApply` (configurationAtApply).
+// `raftarium` is the version of the file format, `teacher` has the instructor's notes, and `unsafe` lists the rules
+// that are turned off. 'm7' is the message with id 7.
 const logFields = (log: unknown) => ({
   cluster: { initial: { S1: { currentTerm: 2, log } } },
   expect: { log: { S1: log }, committed: log },

@@ -12,6 +12,7 @@ const BATCHES = 20;
 describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly corrupted files, batch %i', (batch) => {
   test('are either accepted or rejected with messages, and never throw', () => {
     for (let i = batch; i < caseCount; i += BATCHES) {
+      // `random(n)` returns an integer from 0 to n, inclusive.
       const random = createRandomSource(i);
       const text = corrupt(validScenarioTexts[random(validScenarioTexts.length - 1)]!, random);
       expectValidResult(text);

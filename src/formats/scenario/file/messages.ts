@@ -29,6 +29,7 @@ const MESSAGE_TYPES = [
   'ReadIndex',
   'ReadIndexResponse',
   'ClientRequest',
+  // The response to a client. Scenario files use its standard name.
   'ClientAnswer',
 ] as const satisfies readonly MessageRef['type'][];
 

@@ -8,6 +8,7 @@ import { askSchema, STEP_KINDS, expectSchema, fileSchema, stepSchema, whenSchema
 
 // To regenerate the schema, run `npx vitest run src/formats/scenario/file/schema.test.ts -u`.
 test('the published JSON Schema matches the schema that the reader uses', async () => {
+  // `when` is the condition that a step waits for, and `ask` is its question for the reader.
   const definitions = { step: stepSchema, when: whenSchema, ask: askSchema, expect: expectSchema };
   // Skip constraints that JSON Schema cannot express, such as at most three decimals. The reader still enforces them.
   const schema = toJsonSchema(fileSchema, { definitions, errorMode: 'ignore' });
@@ -24,6 +25,7 @@ test.each([...STEP_KINDS, ...CONDITIONS].map((definition) => [definition.id, def
   },
 );
 
+// A step is either a simulator command or a verb, which is a shorthand for several commands, such as `elect`.
 test('no command and verb share a name', () => {
   expect(new Set(STEP_KINDS.map(({ id }) => id)).size).toBe(STEP_KINDS.length);
 });

@@ -1,6 +1,8 @@
 /**
  * The schema of a scenario file. It is generated from the registries, so a new command, verb or expectation needs no
  * change here.
+ *
+ * A verb is a step that exists only in scenario files, such as `campaign`, as opposed to a simulator command.
  */
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';

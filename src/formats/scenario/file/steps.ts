@@ -1,6 +1,8 @@
 /**
  * Converts the steps of a file to scenario steps. Arguments are also validated by the parsers in `sim`, which will run
  * them.
+ *
+ * A step's `do` field names its `verb`: either a simulator command, or a shorthand that expands to several commands.
  */
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findCommand, paramProblem, parseCommand } from '../../../sim/index.ts';

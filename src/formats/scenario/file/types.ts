@@ -20,10 +20,16 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   readonly seed?: number;
   readonly clock?: 'auto' | 'manual';
   readonly preset?: PresetId;
+  /** The default read mode. */
   readonly reads?: ReadModeId;
+  /** The maximum number of entries in one AppendEntries. */
   readonly maxEntries?: number;
-  /** In microseconds, like `askWithin`, which files call `requestVoteWithin`. */
+  /** The maximum random delay added to each disk write, in microseconds. */
   readonly writeJitter?: number;
+  /**
+   * A candidate sends RequestVote within this many microseconds instead of waiting for its disk. Files call this
+   * `requestVoteWithin`.
+   */
   readonly askWithin?: number;
   /** The ids of the disabled rules. */
   readonly unsafe?: readonly string[];
@@ -46,6 +52,7 @@ export interface FileStep extends FileArgs {
   readonly n?: number;
   /** The delay since the previous step, in milliseconds. */
   readonly after?: number;
+  /** Waits until a condition is met, for at most `within` milliseconds. */
   readonly when?: FileArgs & { readonly condition: string; readonly within?: number };
   readonly do?: string;
   readonly note?: string;

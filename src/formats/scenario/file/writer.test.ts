@@ -12,6 +12,8 @@ function parseScenario(text: string): Scenario {
 }
 
 describe('writeScenario', () => {
+  // In this file, `teacher` holds the instructor's notes, `shows` is the view to open, and `unsafe` lists disabled
+  // rules (`commitsByCount` disables the commit rule of §5.4.2). A step's `n` orders it among the events at its time.
   const text = `{
   "$schema": "./scenario.schema.json",
   "raftarium": 1,

@@ -12,6 +12,7 @@ export function writeScenario(scenario: Scenario): string {
   const { title, goal, misconception, correction, minutes, sections, tasks, instructorNotes, shows } = scenario;
   return printJson({
     $schema: './scenario.schema.json',
+    // The version of the file format.
     raftarium: 1,
     title,
     ...nonEmptyFields({ goal, misconception, correction }),
@@ -19,6 +20,7 @@ export function writeScenario(scenario: Scenario): string {
     ...(sections.length === 0 ? {} : { sections }),
     ...(tasks.length === 0 ? {} : { tasks }),
     ...nonEmptyFields({ teacher: instructorNotes }),
+    // `shows` says whether the scenario's preview shows the timeline (the default) or the final logs.
     ...(shows === 'logs' && { shows }),
     cluster: writeCluster(scenario.initialRun),
     steps: scenario.steps.map(writeStep),

@@ -35,6 +35,7 @@ function createVerbContext(state: ScenarioRunState): VerbContext {
  * not.
  */
 function runCommand(state: ScenarioRunState, name: string, args: StepActionArgs): string {
+  // Checks the scenario's limits and, under the manual clock, advances the time slightly to keep commands apart.
   advanceBeforeManualAction(state);
   if (state.stopReason !== '') return state.stopReason;
   const resolvedArgs = resolveMessageRefs(state.history.world, args);
@@ -42,6 +43,7 @@ function runCommand(state: ScenarioRunState, name: string, args: StepActionArgs)
   const parsed = parseCommand({ name, args: resolvedArgs });
   if (!parsed.ok) return parsed.problem;
   const { rejection } = issueCommand(state.history, parsed.command.name, parsed.command.args);
+  // In a scenario that was recorded from a run, a rejection is not a failure: the original run had it too.
   return rejection === null || state.isRecording ? '' : commandRejectionText(rejection);
 }
 

@@ -204,6 +204,7 @@ describe('the documented differences between the presets and the real systems', 
     const initial = { S1: longLogState, S2: longLogState, S3: { currentTerm: 1, log: '1' } };
     runWithoutFailures({ ...MANUAL_CLUSTER, preset: 'hashicorp', initial }, [
       { do: 'timeout', server: 'S1' },
+      // `mismatches` counts the AppendEntries requests that a server rejected because the consistency check failed.
       { do: 'deliverAll', expect: { leader: 'S1', mismatches: { S3: 19 } } },
     ]);
   });

@@ -22,7 +22,7 @@ export interface ScenarioRunState {
   readonly isRecording: boolean;
   /** Why the scenario was stopped early, or '' while it is running. */
   stopReason: string;
-  /** Whether the next command must run at the current time, without the delay that the manual clock adds. */
+  /** Whether the next command runs at the current time. By default, the manual clock first advances by 1 ms. */
   skipsManualDelay: boolean;
 }
 

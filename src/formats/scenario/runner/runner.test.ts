@@ -186,6 +186,7 @@ describe('the result', () => {
   });
 
   test('reports each mismatching server separately, with its path in the file', () => {
+    // `fires` lists the rules that must have fired.
     const { failures } = runSteps(MANUAL_CLUSTER, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).result;
     expect(failures.map(({ path }) => path.join(' '))).toEqual(['expect log S1', 'expect log S3', 'expect fires']);
     expect(failures[1]!.problem).toBe('At the end: S3’s log: expected “3”, got no entries.');

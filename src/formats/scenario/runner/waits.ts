@@ -23,6 +23,7 @@ export function waitForStep(state: ScenarioRunState, wait: StepWait | null, prev
       return advanceToPosition(state, wait.at, wait.after);
     case 'delay':
       advanceTo(state, state.history.world.now + wait.duration);
+      // The manual clock normally advances by 1 ms before each command. An explicit wait replaces that delay.
       state.skipsManualDelay = wait.duration > 0;
       return '';
     case 'until':
@@ -49,7 +50,7 @@ function advanceToPosition(state: ScenarioRunState, at: Micros, after: number): 
 
 type UntilWait = Extract<StepWait, { kind: 'until' }>;
 
-/** The sets of arguments that each end the wait: more than one if a name covers several checks. */
+/** Returns the argument sets that can end the wait: several if a safety property's name covers several checks. */
 function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
   const coveredChecks = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
   return coveredChecks.length > 0 ? coveredChecks.map(({ id }) => ({ property: id })) : [args];

@@ -15,6 +15,7 @@ import type { ScenarioResult } from '../types.ts';
 export function formatTranscript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
+  // `story` lists the scenario's notes and questions, in order.
   const story = result.story.slice();
   const addNotesUpTo = (events: number) => {
     while (story.length > 0 && story[0]!.moment.events <= events) {
@@ -95,6 +96,7 @@ function bodyText({ body }: Envelope): string {
       return `TimeoutNow T${body.term}`;
     case 'ClientRequest':
       return Object.values(body.command).join(' ');
+    // A response to a client. Its `remark` says whether the key had no value, or how the session affected the result.
     case 'ClientAnswer':
       return [body.answer.status, body.answer.status === 'read' && body.result, body.remark].filter(Boolean).join(' ');
   }

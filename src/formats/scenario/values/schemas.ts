@@ -1,6 +1,8 @@
 /**
  * Schemas for the basic values in a scenario file, with error messages that say what is allowed. Times are milliseconds
  * with up to three decimals, and servers are names such as "S1".
+ *
+ * A renamed field or keyword has a standard name and a former name. `alternateName` converts either one to the other.
  */
 import * as v from 'valibot';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';

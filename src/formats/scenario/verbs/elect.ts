@@ -10,6 +10,7 @@ import { listServerNames } from './messages.ts';
  */
 const MAX_TRIES = 3;
 
+/** A verb is a scenario step that expands to several commands. Its functions return an error message, or ''. */
 export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,

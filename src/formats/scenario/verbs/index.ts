@@ -1,4 +1,4 @@
-/** The registry of all verbs. */
+/** The registry of all verbs. A verb is a scenario step that expands to several simulator commands. */
 import { campaign } from './campaign.ts';
 import { client, clientRead } from './client.ts';
 import type { ScenarioVerb } from './define.ts';

@@ -2,6 +2,7 @@ import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { ScenarioVerb } from './define.ts';
 import { finishDiskWrites } from './messages.ts';
 
+/** The `snapshot` step of a scenario file. `perform` returns '' on success, and otherwise a failure message. */
 export const snapshot: ScenarioVerb = {
   id: 'snapshot',
   params: [

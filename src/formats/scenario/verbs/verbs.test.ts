@@ -1,4 +1,8 @@
-/** Tests the commands that each verb issues, and its failure messages. */
+/**
+ * Tests the commands that each verb issues, and its failure messages. A verb is a scenario step that expands to
+ * simulator commands. The expectation `mismatches` counts failed consistency checks, and `fires` lists rules that must
+ * have fired.
+ */
 import { describe, expect, test } from 'vitest';
 import { eventsFrom } from '../../../history/index.ts';
 import { messagesInFlight } from '../../../sim/index.ts';

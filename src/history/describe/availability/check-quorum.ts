@@ -1,4 +1,9 @@
-/** CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout. */
+/**
+ * CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout.
+ *
+ * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
+ * `findViolation` returns facts only if a disabled rule made the server deviate from the published rule.
+ */
 import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
@@ -33,7 +38,7 @@ export function responseTally(context: RuleContext): QuorumTally | null {
   return { valuesByServer: responsesById, threshold: 1, index: 0 };
 }
 
-/** Notes that a leader that is no longer a voter does not count itself (MC-9). */
+/** Notes that a leader that is no longer a voter does not count itself (MC-9), as the fact `without: 1`. */
 const leaderNotCounted: FactReader = (context, reportedFacts) =>
   quorumGroupOf(context, reportedFacts).countedServers.includes(context.before.id) ? undefined : { without: 1 };
 

@@ -1,4 +1,7 @@
-/** Describes what a client sent or received in an event. */
+/**
+ * Describes what a client sent or received in an event. A `remark` qualifies a result: the key had no value
+ * (`noValue`), the session's cached response was returned (`repeated`), or the session had expired (`expired`).
+ */
 import type { ClientOutcome } from '../client-outcome.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { ClientResponse } from '../../../sim/state/envelope.ts';

@@ -1,4 +1,9 @@
-/** Leader leases (diss. §6.4.1). */
+/**
+ * Leader leases (diss. §6.4.1).
+ *
+ * A rule reader adds facts to a rule's report. `refused` runs if the rule rejected something, and `findViolation`
+ * returns facts only if the server broke the rule.
+ */
 import { rules } from '../../../raft/core/rules.ts';
 import { hasSentTimeoutNow } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';

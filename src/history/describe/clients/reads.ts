@@ -14,6 +14,10 @@ import { didRuleAct, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 
+/**
+ * A read's `waitsFor` says what it is waiting for: the leader's readIndex, a commit in the leader's term, a heartbeat
+ * round, or the state machine.
+ */
 export function pendingReadOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   return [
     ...waitingReadOutcomes(event, before, after),
@@ -102,6 +106,10 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
 }
 
+/**
+ * For each rule, `findViolation` returns the values that show that a server broke the rule, and `refused` reads the
+ * values that the report of a rejection omits. `rejectionDependsOn` names the state that caused a rejection.
+ */
 export const READ_READERS: RuleReaders = {
   'RI-1': {
     findViolation: (context) => {

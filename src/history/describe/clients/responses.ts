@@ -41,6 +41,7 @@ function statusOf({
   response: { answer, remark },
 }: ServedRequest): EventOutcomeOf<'respondsToClient'>['status'] {
   if (answer.status === 'unknown') return 'unknown';
+  // 'repeated' is the saved response to a duplicate command, and 'expired' means that the session has expired.
   if (remark === 'repeated' || remark === 'expired') return remark;
   return request.command['op'] === 'register' ? 'registered' : 'applied';
 }
@@ -54,6 +55,7 @@ function previousWaitOf({ before, envelope }: SimEvent, { request: clientRequest
 function servedBy(event: SimEvent, servedRequest: ServedRequest): EventOutcomeOf<'servesRead'>['servedBy'] {
   const { way: readMode = 'log' } = servedRequest.request;
   const previousWait = previousWaitOf(event, servedRequest);
+  // A read waits either for lastApplied to reach its readIndex ('apply'), or for the leader to send one ('leader').
   if (previousWait === 'apply') return 'applying';
   if (previousWait === 'leader') return 'follower';
   // A leader falls back to ReadIndex when it receives a follower read or has no valid lease.

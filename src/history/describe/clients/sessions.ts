@@ -1,4 +1,9 @@
-/** Describes how client sessions handled the entries that a server applied (diss. §6.3). */
+/**
+ * Describes how client sessions handled the entries that a server applied (diss. §6.3).
+ *
+ * `serialOf` returns a command's session id and sequence number, or null if it has none. Applying an entry can open a
+ * session (CL-2), expire one (CL-5), or skip a command (CL-3, CL-4, CL-7).
+ */
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
@@ -47,6 +52,8 @@ export function* numberedCommands(
 
 export const SESSION_READERS: RuleReaders = {
   'CL-3': {
+    // The rule is violated if the leader appended the command (LR-1) without its session id and sequence number.
+    // `rules.logged` returns the part of a command that goes into the log.
     findViolation: onMessage('ClientRequest', ({ command }, context) => {
       const serial = serialOf(command);
       if (serial === null || !didRuleAct(context, 'LR-1') || serialOf(context.options.rules.logged(command)) !== null)

@@ -22,13 +22,16 @@ export interface QuorumGroup {
 export interface QuorumTally {
   /** One value for each server id. */
   readonly valuesByServer: readonly number[];
-  /** A slot counts if it holds at least this number. */
+  /** A server counts if its value is at least this number. */
   readonly threshold: number;
   /** The entry whose copies were counted; 0 for votes and responses. */
   readonly index: Index;
 }
 
-/** Returns the group that a rule report refers to. The `outgoing` fact is present only during joint consensus. */
+/**
+ * Returns the group that a rule report refers to. The `outgoing` fact is present only during joint consensus, and is 1
+ * for C_old and 0 for C_new.
+ */
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const { rules } = event.options;
   const groups = rules.groups(configurationUsedFor(event, index));

@@ -1,4 +1,7 @@
-/** The data of one event that rule readers inspect, and helpers for writing those readers. */
+/**
+ * The data of one event that rule readers inspect, and helpers for writing those readers. A reader is a function that
+ * returns the facts, or named values, that a rule's explanation mentions.
+ */
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { Facts, Fired } from '../../../raft/core/reports.ts';
 import { lastIndex, type Log } from '../../../raft/core/log.ts';

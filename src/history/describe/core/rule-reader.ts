@@ -5,12 +5,13 @@ import type { Persistent } from '../../../raft/core/types.ts';
 import type { FactReader } from './rule-context.ts';
 
 export interface RuleReader {
-  /** These read the values that a report omits, for a rule that took effect or that rejected something. */
+  /** Recovers the values (facts) that a rule's report omits, when the rule took effect. */
   readonly acted?: FactReader;
+  /** Recovers those values when the rule rejected something. */
   readonly refused?: FactReader;
   /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
   readonly findViolation?: FactReader;
-  /** The rule under which the server reports this decision. That report is hidden while this rule is violated. */
+  /** Set if the server reports this rule's decision under another id. A violation of this rule hides that report. */
   readonly reportedAs?: RuleId;
   /** The state that made the rule reject. An explanation leads back to the event that last changed it. */
   readonly rejectionDependsOn?: (facts: Facts, before: Persistent) => StateCheckedByRule;

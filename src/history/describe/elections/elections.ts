@@ -110,6 +110,7 @@ export function findDecisiveElectionEvent(
 /** The votes or pre-votes that were counted in the event; null if none were. */
 export function voteTally(context: RuleContext): QuorumTally | null {
   const isVote = reportOf(context, 'EL-3') !== undefined || reportOf(context, 'PV-4') !== undefined;
+  // A server counts if its value is at least `threshold`. `index` is 0, because votes are not about an entry.
   return isVote ? { valuesByServer: ballotsIn(context), threshold: 1, index: 0 } : null;
 }
 
@@ -129,6 +130,7 @@ function ballotsIn(context: RuleContext): readonly number[] {
   const ballots = Array.from({ length: Math.max(earlierVotes.length, from + 1) }, (_, id) =>
     earlierVotes[id] === 1 ? 1 : 0,
   );
+  // `rules.ballot` returns 1 for a granted vote and 2 for a denied one.
   ballots[from] =
     options.rules.ballot(earlierVotes[from] ?? 0, response === null || response.voteGranted) === 1 ? 1 : 0;
   return ballots;
@@ -136,6 +138,10 @@ function ballotsIn(context: RuleContext): readonly number[] {
 
 const candidateReader = senderFactReader('candidateId');
 
+/**
+ * For each rule, `acted` and `refused` recover the values behind its decision when it took effect or rejected
+ * something. `findViolation` returns the values that show that a server broke the rule, and otherwise undefined.
+ */
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
     refused: candidateReader,

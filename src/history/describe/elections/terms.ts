@@ -4,6 +4,9 @@ import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
+// Each reader interprets the reports of one rule. `acted` and `refused` add the values that a report omits when the
+// rule took effect or rejected something. `findViolation` returns the values that show that a server broke the rule,
+// and `rejectionDependsOn` names the state that caused a rejection.
 export const TERM_READERS: RuleReaders = {
   'TM-1': {
     acted: ({ before, envelope }) => {
@@ -12,7 +15,7 @@ export const TERM_READERS: RuleReaders = {
     },
     findViolation: ({ before, after, envelope, firedRules }) => {
       if (envelope === null || !('term' in envelope.body)) return undefined;
-      // The published rules do not adopt the term of these messages either (PV-3, CQ-3).
+      // Even a correct server does not adopt the term of a pre-vote or of an ignored RequestVote (PV-3, CQ-3).
       if (carriesProposedTerm(envelope.body) || firedRules.some(isIgnoredVoteRequest)) return undefined;
       const { term } = envelope.body;
       const { currentTerm } = after.persistent;

@@ -55,6 +55,7 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
         ];
       }
       const servers = newServersOf(before) ?? newServersOf(after) ?? [];
+      // The verdict is 'acted' if the new servers have caught up.
       return [{ what: verdict === 'acted' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex }];
     }
     case 'MC-9':
@@ -99,21 +100,28 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
   return [{ what: 'learnsConfiguration', index: isReverted ? 0 : index, configuration }];
 }
 
+/**
+ * For each rule, `findViolation` returns the facts that show that a server broke the rule, and `refused` adds facts to
+ * a rejection. `reportedAs` is the rule under which the server itself reports the decision.
+ */
 export const MEMBERSHIP_READERS: RuleReaders = {
   // A 'single' step changes the voters directly, and a 'both' step appends the joint configuration C_old,new.
   'MC-1': {
     findViolation: onConfigurationChange(
       ({ index, oldConfiguration, newConfiguration }) =>
+        // `needsBoth` says whether the change requires joint consensus.
         rules.needsBoth(oldConfiguration.voters, newConfiguration.voters) ? { index } : undefined,
       'single',
     ),
   },
+  // The previous configuration entry must be committed first.
   'MC-4': {
     findViolation: onConfigurationChange(({ previousIndex, commitIndex }) =>
       rules.mayChangeAfter(previousIndex, commitIndex) ? undefined : { index: previousIndex, commitIndex },
     ),
     reportedAs: 'JC-2',
   },
+  // An entry from the leader's current term must be committed first.
   'MC-5': {
     findViolation: onConfigurationChange(
       ({ committedTerm }, { after }) => {
@@ -125,6 +133,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
     ),
   },
   'MC-7': {
+    // The fact `silent` means that the change was aborted because a new server made no progress.
     refused: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
     findViolation: onConfigurationChange(
       ({ oldConfiguration, newConfiguration }, context) => {
@@ -146,6 +155,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
       const report = reportOf(context, 'MC-9');
       if (report === undefined) return undefined;
       const { index = 0 } = report.facts;
+      // A leader that removes itself must remain the leader until that entry is committed.
       return rules.leadsOnRemoved(index, commitIndexAt(context, report)) ? { index } : undefined;
     },
     reportedAs: 'MC-9',

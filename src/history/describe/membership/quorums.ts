@@ -21,6 +21,7 @@ export const JOINT_QUORUM_READERS: RuleReaders = {
   'JC-3': {
     findViolation: (context) => (countsOldVoters(context) ? undefined : recount(context, { groups: rules.groups })),
   },
+  // `rules.counted` returns the servers that count toward a majority. A leader that is not a voter must not count.
   'MC-9': { findViolation: (context) => (recount(context, { counted: rules.counted }) === undefined ? undefined : {}) },
 };
 
@@ -43,8 +44,9 @@ function recount(context: RuleContext, publishedRules: Partial<Rules>): Facts | 
     countQuorum(tally.valuesByServer, tally.threshold, ruleSet.groups(members), context.before.id, ruleSet);
   const publishedCount = count({ ...context.options.rules, ...publishedRules });
   if (hasQuorum(count(context.options.rules)) === hasQuorum(publishedCount)) return undefined;
+  // `enough: 1` means that the published rule finds a quorum where the server found none.
   if (hasQuorum(publishedCount)) return { enough: 1 };
-  // `group` is the group that lacks a majority: 1 for C_old (`outgoing`), and 0 for C_new.
+  // `groupIndex` is the group that lacks a majority: 1 for C_old (`outgoing`), and 0 for C_new.
   const { agreedCount, groupIndex } = publishedCount;
   return {
     agreed: agreedCount,

@@ -1,4 +1,10 @@
-/** AppendEntries at a follower (§5.3): the consistency check, and the changes to its log. */
+/**
+ * AppendEntries at a follower (§5.3): the consistency check, and the changes to its log.
+ *
+ * A rule reader adds facts to a rule's report. `acted` runs if the rule took effect, and `refused` if it rejected
+ * something. `findViolation` returns facts only if the server broke the rule. `rejectionDependsOn` names the state that
+ * caused a rejection.
+ */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import { rules } from '../../../raft/core/rules.ts';
@@ -80,6 +86,7 @@ export const FOLLOWER_READERS: RuleReaders = {
   'AE-3': {
     findViolation: onAppendEntries((request, context) => {
       const conflictIndex = undeletedConflictIndex(request, context);
+      // `kept` is the index of the conflicting entry that should have been deleted.
       if (conflictIndex > 0) return { kept: conflictIndex };
       return deletesMatchingEntries(request, context) ? reportOf(context, 'AE-3')!.facts : undefined;
     }),

@@ -1,4 +1,8 @@
-/** Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. */
+/**
+ * Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex.
+ *
+ * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
+ */
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
@@ -60,6 +64,7 @@ export const LEADER_READERS: RuleReaders = {
       if (recipients.length === 0) return undefined;
       return {
         nextIndex: Math.min(...recipients.map((id) => nextIndex[id]!)),
+        // The last index sent to any of the recipients.
         to: Math.max(...recipients.map((id) => sentIndex[id]!)),
       };
     },
@@ -85,6 +90,7 @@ function backtrackFacts({ before, after, envelope }: RuleContext): Facts | undef
   const { conflictTerm, conflictIndex } = envelope.body;
   return readFollower(after, envelope, (leader, id) => ({
     follower: id,
+    // The value of nextIndex before the rejection.
     was: roleBefore.nextIndex[id]!,
     nextIndex: leader.nextIndex[id]!,
     ...(conflictIndex === 0 ? {} : { conflictTerm, conflictIndex }),

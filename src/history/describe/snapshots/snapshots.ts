@@ -1,4 +1,10 @@
-/** Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower. */
+/**
+ * Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower.
+ *
+ * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
+ * `findViolation` returns facts only if a disabled rule made the server deviate from the published rule.
+ * `../../../raft/catalog/snapshots.ts` describes the rules SN-1 to SN-10.
+ */
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import { rules } from '../../../raft/core/rules.ts';
@@ -77,6 +83,7 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
     if (transfer === undefined) return [];
     const { snapshot, offset, size } = transfer;
     const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
+    // `extras.sending` lists the leader's snapshot transfers in progress.
     const isResend = leaderRoleIn(before)?.extras.sending.includes(transfer) === true;
     const nextIndex = leader.nextIndex[to]!;
     return [
@@ -110,6 +117,7 @@ export const SNAPSHOT_READERS: RuleReaders = {
       const { commitIndex } = context.before.volatile;
       const isAccepted = reportOf(context, 'SN-4')?.verdict === 'acted' && reportOf(context, 'SN-6') === undefined;
       // If the log contains the snapshot's last entry, the follower keeps its log anyway (SN-7).
+      // `rules.installs` says whether the snapshot reaches beyond the follower's commitIndex.
       const isUnnecessary =
         isAccepted && reportOf(context, 'SN-7') === undefined && !rules.installs(lastIncludedIndex, commitIndex);
       return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;

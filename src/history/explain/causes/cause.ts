@@ -63,7 +63,8 @@ function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
 
 const sendsSnapshot = ({ firedRules }: SimEvent, nextEvent: SimEvent | null): boolean =>
   nextEvent === null
-    ? firedRules.some(({ rule }) => rule === 'SN-3')
+    ? // SN-3 is the rule that sends a snapshot to a follower that needs compacted entries.
+      firedRules.some(({ rule }) => rule === 'SN-3')
     : nextEvent.envelope?.body.type === 'InstallSnapshotRequest';
 
 /** Each chunk triggers the next (SN-5), so all chunks are attributed to the event that started the transfer. */

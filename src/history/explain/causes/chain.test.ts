@@ -22,7 +22,11 @@ function settledHistory(run: Run = defaultRun(1)): History {
   return history;
 }
 
-/** Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". */
+/**
+ * Returns one line for each cause, oldest first, in the form "server outcome: how it led to the next line". A cause
+ * sent a `message`, set a `timer`, issued a disk `write`, was a user's `command`, kept a message from arriving
+ * (`blockedMessage`), or produced the `state` that a later decision depended on. The last line is the `explainedEvent`.
+ */
 const chainOf = (history: History, event: EventId): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 

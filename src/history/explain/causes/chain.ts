@@ -18,6 +18,9 @@ const MAX_HOPS = 48;
 /** Links reserved for the causes of the events that a violation conflicts with. */
 const RESERVED_LINKS = 3;
 
+/**
+ * The steps of the chain so far. The `linkKind` 'state' marks a step that produced state that a later decision used.
+ */
 type Links = Map<EventId, CausalStep>;
 
 /** Returns the chain oldest first, ending with `event`. It starts at a timer, a client, a fault or a command. */
@@ -40,6 +43,7 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
     addSideChain(history, links, relatedEvent);
   addContextEvent(history, links, event);
   for (const step of [...links.values()]) {
+    // A degradation is a command that changed a clock's rate, or made a link flaky or slow.
     const degradation = findDegradationCause(history, step.event);
     if (degradation !== null) addIfRoom(links, { event: degradation, linkKind: 'degradation' }, 0);
   }

@@ -52,6 +52,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
 }
 
 function readCauses(history: History, response: ServerResponse): Candidates {
+  // The server sent the response in `event`, and received the request in `arrival`.
   const { event, arrival, operation } = response;
   if (!operation?.readMode) return [];
   const ownEvents = [arrival, eventOf(history, operation.invokeEventId), writeObservedBy(history, response)];
@@ -60,6 +61,7 @@ function readCauses(history: History, response: ServerResponse): Candidates {
   const { observationEvent: observation, electionEvent: election } = staleRead;
   const { id, server } = event;
   const upToDateServer = election?.server ?? event.after!.volatile.leaderId;
+  // The command that kept the two servers from communicating, if it was still in effect.
   const separation =
     upToDateServer === server
       ? null
@@ -83,6 +85,7 @@ function readCauses(history: History, response: ServerResponse): Candidates {
  */
 function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): Candidates {
   const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
+  // The command `silence` makes a server's minimum election timeout expire.
   const commandEvent = lastCommand(history, election.id, ({ name, args }) => {
     if (name === 'restart') return !read.options.rules.waitsAfterRestart();
     return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
@@ -116,6 +119,7 @@ function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
 function skippedCommandCauses(history: History, event: SimEvent): Candidates {
   const skipOutcome = describeEvent(event).outcomes.find((outcome) => outcome.what === 'skipsCommand');
   if (skipOutcome === undefined) return [];
+  // The reason is `'refuses'` if the session had expired, and 'repeat' if the command was a duplicate.
   const reason = sessionEventOf({ rule: skipOutcome.rule, verdict: 'refused' });
   if (reason === 'refuses') {
     const expiresSession = ({ firedRules }: SimEvent) =>

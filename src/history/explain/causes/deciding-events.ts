@@ -72,8 +72,8 @@ function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Fi
 }
 
 /**
- * Returns why a server believes that it has a leader (CQ-3, PV-2): the last request from that leader, its own election,
- * or the restart after which it honors a lease (LL-2).
+ * Returns the event that makes a server reject other candidates (CQ-3, PV-2): the last request from its leader, its own
+ * election, or a restart, after which it must not vote while a leader may still hold a lease (LL-2).
  */
 function lastLeaderContact(
   history: History,
@@ -124,6 +124,7 @@ export function voteEventsOf(history: History, election: SimEvent): SimEvent[] {
  */
 export function voteGrantEvent(history: History, sendEventId: number): number {
   const event = eventOf(history, sendEventId);
+  // A 'written' event is a finished disk write. A command that finishes a write sets `writtenIndex` too.
   return event !== null && (event.kind === 'written' || event.writtenIndex > 0) ? event.cause : sendEventId;
 }
 

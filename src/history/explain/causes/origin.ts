@@ -29,6 +29,7 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
         ? originOfCompacted(history, server, index)
         : originOfEntry(history, server, index, term);
     }
+    // Why a leader can no longer send an entry to its followers.
     case 'unsent':
       return isCompacted(history, query.server, query.index)
         ? originOfCompacted(history, query.server, query.index)
@@ -42,8 +43,10 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
       return originOfOperation(history, operationOf(history.world, query));
     case 'leader':
       return originOfLeader(history);
+    // What a membership change is waiting for, or how it ended.
     case 'change':
       return originOfChange(history);
+    // Why a server does not count toward a majority, or why it uses its configuration.
     case 'voter':
     case 'members':
       return originOfConfiguration(history, query.server);
@@ -93,6 +96,7 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
     ];
     return body?.type === 'InstallSnapshotRequest' && from === server && baseBefore < index && baseAfter >= index;
   };
+  // Server 0 means any server.
   const installation =
     activeTransfer === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installsSnapshot) : null;
   const transferStart =
@@ -207,6 +211,7 @@ function originOfOperation(history: History, operation: SimOperation | undefined
   if (operation === undefined) return null;
   const { outcome, returnEventId, lastRequestEventId, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnEventId);
+  // Server 0 means any server.
   const latestRequestEvent = lastEventWhere(
     history,
     history.world.events,

@@ -53,6 +53,7 @@ const conflictsOf = (history: History, { event }: Violation): readonly QuorumCon
 const configurationWith = (voters: readonly ServerId[]): Configuration => ({ voters, outgoing: [], learners: [] });
 
 test('Figure 10: reports two elections in one term with disjoint majorities', () => {
+  // These turn off joint consensus, a new leader's wait for a commit in its term, and the catch-up of new servers.
   const history = manualHistory(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
   elect(history, 1, [2]);
   // With `leader: 0`, the command goes to the current leader.
@@ -119,13 +120,16 @@ const hasMajorities = ({ voters, outgoing }: Configuration, agreeingServers: rea
     return group.length === 0 || group.filter((id) => agreeingServers.includes(id)).length >= majorityOf(group);
   });
 
-/** The expected reason for each disabled rule. `short` means that a decision had fewer servers than a majority. */
+/**
+ * The expected reason for each disabled rule. With `losesTail`, a restarted server loses its last entry. `olderLog`
+ * means that a server voted for a less up-to-date log, and `noMajority` that a decision had too few servers.
+ */
 const REASONS: readonly (readonly [MutantId, string])[] = [
   ['votesTwice', 'votedTwice'],
   ['votesForAnyLog', 'olderLog'],
   ['losesTail', 'lostEntry'],
-  ['halfIsEnough', 'short'],
-  ['countsRemovedLeader', 'short'],
+  ['halfIsEnough', 'noMajority'],
+  ['countsRemovedLeader', 'noMajority'],
 ];
 
 test.each(REASONS)(
@@ -138,7 +142,7 @@ test.each(REASONS)(
         hasMajorities(configuration, agreeingServers),
       );
       const [firstDecision, secondDecision] = decisions;
-      if (!hasQuorums) return ['short'];
+      if (!hasQuorums) return ['noMajority'];
       expect(secondDecision).toBeDefined();
       if (secondDecision === undefined) return [];
       if (sameConfiguration(firstDecision!.configuration, secondDecision.configuration))

@@ -4,7 +4,7 @@
  */
 import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
-import { rules as published } from '../../../raft/core/rules.ts';
+import { rules as paperRules } from '../../../raft/core/rules.ts';
 import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
 import { bySeverity } from '../../../sim/checks/severity.ts';
 import { allLeaders, findTermRecord } from '../../../sim/state/ghost.ts';
@@ -60,10 +60,10 @@ function quorumDecisionsFor(history: History, violation: Violation): readonly (Q
       return secondDecision === undefined ? [] : [firstDecision!, secondDecision];
     }
     case 'leaderCompleteness': {
-      const ledgerRow = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, index - 1);
-      if (!ledgerRow) return [];
-      const electionEvent = ledgerRow.event === conflictingEvent ? event : conflictingEvent;
-      return [commitOf(history, ledgerRow.entry, ledgerRow.event), electionIn(history, electionEvent)];
+      const committedRecord = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, index - 1);
+      if (!committedRecord) return [];
+      const electionEvent = committedRecord.event === conflictingEvent ? event : conflictingEvent;
+      return [commitOf(history, committedRecord.entry, committedRecord.event), electionIn(history, electionEvent)];
     }
     case 'commitRule':
     case 'stateMachineSafety': {
@@ -93,14 +93,15 @@ function electionIn(history: History, id: EventId): QuorumDecision | null {
  * Returns the decision by which a leader committed `entry`, rightly or not, up to `lastEventId`; null if there is none.
  */
 function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumDecision | null {
-  const ledgerRow = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, entry.index - 1);
-  if (ledgerRow && !ledgerRow.isOnlyTreatedAsCommitted && sameEntry(ledgerRow.entry, entry))
-    return actualCommitOf(history, entry, ledgerRow.event);
+  const committedRecord = history.end.ghostState && itemAt(history.end.ghostState.committedRecords, entry.index - 1);
+  if (committedRecord && !committedRecord.isOnlyTreatedAsCommitted && sameEntry(committedRecord.entry, entry))
+    return actualCommitOf(history, entry, committedRecord.event);
   const commitsEntry = (event: SimEvent) =>
     leaderAdvancesCommit(event) &&
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
     hasEntry((event.beforeCompaction ?? event.after!).persistent, entry.index, entry.term);
+  // Server 0 means any server.
   const event = lastEventWhere(history, lastEventId + 1, EventMark.commit, 0, commitsEntry);
   return event && quorumDecisionIn(event);
 }
@@ -142,6 +143,7 @@ function whyOverlapFailed(
   const entryTerm = facts['entryTerm'] ?? term;
   const [vote] = votes as readonly SimEvent[];
   const { persistent } = vote!.before!;
+  // The server had the entry. The candidate lacked it, and had a more up-to-date (`newerLog`) or an older log.
   if (hasEntry(persistent, index, entryTerm)) return isUpToDate(vote!, persistent) ? 'newerLog' : 'olderLog';
   const hadEntryBefore = (before: EventId) => everHadEntry(history, server, index, entryTerm, before);
   if (hadEntryBefore(vote!.id)) return 'lostEntry';
@@ -156,11 +158,11 @@ function voteFor(history: History, voter: ServerId, { event, server, term }: Quo
   });
 }
 
-/** Whether the candidate's log passes the published election restriction (§5.4.1, RV-3). */
+/** Whether the candidate's log passes the paper's election restriction (§5.4.1, RV-3). */
 function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   if (envelope?.body.type !== 'RequestVoteRequest') return false;
   const { lastLogTerm, lastLogIndex } = envelope.body;
-  return published.upToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
+  return paperRules.upToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
 }
 
 function everHadEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {

@@ -45,6 +45,7 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
       stateBefore?.votedFor !== stateAfter?.votedFor
     );
   },
+  // Half of the servers count as a majority. EL-3 reports the count of votes, and CM-1 the count of replicas.
   halfIsEnough: ({ after, before, firedRules }) => {
     const majority = ((after?.volatile.role.name === 'leader' ? after.volatile.role.nextIndex.length : 1) + 1) >>> 1;
     const decisionReport = firedRules.find(
@@ -55,9 +56,11 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
     );
   },
   votesForAnyLog: votesForOlderLog,
+  // These two compare logs only by their length, or only by their last term.
   comparesLength: votesForOlderLog,
   comparesTerm: votesForOlderLog,
   forgetsTerm: ({ command }) => command?.name === 'restart',
+  // A restart loses the end of the log.
   losesTail: ({ command }) => command?.name === 'restart',
   commitsByCount: ({ after, before }) =>
     after?.volatile.role.name === 'leader' &&
@@ -73,6 +76,7 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
   },
   truncatesAlways: ({ before, after, envelope }) =>
     envelope?.body.type === 'AppendEntriesRequest' && lastIndex(logOf(after)) < lastIndex(logOf(before)),
+  // The leader counts its own replica before it is on disk.
   countsUnwrittenCopy: ({ after, before }) =>
     after?.volatile.role.name === 'leader' && after.volatile.commitIndex > before!.volatile.commitIndex,
 };

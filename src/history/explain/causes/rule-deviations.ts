@@ -11,18 +11,18 @@ import { eventOf } from '../lookup/events.ts';
 /** The number of events before the violation that are searched. */
 const MAX_LOOKBACK = 5000;
 /** Only the most recent deviations are reported, because they are the most relevant. */
-const MAX_STEPS = 3;
+const MAX_DEVIATIONS = 3;
 
 /**
  * Returns the deviations newest first, or none if no rule was disabled and no disk lost data. `roots` are the
- * conflicting events.
+ * events whose causal past is searched: those that conflict in the violation.
  */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
   if (!history.world.hasLostSafetyGuarantees) return [];
   const deviations: SimEvent[] = [];
   const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
   const newestId = Math.max(...causalPast);
-  for (let id = newestId; id >= Math.max(0, newestId - MAX_LOOKBACK) && deviations.length < MAX_STEPS; id--) {
+  for (let id = newestId; id >= Math.max(0, newestId - MAX_LOOKBACK) && deviations.length < MAX_DEVIATIONS; id--) {
     if (!causalPast.has(id)) continue;
     const event = eventOf(history, id);
     if (event === null) continue;

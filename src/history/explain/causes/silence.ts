@@ -1,6 +1,8 @@
 /**
  * Explains timeouts. A timeout is caused by a message that did not arrive, so it has no direct cause. These functions
  * search for a fault in the time since the server last heard from the server that it was waiting for.
+ *
+ * `lastEventWhere` searches backward through the events with the given marks. A server argument of 0 means any server.
  */
 import { membersOf } from '../../../raft/core/configuration.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
@@ -48,7 +50,8 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
 }
 
 /**
- * Returns the event in which a leader removed the server and stopped sending to it, even the removal itself (MC-12).
+ * Returns the event in which a leader removed the server. The leader then sends it nothing, not even the entry that
+ * removes it (MC-12).
  */
 function removalOf(history: History, { id, server }: SimEvent, lastContact: EventId): SimEvent | null {
   const matchingEvent = lastEventWhere(

@@ -1,4 +1,9 @@
-/** Tests the explanation of why a compacted entry cannot be sent, and of the snapshot that is sent instead (§7). */
+/**
+ * Tests the explanation of why a compacted entry cannot be sent, and of the snapshot that is sent instead (§7).
+ *
+ * The query `{ about: 'unsent' }` asks why a leader cannot send an entry. `summarizeCauses` formats each step of a
+ * causal chain as "server outcome: how the step led to the next one".
+ */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../../raft/core/log.ts';
 import { MS } from '../../../sim/util/time.ts';

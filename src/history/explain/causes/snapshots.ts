@@ -5,7 +5,7 @@
 import { snapshotInFlightTo } from '../../../raft/replication/snapshot-chunks.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { History } from '../../record/history.ts';
-import { entryHeldAt } from '../../../sim/analysis/commitment.ts';
+import { entryAtEvenIfCompacted } from '../../../sim/analysis/commitment.ts';
 import { EventMark, NO_EVENT, type RunCommand, type SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, reconnects, separates } from '../lookup/faults.ts';
 import { entryCreationEvent, eventOf, lastEventWhere, lastLogIndexBefore } from '../lookup/events.ts';
@@ -43,11 +43,12 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
 
 /**
  * Returns the causes of a snapshot transfer that starts on `path`. Each event in `path` is followed by its cause, so
- * the element before a sending is the delivery, which identifies the follower.
+ * the event that sends a message comes right after its delivery, whose recipient is the follower.
  */
 export function snapshotCauses(history: History, path: readonly SimEvent[]): readonly CausalStep[] {
   for (const [i, event] of path.entries()) {
     const { volatile } = event.after ?? {};
+    // `extras.sending` lists the snapshots that the leader is sending.
     const transfers = volatile?.role.name === 'leader' ? volatile.role.extras.sending : [];
     const to = path[i - 1]?.envelope?.to ?? transfers.find((transfer) => beginsSending(event, transfer.to))?.to;
     if (to !== undefined && beginsSending(event, to)) return causesOfTransfer(history, event, to);
@@ -76,7 +77,7 @@ function causesOfTransfer(history: History, { id, server, after }: SimEvent, to:
   const compaction = compactionOf(history, server, neededIndex, id + 1);
   const separation = lastCommand(history, id, (command) => separates(command, to, server));
   const reconnection = lastCommand(history, id, (command) => reconnects(command, to, server));
-  const term = entryHeldAt(history.world, after!.persistent.log, neededIndex)?.term ?? 0;
+  const term = entryAtEvenIfCompacted(history.world, after!.persistent.log, neededIndex)?.term ?? 0;
   const creationId = entryCreationEvent(history, neededIndex, term, id)?.id ?? NO_EVENT;
   const laterReconnection =
     separation !== null && reconnection !== null && reconnection.id > separation.id ? reconnection : null;
@@ -119,4 +120,5 @@ const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): C
   laggingServer: { server, lastIndex: lastLogIndexBefore(history, server, event.id) },
 });
 
+/** Whether the command changes the setting for automatic log compaction. */
 const setsCompaction = ({ name, args }: RunCommand): boolean => name === 'setDial' && args['dial'] === 'compactAfter';

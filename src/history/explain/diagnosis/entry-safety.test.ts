@@ -37,6 +37,7 @@ test('an entry that an electable server lacks is not safe, even on a majority', 
 test('nothing is claimed for impossible logs, or after a rule was disabled', () => {
   expect(safetyAt(startFrom(['2 1', '2 1', '1']), 1, 1, 2)).toBe('undecided');
   const history = startFrom(DIVERGENT_LOGS);
+  // Disables the election restriction. A rule is identified by what servers do without it.
   issueCommand(history, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
   expect(safetyAt(history, 3, 3, 2)).toBe('undecided');
 });

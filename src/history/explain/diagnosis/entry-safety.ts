@@ -43,5 +43,6 @@ const termsOf = (log: Log): readonly Term[] =>
 const hasPlainLogs = ({ nodes, run }: World): boolean =>
   nodes.length === run.options.servers &&
   nodes.every(({ durable, server }) =>
+    // `log.base.index` is the snapshot's last index, and `log.change` is the latest configuration entry.
     [durable.log, server.persistent.log].every((log) => log.base.index === 0 && !log.change),
   );

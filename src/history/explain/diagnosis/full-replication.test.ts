@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { termAt } from '../../../raft/core/log.ts';
-import { entryHeldAt } from '../../../sim/analysis/commitment.ts';
+import { entryAtEvenIfCompacted } from '../../../sim/analysis/commitment.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { isOnEveryServer } from './full-replication.ts';
 import {
@@ -27,7 +27,7 @@ test('an entry reported as being on every server is never lost in random runs', 
     simulateLeaderChurn(seed, ({ world }) => {
       for (const { durable } of world.nodes)
         for (const [index, term] of termsByIndex)
-          expect([seed, index, entryHeldAt(world, durable.log, index)?.term]).toEqual([seed, index, term]);
+          expect([seed, index, entryAtEvenIfCompacted(world, durable.log, index)?.term]).toEqual([seed, index, term]);
       for (const { index, term } of fullyReplicatedEntries(world)) {
         if (index > world.ghostState!.committedRecords.length) uncommittedCount++;
         termsByIndex.set(index, term);
@@ -62,6 +62,7 @@ test('a message in flight from a former leader can still overwrite an entry that
   deliver([1, 3], [1, 4], [3, 1], [4, 1]);
   expect(leaderOf(world)).toBe(1);
   executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+  // Sender 0 is the client.
   deliver([0, 1]);
   const delayedRequest = messagesInFlight(world).findLast(({ from, to }) => from === 1 && to === 5)!;
   while (world.nodes[1]!.server.persistent.currentTerm < 4) executeCommand(world, 'timeout', { server: 2 });

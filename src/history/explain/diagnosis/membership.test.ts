@@ -1,4 +1,10 @@
-/** Tests the diagnoses of pending membership changes, non-voters and differing configurations. */
+/**
+ * Tests the diagnoses of pending membership changes, non-voters and differing configurations.
+ *
+ * A query's `about` is `change` for the pending membership change, `voter` for why a server doesn't count as a voter,
+ * and `members` for why its configuration differs from the leader's. A diagnosis's `wait` names the rule that the
+ * change is waiting for, and `missing` lists the servers that it still needs.
+ */
 import { describe, expect, test } from 'vitest';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { MS } from '../../../sim/util/time.ts';

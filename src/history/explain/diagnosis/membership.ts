@@ -29,6 +29,7 @@ import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 export function membershipChangeWait(world: World): MembershipChangeWait | null {
   const leader = newestLeader(world);
   if (leader === null) return waitWithoutLeader(world);
+  // `extras` is the leader's state beyond Figure 2, including the requested `changes` and the current `catchUp`.
   const { extras } = leaderStateOf(leader)!;
   const { log } = leader.server.persistent;
   const index = latestConfigurationIndex(log);
@@ -85,6 +86,7 @@ export function diagnoseMembershipChange(world: World): Diagnosis | null {
 /** Explains why a server's votes and replicas do not count. Returns null for a voter. */
 export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null {
   const memberStatus = memberStatusIn(currentConfiguration(world), node.id);
+  // An 'outgoing' server is a voter only in C_old, during joint consensus.
   if (memberStatus === 'voter' || memberStatus === 'outgoing') return null;
   const leader = newestLeader(world);
   const requestedChanges = leader === null ? [] : leaderStateOf(leader)!.extras.changes;

@@ -62,8 +62,8 @@ export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimN
 }
 
 /**
- * Reports that a matching response is coming or cannot come. Returns null if that depends on what the leader sends
- * next.
+ * Explains the wait if the awaited response is already on its way, or if a fault or a newer term prevents it. Otherwise
+ * returns null, because the response depends on what the leader sends next.
  */
 function whyNoResponse(
   world: World,
@@ -190,5 +190,6 @@ function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { log } = leader.server.persistent;
   if (index < log.base.index) return indefiniteWait('needsSnapshotFirst');
   if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
+  // 'mismatch' is an ordinary failed consistency check. Otherwise, the follower has lost entries that it acknowledged.
   return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lostAcknowledgedEntries');
 }

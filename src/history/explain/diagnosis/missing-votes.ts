@@ -2,7 +2,7 @@
 import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
-import { rules as published } from '../../../raft/core/rules.ts';
+import { rules as paperRules } from '../../../raft/core/rules.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import { hasQuorum } from '../../../raft/core/quorum.ts';
 import { messageTerm } from '../../../sim/network/message-kind.ts';
@@ -73,7 +73,8 @@ function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term):
       ? indefiniteWait('voteBlockedByCut')
       : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
   return (
-    whyCannotVote(world, candidate, node, term) ?? whyNotRequested(world, candidate, node, term, 'RequestVoteRequest')
+    whyCannotVote(world, candidate, node, term) ??
+    whyRequestNotReceived(world, candidate, node, term, 'RequestVoteRequest')
   );
 }
 
@@ -93,7 +94,7 @@ function whyNoPreVote(
   if (obstacle !== null) return obstacle;
   return wasDenied
     ? indefiniteWait('preVoteWasDenied')
-    : whyNotRequested(world, preCandidate, node, term, 'PreVoteRequest');
+    : whyRequestNotReceived(world, preCandidate, node, term, 'PreVoteRequest');
 }
 
 /** Returns what currently prevents `node` from voting for the candidate in `term`, or null if nothing does. */
@@ -110,15 +111,16 @@ function whyCannotVote(
   if (voterState.currentTerm > term) return indefiniteWait('newerTerm');
   const stickyEnd = stickyUntil(world, candidate, node, term);
   if (stickyEnd !== null) return { because: 'leaderStickiness', at: stickyEnd };
+  // The reason 'votedFor' means that the server has already voted for another candidate.
   if (voterState.currentTerm === term && !rules.mayVote(voterState.votedFor, candidate.id))
     return indefiniteWait('votedFor');
   const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
   if (!rules.upToDate(...logEnds))
-    return indefiniteWait(published.upToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate');
+    return indefiniteWait(paperRules.upToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate');
   return isCut(world, node.id, candidate.id) ? indefiniteWait('returnLinkCut') : null;
 }
 
-function whyNotRequested(
+function whyRequestNotReceived(
   world: World,
   candidate: SimNode,
   node: SimNode,
@@ -129,6 +131,7 @@ function whyNotRequested(
     return envelope.body.type === type && messageTerm(envelope) === term;
   });
   if (requestArrival !== null) return { because: 'requestInFlight', at: requestArrival };
+  // Index 0 asks about the disk write of the term and vote.
   const pendingWrite = diskWriteWait(world, candidate, 0);
   if (pendingWrite !== null) return { because: 'requestNotSentYet', at: pendingWrite.at };
   // With leader stickiness, the server may have ignored the request without replying (CQ-3).

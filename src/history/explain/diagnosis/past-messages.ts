@@ -1,6 +1,7 @@
 /**
  * When no current leader is sending an entry or its commitIndex to a server, these functions explain what happened to
- * the earlier messages that carried it.
+ * the earlier messages that carried it. `indefiniteWait` builds a reason that has no expected end time. The reason
+ * `refused` means that the server rejected the entry or will reject it.
  */
 import type { Index, Term } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
@@ -21,6 +22,7 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
   if (writeWait !== null) return { server, ...writeWait };
   const carriesEntry = ({ body }: Envelope) =>
     body.type === 'AppendEntriesRequest' && body.entries.some((entry) => entry.index === index && entry.term === term);
+  // A null sender matches messages from any server.
   const arrival = nextArrivalTime(
     world,
     null,

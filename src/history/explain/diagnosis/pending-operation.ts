@@ -55,6 +55,8 @@ function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request
   return slot === undefined ? Infinity : time[slot]!;
 }
 
+// Returns what the operation is waiting for (`for`), and at which server. For example, 'round' is a heartbeat round,
+// 'resume' is the end of a pause, and 'cut' means that the client's link to the server is cut.
 function waitOf(
   history: History,
   { client, contactedServer: server, request, pendingStep: clientPhase, lastRequestEventId }: SimOperation,

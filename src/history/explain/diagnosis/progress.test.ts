@@ -1,3 +1,8 @@
+/**
+ * In a diagnosis, `obstacle` is what blocks progress ('' for nothing), and `ownTermIndex` is the leader's current-term
+ * entry that must be committed first (0 for none). `missing` lists the servers being waited for, each with a reason and
+ * the time `at` which its wait ends (Infinity if no end is scheduled). Sender 0 in `deliver` is the client.
+ */
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';

@@ -7,7 +7,7 @@ import {
   committedConflictIn,
   hasStored,
   holdersOf,
-  entryHeldAt,
+  entryAtEvenIfCompacted,
   isCommitted,
   willBeOverwritten,
   isFromStartingLogs,
@@ -44,17 +44,17 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   const { world } = history;
   const node = nodeOf(world, server);
   const hasTerm = (item: Entry | undefined) => item?.term === term;
-  const localEntry = entryHeldAt(world, node.server.persistent.log, index);
+  const localEntry = entryAtEvenIfCompacted(world, node.server.persistent.log, index);
   if (index <= node.server.persistent.log.base.index && (localEntry === undefined || hasTerm(localEntry)))
     return diagnoseCompacted(world, node, index);
   if (hasTerm(localEntry) && node.server.volatile.commitIndex >= index) return null;
   const log = [node, ...world.nodes]
     .flatMap((item) => [item.server.persistent.log, item.durable.log])
-    .find((item) => hasTerm(entryHeldAt(world, item, index)));
+    .find((item) => hasTerm(entryAtEvenIfCompacted(world, item, index)));
   // No server has the entry anymore.
   if (log === undefined)
     return diagnoseUncommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
-  const entry = entryHeldAt(world, log, index)!;
+  const entry = entryAtEvenIfCompacted(world, log, index)!;
   if (isCommitted(world, entry)) return diagnoseUnknownCommit(history, node, entry);
   const conflictIndex = committedConflictIn(world, log, index);
   if (conflictIndex === index || willBeOverwritten(world, log, index))
@@ -75,7 +75,7 @@ export function diagnoseUnsentEntry(world: World, server: ServerId, index: Index
 /** The entry has been compacted, so a follower that is missing it gets the snapshot instead (SN-3). */
 function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis {
   const { log } = node.server.persistent;
-  const entry = entryHeldAt(world, log, index);
+  const entry = entryAtEvenIfCompacted(world, log, index);
   const lacksEntry = ({ status, durable, server }: SimNode) => {
     const other = status === 'down' ? durable.log : server.persistent.log;
     return entry === undefined ? lastIndex(other) < index : !isInLog(world, other, entry);
@@ -98,6 +98,7 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
  */
 export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null {
   const leader = leaderStateOf(node);
+  // `transferee` is the target of the transfer.
   const to = leader?.extras.transferee ?? 0;
   if (leader === null || to === 0) return null;
   const lastLogIndex = lastIndex(node.server.persistent.log);
@@ -134,6 +135,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
     return { ...commonFields, obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
+    // 'unreached' means that the leader knows of the commit but cannot reach the server.
     const obstacle = willInform(world, leader, node, entry) ? '' : 'unreached';
     return { ...commonFields, obstacle, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
@@ -150,6 +152,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
 function willInform(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
   const { persistent, volatile } = leader.server;
   if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
+  // 'mismatch' means that the leader is still lowering nextIndex after a failed consistency check.
   return ['requestInFlight', 'awaitsNextHeartbeat', 'mismatch', 'needsSnapshotFirst'].includes(
     whyCommitUnknown(world, leader, node, entry.index).because,
   );
@@ -179,6 +182,7 @@ function diagnoseUncommitted(
     ownTermIndex !== 0 && canMajorityAcknowledge(world, leader, ownTermIndex ?? index)
       ? ''
       : whyLeaderIsStuck(world, leader);
+  // With `commitsByCount`, a leader counts replicas even for entries from earlier terms.
   const isRuleDisabled = term < commonFields.leaderTerm && world.disabledRules.includes('commitsByCount');
   // If the entry has enough replicas, report the missing replicas of the leader's own entry instead.
   const countedIndex = copies < needed ? index : isRuleDisabled ? 0 : (ownTermIndex ?? index);

@@ -57,7 +57,7 @@ export const separates = (command: Pick<RunCommand, 'name' | 'args'>, server: Se
 const sideOf = (sides: readonly (readonly ServerId[])[], server: ServerId): number =>
   sides.findIndex((side) => side.includes(server));
 
-/** Whether the event crashed, paused or stalled `server`. */
+/** Whether the event crashed, paused or stalled `server`. A stall is a pause during which the clock keeps running. */
 export function stopsServer(event: SimEvent, server: ServerId): boolean {
   return isCommand(event, 'crash', 'pause', 'stall') && event.server === server;
 }

@@ -2,7 +2,7 @@
 import { allVotersIn, replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import { entryAt, lastIndex, termAt } from '../../../raft/core/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../../raft/core/types.ts';
-import { type Rules, rules as published } from '../../../raft/core/rules.ts';
+import { type Rules, rules as standardRules } from '../../../raft/core/rules.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../../sim/analysis/quorum-status.ts';
 import { holdersOf } from '../../../sim/analysis/commitment.ts';
 import { currentConfiguration } from '../../../sim/analysis/configuration.ts';
@@ -13,13 +13,13 @@ import { type IsolationReason, isolationReason } from '../../../sim/analysis/rea
 import type { World } from '../../../sim/state/world.ts';
 
 /**
- * Whether these servers form a quorum of the cluster's current configuration. It defaults to the published rules, which
- * define what is really committed.
+ * Whether these servers form a quorum of the cluster's current configuration. By default no rule is disabled,
+ * because the standard rules define what is really committed.
  */
 export const clusterQuorumStatus = (
   world: World,
   agreed: readonly ServerId[],
-  rules: Rules = published,
+  rules: Rules = standardRules,
 ): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
 
 /** Returns the voters of the cluster's current configuration. */

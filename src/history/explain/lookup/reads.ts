@@ -22,6 +22,7 @@ export const logBeforeCompaction = ({ beforeCompaction, after }: SimEvent): Log 
  * compacted.
  */
 export function writeObservedBy(history: History, { event, servedIndex }: ServerResponse): SimEvent | null {
+  // One event can serve several requests, and `servedIndex` is the position of this one among them.
   const response = responseOutcomes(event)[servedIndex]!;
   if (response.what !== 'servesRead') return null;
   const log = logBeforeCompaction(event);
@@ -49,6 +50,7 @@ export function firstExecutionIndex(log: Log, duplicateIndex: Index): Index {
   const { clientId, sequenceNum } = payload.command;
   for (const { index, command } of numberedCommands(
     log,
+    // A session's id is the index of the entry that opened it, so all of its commands come later.
     Math.max(log.base.index, Number(clientId)) + 1,
     duplicateIndex - 1,
   ))

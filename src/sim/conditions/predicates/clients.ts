@@ -17,11 +17,12 @@ export const CLIENT_PREDICATES = {
     operation?.invokeEventId === eventId &&
     operation.readMode !== null &&
     (server === 0 || operation.contactedServer === server),
-  /** A late response doesn't count: its operation had already ended. */
+  /** Holds when any client learns the outcome of an operation. A response after the operation ended doesn't count. */
   clientHears: (_, { operation, marks }, { outcome }) => {
     if (operation === null || operation.outcome === 'pending' || (marks & EventMark.client) === 0) return false;
     return outcome === 'any' || operation.outcome === outcome;
   },
+  /** Holds when an operation of the given client ends. */
   clientFinishes: (_, { id: eventId, operation }, { client = FIRST_CLIENT, outcome }) =>
     operation?.returnEventId === eventId &&
     operation.client === client &&
@@ -36,7 +37,7 @@ export const CLIENT_PREDICATES = {
     return reads.some((read) => (args.for === 'any' || read.waitsFor === args.for) && !readsBefore.includes(read));
   },
   leaseRenewed: (_, event, { server }) => isEventAtServer(event, server) && event.firedRules.some(isLeaseRenewal),
-  /** Sessions are part of the state machine, so this holds at each server when it applies the entry. */
+  /** Holds at each server when it applies an entry that causes the session event `step`, such as an expiry. */
   session: (_, event, { step, server }) =>
     isEventAtServer(event, server) && event.firedRules.some((report) => sessionEventOf(report) === step),
 } satisfies Partial<ConditionPredicates>;

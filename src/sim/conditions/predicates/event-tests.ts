@@ -25,6 +25,7 @@ export function committedConfigurationChange({
   options,
 }: SimEvent): { readonly before: Configuration; readonly after: Configuration } | null {
   if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
+  // If the same event also compacted the log, `beforeCompaction` is the server's state just before that.
   const { log } = (beforeCompaction ?? after).persistent;
   const committedConfigurationOf = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
   return { before: committedConfigurationOf(before!), after: committedConfigurationOf(after) };

@@ -6,6 +6,10 @@ import { EventMark } from '../../state/types.ts';
 import { committedConfigurationChange, isEventAtServer, reaches } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
+/**
+ * Each predicate takes the world, an event and the condition's arguments. Server 0 means any server. `reaches` is
+ * whether the event raises a value to at least `index`.
+ */
 export const REPLICATION_PREDICATES = {
   commits: (_, event, { server, index }) =>
     isEventAtServer(event, server) && reaches(event, index, ({ volatile }) => volatile.commitIndex),

@@ -7,7 +7,7 @@ import {
   findCommand,
   messagesInFlight,
   type SimEvent,
-  takeEvent,
+  processNextEvent,
 } from '../../index.ts';
 import type { ConditionName } from '../index.ts';
 import { predicateFor } from './index.ts';
@@ -63,12 +63,13 @@ test('in random runs without crashes, a term with a split vote never gets a lead
   let splitVoteCount = 0;
   for (let seed = 1; seed <= 30; seed++) {
     const run = defaultRun(seed, 3 + (seed % 3));
+    // `dials` is the stored name of the settings.
     const settings = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
     const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
     const splitTerms = new Set<number>();
     const termsWithLeader = new Set<number>();
     while (world.now < 1_000_000) {
-      const event = takeEvent(world)!;
+      const event = processNextEvent(world)!;
       if (predicateFor('voteSplits')(world, event, {})) splitTerms.add(event.after!.persistent.currentTerm);
       if (event.after?.volatile.role.name === 'leader') termsWithLeader.add(event.after.persistent.currentTerm);
     }

@@ -25,6 +25,7 @@ function showView(view: View): void {
   actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
 }
 
+// `whole` is a region that fills the main area. In the layout, `transport` is the playback controls.
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
   cluster: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
@@ -94,6 +95,7 @@ function EmbedHeadline() {
 /** The playback, selection and fault shortcuts. An embed has no side panel and no other pages to open. */
 const sharedShortcuts = shortcutsExcept(
   ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
+  // The first list is excluded. This second list has the only page-level shortcuts that are kept.
   ['spaceTime', 'announce', 'escape'],
 ).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.

@@ -36,6 +36,7 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
+  // The third argument of `logColumns` would force the cells to show only terms.
   const layout = useMemo(
     () =>
       termsOnly
@@ -43,6 +44,7 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
         : logColumns(availableWidth, logWindow, false, { hasSnapshot }),
     [availableWidth, logWindow, termsOnly, hasSnapshot],
   );
+  // `undefined` keeps the default font size.
   const visibleLogs = useVisibleLogs(logWindow, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
   const rowHeight = Math.max(
     ROW_HEIGHT_LIMITS.min,

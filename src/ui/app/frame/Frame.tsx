@@ -9,7 +9,10 @@ import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { NoticeBars, KeyboardModeLine, Notices } from './Notices.tsx';
 import { appText } from '../text.ts';
 
-/** The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors. */
+/**
+ * The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors.
+ * `transport` holds the playback controls, and `sheet` is the bottom sheet on small screens.
+ */
 type Region = 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs' | 'sheet' | 'tabs';
 
 /** The content of each region. The order of the keys is the tab order. */

@@ -12,6 +12,7 @@ export function NoticeBars() {
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
   if (stopped) return <SimulationStoppedBar />;
+  // The style sheet uses `data-bar` to tell whether one of these bars is showing.
   if (!previousRun || presenting) return null;
   return (
     <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>

@@ -27,6 +27,7 @@ async function openWithTwoLeaders(): Promise<void> {
   await runTo(0.5);
   await send('w');
   await runTo(0.6);
+  // L starts a partition, and the digits choose the servers on one side. `runTo` takes seconds of simulated time.
   await press('l', '1', '2', 'Enter');
   await runTo(1.3);
   expect(headline()).toMatch(/^S3 is the leader/);

@@ -19,6 +19,8 @@ import {
 } from '../../testing/playground.ts';
 import { waitUntil } from '../../testing/render-app.tsx';
 
+// The shortcuts: a digit selects a server, C crashes or restarts it, T makes it time out, and I inspects it. L starts a
+// partition, W starts a write, Y opens Why?, and Shift+G opens "Run until".
 test('Why? names the servers whose acknowledgments an uncommitted entry lacks', async () => {
   await openCluster({ reducedMotion: true });
   await seekHeadline(/^S\d is the leader of term 1/);

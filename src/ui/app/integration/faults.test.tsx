@@ -22,6 +22,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   const requests = () => within(clusterView()).getAllByRole('button', { name: requestName });
   const selectedRequest = () => within(clusterView()).getByRole('button', { name: requestName, pressed: true });
   expect(requests()).toHaveLength(4);
+  // M selects a message, X drops it, D delays it, Shift+D duplicates it, N delivers it, and "." opens its menu.
   await press('m', 'x');
   expect(requests()).toHaveLength(3);
 
@@ -58,6 +59,7 @@ test('keys pause and resume a server, cut links in one or both directions, and h
   await press('p');
   expect(server(3)).not.toHaveAccessibleName(/paused/);
 
+  // K cuts the link between two servers, Shift+K cuts one direction, O opens the Network tab, and H heals all links.
   await press('k', '1', '2', 'Shift+K', '3', '4', 'o');
   const network = panel('Network');
   const links = within(network).getAllByRole('listitem');

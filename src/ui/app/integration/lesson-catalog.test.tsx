@@ -69,7 +69,7 @@ test('the tour is offered only once, and stays available in the list of shortcut
   expect(headline()).toContain('Two-minute tour');
 });
 
-test('search terms, parts and plans narrow the catalog', async () => {
+test('search terms, topics and lesson plans narrow the catalog', async () => {
   await renderApp('#lessons');
   expect(cards()[0]).toHaveFocus();
   await press('/');
@@ -100,12 +100,12 @@ test('a plan starts with its own first lesson, and the QR code links to the curr
   expect(document.querySelector('[data-presenting]')).toBeInTheDocument();
 
   await user.click(button(/QR/));
-  const code = within(dialog());
-  expect(code.getByRole('radio', { name: 'This lesson step' })).toBeChecked();
+  const qrDialog = within(dialog());
+  expect(qrDialog.getByRole('radio', { name: 'This lesson step' })).toBeChecked();
   expect(dialog()).toHaveTextContent('#lesson/normal-election/');
   expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
-  await user.click(code.getByRole('button', { name: 'Set the base URL' }));
-  expect(code.getByRole('textbox', { name: 'Base URL' })).toBeVisible();
-  await user.click(code.getByRole('radio', { name: /^Current time/ }));
+  await user.click(qrDialog.getByRole('button', { name: 'Set the base URL' }));
+  expect(qrDialog.getByRole('textbox', { name: 'Base URL' })).toBeVisible();
+  await user.click(qrDialog.getByRole('radio', { name: /^Current time/ }));
   expect(dialog()).not.toHaveTextContent('#lesson/');
 });

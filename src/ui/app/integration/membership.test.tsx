@@ -22,6 +22,7 @@ async function openWithLeaderS3(servers: number): Promise<void> {
 
 test('the replacement of a crashed server continues after the leader crashes', async () => {
   await openWithLeaderS3(5);
+  // A number key selects a server, and C crashes it.
   await press('1', 'c');
   await user.click(tab('Inspect'));
   const inspectPanel = panel('Inspect');

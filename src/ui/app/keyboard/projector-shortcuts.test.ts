@@ -100,7 +100,7 @@ describe('the logs in the projector view', () => {
   });
 
   test('are toggled with G, which also closes the space-time diagram', () => {
-    const setDock = vi
+    const setHistoryView = vi
       .spyOn(actions, 'setHistoryView')
       .mockImplementation((historyView) => useStore.setState({ historyView }));
     show({});
@@ -112,7 +112,7 @@ describe('the logs in the projector view', () => {
     expect(areLogsShown()).toBe(false);
     press('G');
     expect(areLogsShown()).toBe(true);
-    expect(setDock).toHaveBeenLastCalledWith('timeline');
+    expect(setHistoryView).toHaveBeenLastCalledWith('timeline');
   });
 });
 

@@ -1,4 +1,9 @@
-/** The shortcuts of the projector view: the normal ones that control the run, plus the presenter's own. */
+/**
+ * The shortcuts of the projector view: the normal ones that control the run, plus the presenter's own.
+ *
+ * A hand is one student's vote in a class poll. `pointerRing` is a ring that highlights the mouse pointer, and
+ * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
+ */
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { choiceOfDigit } from '../../views/projector/choices.ts';

@@ -48,7 +48,7 @@ export interface Shortcut {
 export const shortcutsInGroup = (
   group: ShortcutGroup,
   entries: readonly Omit<Shortcut, 'group'>[],
-): readonly Shortcut[] => entries.map((key) => ({ ...key, group }));
+): readonly Shortcut[] => entries.map((shortcut) => ({ ...shortcut, group }));
 
 const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('time', [
@@ -215,8 +215,8 @@ export const shortcutsExcept = (
 /** Returns a `map` callback that replaces the handler of the named shortcuts. `handler` can call the original one. */
 export const overrideShortcut =
   (names: readonly Shortcut['action'][], handler: (context: ShortcutContext, original: Shortcut['run']) => void) =>
-  (key: Shortcut): Shortcut =>
-    names.includes(key.action) ? { ...key, run: (context) => handler(context, key.run) } : key;
+  (shortcut: Shortcut): Shortcut =>
+    names.includes(shortcut.action) ? { ...shortcut, run: (context) => handler(context, shortcut.run) } : shortcut;
 
 function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCommand): readonly Shortcut[] {
   const entry = { chords: [shortcut], action: { label }, commands: [id] };
@@ -238,14 +238,16 @@ function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCo
 /**
  * Cycles through the timeline strip, the timeline rows and the space-time diagram. Only short windows have the strip.
  */
-function cycleTimeView(dock: State['historyView']): void {
-  const isFolded = isTimelineCollapsed();
-  actions.setTimelineExpanded(dock === 'timeline' && isFolded);
-  if (dock === 'spaceTime' || !isFolded) actions.setHistoryView(dock === 'timeline' ? 'spaceTime' : 'timeline');
+function cycleTimeView(historyView: State['historyView']): void {
+  const isCollapsed = isTimelineCollapsed();
+  actions.setTimelineExpanded(historyView === 'timeline' && isCollapsed);
+  if (historyView === 'spaceTime' || !isCollapsed)
+    actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline');
 }
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */
 function openSelectionMenu(): void {
+  // `data-thing` marks the button of a server, client, message or link in the cluster view.
   const selected = document.querySelector<HTMLElement>('[data-thing][data-selected]');
   selected?.focus();
   selected?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ContextMenu', bubbles: true, cancelable: true }));

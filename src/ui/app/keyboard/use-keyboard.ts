@@ -35,8 +35,10 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
     };
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
+      // A chord is a key with its modifiers, such as 'Shift+G'.
       const chord = chordOf(event);
       if (!areShortcutsActive(event, chord, state)) return;
+      // In a mode, a shortcut with several keys is waiting for its next key.
       const modeResult = pressInMode(mode, chord, state);
       if (modeResult) {
         setMode(modeResult.mode);

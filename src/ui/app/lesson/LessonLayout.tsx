@@ -63,10 +63,12 @@ export function LessonLayout() {
       outsideMain={{ panel: <LessonPanel />, ...outsideMain }}
       data-layout={layout}
       data-screen={screen}
+      // For the style sheet, `data-dock` is the history view, and `data-shows` is the view that the step prefers.
       data-dock={historyView}
       data-shows={useStore(({ lesson }) => (lesson ? preferredViewOf(lesson) : 'timeline'))}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
+      // Set while a question is open, so that the style sheet hides whatever would reveal the answer.
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
       style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >

@@ -19,6 +19,7 @@ import styles from './ProjectorLayout.module.css';
 import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 
+// Whether to dim everything but the selected server or message.
 const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
   isSpotlightOn && (kind === 'server' || kind === 'message');
 
@@ -40,6 +41,7 @@ export function ProjectorLayout() {
   const isPointerIdle = useIdlePointer();
   useFullScreen(closeTopLayer);
   useWakeLock();
+  // Prevents leaving the page by accident, for example with a Back gesture.
   useLeaveGuard();
   useEffect(() => {
     document.documentElement.dataset['presenting'] = '';
@@ -81,6 +83,7 @@ export function ProjectorLayout() {
         headline={<ProjectorHeadline onOpenNotes={openNotesWindow} />}
         main={{
           caption: <ProjectorCaption />,
+          // The `whole` region replaces both the cluster view and the timeline.
           ...(historyView === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
           logs: showsLogs && <ProjectorLogs />,
           panel: <QuestionAside />,

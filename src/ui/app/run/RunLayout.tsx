@@ -1,3 +1,7 @@
+/**
+ * Among the regions, `stage` is the cluster view, `transport` holds the playback controls, and `whole` replaces the
+ * cluster view and its neighbors. For the style sheet, `data-dock` says which history view is open.
+ */
 import { Deferred } from '../../components/loading/Deferred.tsx';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore } from '../../store/index.ts';

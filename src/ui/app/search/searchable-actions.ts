@@ -91,7 +91,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
 const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
   {
-    id: 'stops',
+    id: 'keyEvents',
     title: dialogText.keyEvents.title,
     help: appText.searchResults.keyEvents,
     run: openDialog('keyEvents'),
@@ -116,19 +116,19 @@ const otherActions: readonly SearchableAction[] = [
     run: openPage('game'),
   },
   {
-    id: 'lost',
+    id: 'committedEntryLost',
     title: 'Can a committed entry be lost?',
     help: 'Use the model checker to search the possible runs that start from the current state.',
     run: openModelChecker({ question: { kind: 'committedEntryLost' } }),
   },
   {
-    id: 'ahead',
+    id: 'nextOutcomes',
     title: 'What could happen next?',
     help: 'List what can happen in the next two steps, grouped by outcome.',
     run: openModelChecker({ question: 'next' }),
   },
   {
-    id: 'small',
+    id: 'smallCluster',
     title: 'Check all runs of three servers',
     help: 'Use the model checker to search exhaustively for a counterexample.',
     run: openModelChecker({ start: { kind: 'smallCluster' } }),

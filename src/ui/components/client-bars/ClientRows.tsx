@@ -41,7 +41,7 @@ interface Props {
 const SLIDING_LAYERS = ['past', 'strip'] as const;
 /** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
 const withoutVerdict = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar => bar;
-/** The width of an earlier operation's chip without its text, in pixels. */
+/** The width, without its text, of the chip that stands for a conflicting operation left of the view. In pixels. */
 const CHIP_WIDTH = 34;
 
 /**
@@ -59,6 +59,7 @@ export const ClientRows = memo(function ClientRows({
 }: Props) {
   const clients = useVisibleClients(rowCount);
   const { bars, windowStart, currentTime, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
+  // The operations whose results together violate linearizability.
   const conflictingOperations = useStore(selectConflictingOperations);
   const showsVerdicts = useStore(selectShowsVerdicts);
   const selectedClient = useStore(selectSelectedClient);

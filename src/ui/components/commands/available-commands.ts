@@ -34,8 +34,8 @@ export const findMissingParameter = (
   );
 
 /**
- * Whether a parameter can be omitted. A target defaults to the leader, and an integer can use its default unless it is
- * the amount of a fault.
+ * Whether a parameter can be omitted. A target defaults to the leader, and an integer can use its default unless it
+ * sets the severity of a fault, such as a loss rate.
  */
 const isOptional = (param: CommandParam, isFault = false): boolean =>
   param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);

@@ -48,6 +48,7 @@ export function parameterOptions(
   switch (param.type) {
     case 'server':
       return servers;
+    // A `target` is a server, or 0 for a special meaning such as "any server".
     case 'target':
       return [['0', param.meaningOfZero], ...servers];
     case 'client':

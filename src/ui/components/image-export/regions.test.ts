@@ -29,6 +29,7 @@ test('places a single view at the origin', () => {
 });
 
 test('places the timeline’s server labels next to the logs when only the logs are exported', () => {
+  // 'heads' is the region with the timeline's server labels.
   const serverLabels: RegionBox = { region: 'heads', left: 0, top: 628, width: 96, height: 248 };
   const logs: RegionBox = { region: 'logs', left: 1020, top: 576, width: 420, height: 299 };
   expect(positionsOf([serverLabels, logs])).toEqual([

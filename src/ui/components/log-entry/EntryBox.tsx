@@ -16,7 +16,7 @@ interface EntryBoxProps extends ComponentProps<'span'> {
   readonly term: Term;
   /** Shown after the term, unless it is empty. */
   readonly command?: string;
-  /** Undefined if nothing is known about the entry. */
+  /** How safe the entry is, or undefined if that is unknown. 'removed' means that it will be overwritten. */
   readonly state: EntryState | undefined;
   /** Adds the stop sign of an entry that will be overwritten. */
   readonly willBeOverwritten?: boolean;
@@ -45,7 +45,7 @@ export function EntryBox(props: EntryBoxProps) {
       data-entry-state={state}
       data-cut={cutCornersSize && ''}
     >
-      {cutCornersSize && <CutOutline {...cutCornersSize} />}
+      {cutCornersSize && <CutCornersOutline {...cutCornersSize} />}
       <span className={styles.text}>
         <b>{term}</b>
         {command !== '' && (
@@ -66,7 +66,7 @@ export function EntryBox(props: EntryBoxProps) {
 /** The filled part of an entry that is on a majority, as a fraction of its height. */
 const BOTTOM_STRIP_FRACTION = 0.2;
 
-function CutOutline(size: Size) {
+function CutCornersOutline(size: Size) {
   const box = { x: 0, y: 0, ...size };
   return (
     <svg {...size}>

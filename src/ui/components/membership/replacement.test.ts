@@ -11,6 +11,7 @@ import { sampleState, makeServer } from '../../testing/scene.ts';
 import { currentReplacement, unawareRemovedServers } from './replacement.ts';
 
 const command = (name: CommandName, args: CommandArgs, at = 100) => ({ at, after: 1, name, args });
+// `leader: 0` sends the request to the current leader.
 const replaceCommand = command('replaceServer', { server: 2, leader: 0 });
 
 function stateWith(
@@ -62,7 +63,7 @@ test('derives each step of a replacement from the current membership', () => {
   expect(steps[0]).toEqual({ oldServer: 2, newServer: 4, step: 'catchingUp', isAbandoned: false });
 });
 
-test('reports a replacement as dropped if the current leader is not working on it', () => {
+test('reports a replacement as abandoned if the current leader is not working on it', () => {
   expect(currentReplacement(stateWith({ 4: 'none' }))).toMatchObject({ step: 'catchingUp', isAbandoned: true });
   expect(currentReplacement(stateWith({}))).toMatchObject({ step: 'removingOldServer', isAbandoned: true });
 });

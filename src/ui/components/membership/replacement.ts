@@ -19,6 +19,8 @@ type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtNow' | 'servers' 
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
   const request = findLastReplacementRequest(state);
   if (request === null) return null;
+  // `change` is the unfinished request at the leader, and `step` is the phase of the change in progress. Either may be
+  // null.
   const { change, step } = state.membership;
   // The status 'none' means that a server is not a member.
   const isMember = (id: number): boolean => state.servers[id]?.nonVoterStatus !== 'none';

@@ -12,6 +12,7 @@ import { questionText } from './text.ts';
 export type AnswerMessageRef = Extract<LessonAnswer, { kind: 'message' }>['message'];
 type RpcTypeByKind = Readonly<Record<MessageInFlight['kind'], AnswerMessageRef['type']>>;
 
+/** `stored`, `mismatch` and `oldTerm` are success, a failed consistency check, and a rejection for a stale term. */
 const RPC_TYPE_BY_KIND: RpcTypeByKind = {
   voteRequest: 'RequestVote',
   voteGranted: 'RequestVoteResponse',

@@ -14,8 +14,9 @@ export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<L
 }
 
 /**
- * The phases between asking a question and explaining its answer. Views hide verdicts during these phases, and while
- * the run advances to a question.
+ * The phases between asking a question and explaining its answer. The student predicts ('asking'), watches the
+ * outcome ('watching'), is asked what happened ('observing'), and may watch again ('replaying'). Views hide verdicts
+ * during these phases, and while the run advances to a question.
  */
 const QUESTION_PHASES: ReadonlySet<LessonPhase> = new Set(['asking', 'watching', 'observing', 'replaying']);
 export const selectShowsVerdicts = ({ lesson }: State): boolean =>
@@ -48,8 +49,8 @@ export const selectPickedAnswer = ({ lesson }: State) =>
 
 /**
  * Creates a selector for the highlighted and chosen entries in one server's log, such as "pick 2,hi 3" (entry 2 is
- * chosen and entry 3 is highlighted). The result is a string, so that a row renders again only when its own marks
- * change.
+ * chosen and entry 3 is highlighted), or "log" if the whole log is highlighted. The result is a string, so that a row
+ * renders again only when its own marks change.
  */
 export const createEntryMarksSelector = (server: number) => (state: State) => {
   if (state.lesson === null) return '';

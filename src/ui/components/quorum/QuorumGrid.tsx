@@ -114,6 +114,7 @@ function Row({ columns, isOverlapRow = false, ...row }: RowProps) {
           <span
             key={id}
             className={styles.cell}
+            // These draw the left and right halves of the line that connects the group's members.
             data-before={(firstMember < id && id <= lastMember) || undefined}
             data-after={(firstMember <= id && id < lastMember) || undefined}
           >

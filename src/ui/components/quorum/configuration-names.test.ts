@@ -28,7 +28,7 @@ test('lists the voters again once no member uses C_old,new, even if a removed se
     configurationsInUse: [jointEntry, newEntry],
     configurationByServer: [-1, 0, 1, 1, 1, 0],
   };
-  expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual([
+  expect(namesOf(members), 'S5 is a member and still uses C_old,new').toEqual([
     'C_old,new',
     'C_new',
     'C_new',
@@ -46,7 +46,7 @@ test('lists the voters again once no member uses C_old,new, even if a removed se
 
 test('detects whether the membership has ever changed', () => {
   expect(selectHasMembershipChanged(sampleState)).toBe(false);
-  expect(selectHasMembershipChanged({ ...sampleState, serverCount: 6 }), 'a server has come').toBe(true);
+  expect(selectHasMembershipChanged({ ...sampleState, serverCount: 6 }), 'a server was added').toBe(true);
   expect(
     selectHasMembershipChanged({
       ...sampleState,

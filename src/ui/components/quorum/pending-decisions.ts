@@ -44,8 +44,8 @@ export const pendingCommit = (
 /** Returns the next entry that the leader can commit, which may not have been written yet. */
 export function nextPendingCommit(state: QuorumState, leader: ServerState): PendingDecision {
   const progress = leaderCommitProgress(state, leader);
-  // With no entry left to commit, the leader needs a new one, unless its newest entries are outside the known part of
-  // the log.
+  // If the leader has no entry left to commit, the next one is not written yet. `unknown` means that the page has not
+  // received the leader's newest entries, so the last index is used.
   const index =
     'nextToCommit' in progress
       ? progress.nextToCommit.index

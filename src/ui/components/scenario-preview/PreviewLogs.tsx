@@ -1,3 +1,7 @@
+/**
+ * In the styles, `bar` marks a server's commitIndex, `plate` is the background of a label, and `foot` is the strip at
+ * the bottom of an entry that is stored on a majority.
+ */
 import { FaultShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { cutCornersPath, cutCornersBottomStripPath } from '../../geometry/logs/cut-corners.ts';

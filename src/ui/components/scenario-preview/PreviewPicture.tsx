@@ -51,7 +51,7 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
   );
 });
 
-/** Draws the scenario's timeline as a single tile, without an axis or labels. */
+/** Draws the whole scenario as one tile (a time slice of the timeline), without an axis or labels. */
 function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const { timeline, end, serverCount } = preview;
   const { left, contentWidth, rowSpacing, firstRowY } = previewLayout(serverCount);

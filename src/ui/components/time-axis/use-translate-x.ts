@@ -15,8 +15,8 @@ export function useTranslateX<Name extends string>(
   names: readonly Name[],
   getPositions: () => Readonly<Record<Name, number>>,
 ): Readonly<Record<Name, RefCallback<HTMLElement>>> {
-  const [{ refs, follow }] = useState(() => createTranslator(names));
-  useLayoutEffect(() => follow(getPositions), [follow, getPositions]);
+  const [{ refs, startTranslating }] = useState(() => createTranslator(names));
+  useLayoutEffect(() => startTranslating(getPositions), [startTranslating, getPositions]);
   useEffect(
     () =>
       useStore.subscribe(
@@ -49,5 +49,5 @@ function createTranslator<Name extends string>(names: readonly Name[]) {
     move();
     return onAnimationFrame(move);
   }
-  return { refs, follow: startTranslating };
+  return { refs, startTranslating };
 }

@@ -28,8 +28,10 @@ import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
 interface Props {
+  /** The timeline is loaded in tiles, each of which covers a range of time. */
   readonly tiles: readonly TimelineTile[];
   readonly bookmarks: readonly Bookmark[];
+  /** Pixels per microsecond. */
   readonly scale: number;
   /** The time at x = 0. */
   readonly originTime: number;
@@ -64,7 +66,7 @@ export const TimelineHeader = memo(function TimelineHeader({
         labelWidth: text === '' ? 0 : headerTextWidth(text),
         priority,
         shape,
-        small: isSmall,
+        isSmall,
       };
     });
     const visibleItems = chooseVisibleMarks(allItems);
@@ -78,7 +80,7 @@ export const TimelineHeader = memo(function TimelineHeader({
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
     const isFree = (x: number) =>
       spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
-    return placedItems.filter(({ x, small: isSmall }) => !isSmall || isFree(x));
+    return placedItems.filter(({ x, isSmall }) => !isSmall || isFree(x));
   }, [tiles, bookmarks, scale, originTime, hidesLabels, playheadFlag]);
 
   const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
@@ -87,7 +89,7 @@ export const TimelineHeader = memo(function TimelineHeader({
   return (
     <g>
       <ConfigurationSpans tiles={tiles} originTime={originTime} scale={scale} y={height - 3} />
-      {marks.map(({ key, shape, small: isSmall, x, text, side, labelShownAt }) => (
+      {marks.map(({ key, shape, isSmall, x, text, side, labelShownAt }) => (
         <g key={key} transform={`translate(${x} ${middleY})`}>
           {!isSmall && (
             <path className={styles.guide} d={`M0,${height - middleY - 4}V${height - middleY + rowsHeight}`} />
@@ -157,7 +159,7 @@ interface HeaderItem {
  */
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = headerMarksOf(tiles);
-  const gaps = transferGaps(marks, (server) => lifelineSegmentsOf(tiles, server));
+  const leaderlessTimes = transferGaps(marks, (server) => lifelineSegmentsOf(tiles, server));
   const crowdedXs = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
@@ -165,7 +167,7 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
     const isSmall = isPlainCommand(mark) && crowdedXs.has(mark.at * scale);
     return {
       at: mark.at,
-      label: isSmall ? '' : (addedServersLabel(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
+      label: isSmall ? '' : (addedServersLabel(mark, tiles) ?? markLabel(mark, leaderlessTimes.get(mark.event))),
       priority: isSmall ? 0 : priorityOf(mark),
       shape: (
         <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} glyphSize={isSmall ? SMALL_MARK_RADIUS : 7} />
@@ -238,6 +240,7 @@ const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   isSmall: false,
 });
 
+/** The class `keyed` fills a shape with its term's color. */
 function MarkShape({ mark, term, glyphSize }: { mark: TimelineMark; term: number; glyphSize: number }) {
   switch (mark.name === 'timeout' ? 'timeout' : isSnapshot(mark) ? 'snapshot' : mark.kind) {
     case 'timeout':

@@ -1,3 +1,7 @@
+/**
+ * Draws one tile, which is a fixed time range of the timeline. A lifeline is a server's row of role bars, a stroke is a
+ * message's line, and a bullet is a circle with a term number. The strip is the scrolling row of all tiles.
+ */
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { partitionBandsOf, createBlockedMessageEndY } from '../../geometry/timeline/partition-bands.ts';

@@ -1,3 +1,4 @@
+/** A tile is a time slice of the timeline that is fetched and cached as a unit. */
 import { describe, expect, test } from 'vitest';
 import type { TimelineMessage, TimelineData } from '../../store/index.ts';
 import { drawableTiles, type TimelineTile, TileCache } from './tiles.ts';

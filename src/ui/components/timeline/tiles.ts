@@ -80,6 +80,7 @@ export class TileCache {
     return tiles;
   }
 
+  // Creates a placeholder for the tile after `previous`, in which each server's last state continues.
   private extendTile(previous: TimelineTile): TimelineTile {
     const cached = this.extendedTiles.get(previous);
     if (cached) return cached;
@@ -102,7 +103,10 @@ const EMPTY_TIMELINE = {
   eventsOmitted: false,
 };
 
-/** The strips' origin advances once per this many tiles. That keeps coordinates small and full redraws rare. */
+/**
+ * A strip is the wide drawing that slides behind the visible window. Its origin advances once per this many tiles,
+ * which keeps coordinates small and full redraws rare.
+ */
 const TILES_PER_ORIGIN = 64;
 
 /** Returns the time at x = 0 for a window that starts at `from` and has tiles of the given length. */

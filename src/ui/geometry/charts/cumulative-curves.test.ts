@@ -9,21 +9,21 @@ import {
   straightCurve,
 } from './cumulative-curves.ts';
 
-const plane = createPlotArea(700, 400, 100 * MS, 100_000 * MS);
+const plot = createPlotArea(700, 400, 100 * MS, 100_000 * MS);
 
 test('uses a logarithmic time axis and a linear share axis', () => {
-  const decade = plane.x(1000 * MS) - plane.x(100 * MS);
-  expect(plane.x(100 * MS)).toBe(plane.left);
-  expect(plane.x(10_000 * MS) - plane.x(1000 * MS)).toBeCloseTo(decade);
-  expect(plane.x(100_000 * MS)).toBeCloseTo(plane.right);
-  expect([plane.y(0), plane.y(0.5), plane.y(1)]).toEqual([plane.bottom, (plane.bottom + plane.top) / 2, plane.top]);
+  const decade = plot.x(1000 * MS) - plot.x(100 * MS);
+  expect(plot.x(100 * MS)).toBe(plot.left);
+  expect(plot.x(10_000 * MS) - plot.x(1000 * MS)).toBeCloseTo(decade);
+  expect(plot.x(100_000 * MS)).toBeCloseTo(plot.right);
+  expect([plot.y(0), plot.y(0.5), plot.y(1)]).toEqual([plot.bottom, (plot.bottom + plot.top) / 2, plot.top]);
 });
 
 test('raises a step curve by one trial at each finishing time', () => {
-  expect(stepCurve([], 0, plane)).toBe('');
-  const [x1, x2] = [plane.x(200 * MS), plane.x(400 * MS)].map((x) => x.toFixed(1)) as [string, string];
-  const heights = [plane.bottom, plane.y(0.25), plane.y(0.5)].map(String);
-  const numbers = stepCurve([200 * MS, 400 * MS], 4, plane).match(/[\d.]+/g)!;
+  expect(stepCurve([], 0, plot)).toBe('');
+  const [x1, x2] = [plot.x(200 * MS), plot.x(400 * MS)].map((x) => x.toFixed(1)) as [string, string];
+  const heights = [plot.bottom, plot.y(0.25), plot.y(0.5)].map(String);
+  const numbers = stepCurve([200 * MS, 400 * MS], 4, plot).match(/[\d.]+/g)!;
   expect(new Set(numbers)).toEqual(new Set([String(Number(x1)), String(Number(x2)), ...heights]));
   // The last step goes right, and then up.
   expect(numbers.at(-1)).toBe(heights[2]);
@@ -35,8 +35,8 @@ test('joins given points with straight lines', () => {
     { time: 100 * MS, fraction: 0 },
     { time: 1000 * MS, fraction: 1 },
   ];
-  const x = Number(plane.x(1000 * MS).toFixed(1));
-  expect(straightCurve(points, plane)).toBe(`M${plane.left},${plane.bottom}L${x},${plane.top}`);
+  const x = Number(plot.x(1000 * MS).toFixed(1));
+  expect(straightCurve(points, plot)).toBe(`M${plot.left},${plot.bottom}L${x},${plot.top}`);
 });
 
 test('puts ticks at 1, 2 and 5 times each power of ten, and labels only the powers of ten', () => {
@@ -75,23 +75,23 @@ describe('nearestTrial', () => {
   test('finds the trial closest to the pointer', () => {
     for (const [curve, { times, trialCount }] of curves.entries())
       for (const [rank, at] of times.entries()) {
-        const pointer = { x: plane.x(at) + 2, y: plane.y((rank + 1) / trialCount) - 3 };
-        expect(nearestTrial(curves, pointer, plane)).toMatchObject({ curve, rank });
+        const pointer = { x: plot.x(at) + 2, y: plot.y((rank + 1) / trialCount) - 3 };
+        expect(nearestTrial(curves, pointer, plot)).toMatchObject({ curve, rank });
       }
   });
   test('returns null if no curve is near the pointer', () => {
-    expect(nearestTrial(curves, { x: plane.right, y: plane.bottom }, plane)).toBeNull();
-    expect(nearestTrial([{ times: [], trialCount: 0 }], { x: 100, y: 100 }, plane)).toBeNull();
+    expect(nearestTrial(curves, { x: plot.right, y: plot.bottom }, plot)).toBeNull();
+    expect(nearestTrial([{ times: [], trialCount: 0 }], { x: 100, y: 100 }, plot)).toBeNull();
   });
   test('agrees with an exhaustive search', () => {
     const times = Array.from({ length: 200 }, (_, i) => (120 + ((i * i) % 977)) * MS).sort((a, b) => a - b);
     for (let i = 0; i < 300; i++) {
-      const pointer = { x: plane.left + ((i * 53) % 640), y: plane.top + ((i * 31) % 320) };
+      const pointer = { x: plot.left + ((i * 53) % 640), y: plot.top + ((i * 31) % 320) };
       const distances = times.map((at, rank) =>
-        Math.hypot(plane.x(at) - pointer.x, plane.y((rank + 1) / times.length) - pointer.y),
+        Math.hypot(plot.x(at) - pointer.x, plot.y((rank + 1) / times.length) - pointer.y),
       );
       const minDistance = Math.min(...distances);
-      const nearest = nearestTrial([{ times, trialCount: times.length }], pointer, plane);
+      const nearest = nearestTrial([{ times, trialCount: times.length }], pointer, plot);
       if (minDistance > 24) expect(nearest).toBeNull();
       else expect(distances[nearest!.rank]).toBeCloseTo(minDistance);
     }

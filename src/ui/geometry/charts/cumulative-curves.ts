@@ -30,18 +30,18 @@ export function createPlotArea(width: number, height: number, from: Micros, to: 
  * Returns the path of a curve that rises by one trial at each time. `times` must be sorted, and `trialCount` includes
  * unfinished trials.
  */
-export function stepCurve(times: readonly Micros[], trialCount: number, plane: PlotArea): string {
+export function stepCurve(times: readonly Micros[], trialCount: number, plot: PlotArea): string {
   if (times.length === 0) return '';
-  const corners = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / trialCount)]);
-  return lineGenerator(curveStepAfter)([[corners[0]![0], plane.bottom], ...corners]) ?? '';
+  const corners = times.map((at, i): [number, number] => [plot.x(at), plot.y((i + 1) / trialCount)]);
+  return lineGenerator(curveStepAfter)([[corners[0]![0], plot.bottom], ...corners]) ?? '';
 }
 
 /** Returns the path that joins the points with straight lines. */
 export function straightCurve(
   points: readonly { readonly time: Micros; readonly fraction: number }[],
-  plane: PlotArea,
+  plot: PlotArea,
 ): string {
-  return lineGenerator()(points.map(({ time, fraction }) => [plane.x(time), plane.y(fraction)])) ?? '';
+  return lineGenerator()(points.map(({ time, fraction }) => [plot.x(time), plot.y(fraction)])) ?? '';
 }
 
 const lineGenerator = (curve?: typeof curveStepAfter) => (curve ? line().curve(curve) : line()).digits(1);
@@ -87,14 +87,14 @@ export function spreadLabels(
 export function nearestTrial(
   curves: readonly { readonly times: readonly Micros[]; readonly trialCount: number }[],
   pointer: Point,
-  plane: PlotArea,
+  plot: PlotArea,
 ): { readonly curve: number; readonly rank: number } | null {
   const nearbyTrials = curves.flatMap(({ times, trialCount }, curve) => {
     if (times.length === 0) return [];
     // Both coordinates increase along the curve, so the nearest point lies between the points at the pointer's x and at
     // its y.
-    const rankAtPointerX = bisectLeft(times.map(plane.x), pointer.x);
-    const share = (plane.bottom - pointer.y) / (plane.bottom - plane.top);
+    const rankAtPointerX = bisectLeft(times.map(plot.x), pointer.x);
+    const share = (plot.bottom - pointer.y) / (plot.bottom - plot.top);
     const rankAtPointerY = Math.round(share * trialCount) - 1;
     const [firstRank, lastRank] = [
       Math.min(rankAtPointerX, rankAtPointerY),
@@ -102,7 +102,7 @@ export function nearestTrial(
     ].map((rank) => Math.max(0, Math.min(times.length - 1, rank))) as [number, number];
     const candidates = [];
     for (let rank = firstRank; rank <= lastRank; rank++) {
-      const distance = Math.hypot(plane.x(times[rank]!) - pointer.x, plane.y((rank + 1) / trialCount) - pointer.y);
+      const distance = Math.hypot(plot.x(times[rank]!) - pointer.x, plot.y((rank + 1) / trialCount) - pointer.y);
       candidates.push({ curve, rank, distance });
     }
     return candidates;

@@ -19,11 +19,9 @@ export interface ChartOperation {
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly return: number | null;
-  /**
-   * The operation's position in the linearization order, starting at 1, or 0 for none. `conflictNumber` is the same for
-   * a conflict.
-   */
+  /** The operation's position in the linearization order, starting at 1, or 0 for none. */
   readonly orderNumber: number;
+  /** The operation's position among the operations that are not linearizable, starting at 1, or 0 for none. */
   readonly conflictNumber: number;
 }
 

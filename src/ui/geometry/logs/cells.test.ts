@@ -105,6 +105,8 @@ test.each([
 
 test('derives an entry’s state, and doesn’t reveal a future overwrite while verdicts are hidden', () => {
   const entry = { index: 1, term: 1, command: '', committed: false, isOnMajority: false, willBeOverwritten: false };
+  // `open` means uncommitted, and `removed` means that the entry will be overwritten. Passing `false` hides that
+  // verdict.
   expect(entryState(entry)).toBe('open');
   expect(entryState({ ...entry, isOnMajority: true })).toBe('majority');
   expect(entryState({ ...entry, isOnMajority: true, committed: true })).toBe('committed');
@@ -122,6 +124,7 @@ test('finds an entry by server and index, but only within the window', () => {
 
 test('detects a commitIndex that covers an uncommitted entry', () => {
   const window = logs(['1 1 2', '1 1 3'], 2);
+  // The arguments are the window, a server and its commitIndex.
   expect(hasUnsafeCommitIndex(window, 1, 2)).toBe(false);
   expect(hasUnsafeCommitIndex(window, 1, 3)).toBe(true);
 });

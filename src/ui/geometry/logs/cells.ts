@@ -129,7 +129,10 @@ export const shortEntryText = (entry: EntryContent): string =>
 
 /** 'removed' will be overwritten. 'majority' is uncommitted but on a majority, and 'open' is on fewer servers. */
 export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
-/** How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. */
+/**
+ * How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. A lesson turns that
+ * off while the mark would reveal an answer.
+ */
 export function entryState(
   { committed, isOnMajority, willBeOverwritten }: LogEntryData,
   showsVerdicts = true,

@@ -83,6 +83,7 @@ function stretchColumns(availableWidth: number, columnCount: number): LogColumnL
  */
 export function firstConflictIndex({ first, last, entries, rows }: LogWindowData): Index {
   for (let index = first; index <= last; index++) {
+    // Each row is one server's log, as positions in `entries`.
     const terms = new Set(
       rows.map((row) => entries[row?.[index - first] ?? -1]?.term).filter((term) => term !== undefined),
     );

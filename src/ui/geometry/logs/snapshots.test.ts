@@ -9,6 +9,7 @@ describe('a snapshot in the log table', () => {
     // The last two arguments are the last index of each server's snapshot, and the width of the snapshot's label.
     const visible = visibleColumnsWithSnapshots(logs(7), layout, [0, 1, 0], 88);
     expect(visible).toEqual({ first: 1, last: 7, mergedColumnCount: 0, columnPitch: 53 });
+    // `placeLogPrefix` takes the snapshot's last index, and the index of the cell from which `left` is measured.
     expect(placeLogPrefix(visible, 1, 1)).toEqual({ left: 0, width: 49 });
     expect(placeLogPrefix(visible, 5, 1)).toEqual({ left: 0, width: 5 * 53 - 4 });
   });

@@ -29,6 +29,7 @@ const statesOf = (server: number, snapshotIndex: number) =>
 
 describe('logRowCells', () => {
   test('gives each entry its state', () => {
+    // 'majority' is uncommitted but on a majority, 'removed' will be overwritten, and 'open' is any other entry.
     expect(statesOf(1, 0)).toEqual(['committed', 'majority', 'removed', 'open']);
   });
 
@@ -40,7 +41,7 @@ describe('logRowCells', () => {
     expect(statesOf(2, 3)).toEqual(['covered', 'covered', 'covered', 'missing']);
   });
 
-  test('hides overwritten entries and duplicates while verdicts are hidden', () => {
+  test('hides overwritten entries and duplicates while a lesson hides conclusions that would reveal its answer', () => {
     const cells = (showsVerdicts: boolean) =>
       logRowCells(logOfServer(window, 1, 0), { first: 2, last: 3 }, showsVerdicts);
     expect(cells(true)).toMatchObject([{ index: 2, entry: { duplicateOfIndex: 1 } }, { state: 'removed' }]);

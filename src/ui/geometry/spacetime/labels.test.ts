@@ -86,6 +86,7 @@ describe('labels', () => {
 });
 
 test('omits a flag’s label if it would overlap another label or the next flag in its row', () => {
+  // A flag marks where a server advanced commitIndex. The 13 below is the font size.
   const flag = (x: number, y = 50) => ({ x, y, text: 'commit 198' });
   expect(chooseUnobstructedFlags([flag(0), flag(20), flag(30, 150), flag(200)], 13, [])).toEqual([
     false,

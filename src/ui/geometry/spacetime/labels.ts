@@ -34,7 +34,7 @@ export interface LabelRequest {
   readonly prefersRight?: boolean;
 }
 
-/** A line that is shorter than this many units has no room for a glyph. */
+/** A line has no room for a glyph if it is shorter than this multiple of half the glyph's height. */
 const MIN_LENGTH = 3.4;
 const GAP = 4;
 
@@ -92,7 +92,7 @@ export function placeDiagramLabels(
   });
 }
 
-/** The distance from a flag to its label, in pixels. */
+/** The distance in pixels from a flag, which marks where a server advanced its commitIndex, to its label. */
 export const FLAG_GAP = 5;
 
 /**

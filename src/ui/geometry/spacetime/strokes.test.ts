@@ -8,6 +8,7 @@ import {
   strokePaths,
 } from './strokes.ts';
 
+// A stroke is the line of a message, from point `a` to point `b`. The message kind `stored` is an acknowledgment.
 // In these tests, one pixel is 100 microseconds, and a row is 100 pixels high.
 const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   id: 1,
@@ -42,6 +43,7 @@ test('draws a message from its sender at the send time to its receiver at the ar
 });
 
 test('ends a lost message at the point where it was lost', () => {
+  // A message is lost on a cut link (`cut`), at a crashed server (`down`), or at random (`loss`).
   expect(place([stroke({ end: 'cut' })]).strokes[0]).toMatchObject({ b: { y: 97 }, lineStyle: 'lost' });
   expect(place([stroke({ end: 'down' })]).strokes[0]).toMatchObject({ b: { y: 150 }, lineStyle: 'lost' });
   expect(place([stroke({ end: 'loss' })]).strokes[0]!.b.y).toBeCloseTo(110);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
 import { diagramTiling, fitWindow, panWindow, windowRange, zoomWindow } from './window.ts';
 
+// `span` is the visible duration, and `origin` is the time at a fixed position on the axis.
 const window = { origin: 1060 * MS, span: 100 * MS };
 
 test('the origin is at 60% of the width', () => {
@@ -38,6 +39,7 @@ test('centers a fitted range, with padding on both sides', () => {
   expect(1100 * MS - from).toBeCloseTo(to - 1300 * MS);
 });
 
+// A tile is a fixed-length range of time whose events are fetched together.
 describe('tiles', () => {
   test('cover the window with at most five tiles', () => {
     for (const span of [4, 17, 64, 65, 300, 5000].map((ms) => ms * MS)) {

@@ -1,4 +1,8 @@
-/** The space-time diagram's use of the time axis: it zooms continuously, and it can move past the end of the run. */
+/**
+ * The space-time diagram's use of the time axis: it zooms continuously, and it can move past the end of the run.
+ *
+ * A tile is a fixed-length range of time whose events are fetched together.
+ */
 import type { Micros } from '../../../sim/state/types.ts';
 import {
   type AxisScale,

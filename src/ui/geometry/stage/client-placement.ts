@@ -55,7 +55,7 @@ const SIZES: readonly Size[] = [
   { width: 56, height: 24, nameBox: { width: 56, height: 24 }, gap: 4, cost: 500 },
 ];
 
-const STEP = 12;
+const GRID_STEP = 12;
 /** The clearance from a link, which is half a message glyph plus its offset from the link. */
 const LINK_CLEARANCE = 17;
 /**
@@ -88,8 +88,8 @@ function bestForSize(
   // Prefer the lower left, which partition captions use last.
   const preferredPoint = { x: center.x - rx * 1.15, y: center.y + ry * 0.55 };
   let best = bestSoFar;
-  for (const left of range(frame.left + gap, frame.right - gap - width + 1, STEP)) {
-    for (const top of range(frame.top + gap, frame.bottom - gap - height + 1, STEP)) {
+  for (const left of range(frame.left + gap, frame.right - gap - width + 1, GRID_STEP)) {
+    for (const top of range(frame.top + gap, frame.bottom - gap - height + 1, GRID_STEP)) {
       const middle = { x: left + width / 2, y: top + nameBox.height / 2 };
       const baseCost = size.cost + Math.hypot(middle.x - preferredPoint.x, middle.y - preferredPoint.y);
       const isInsideRing = ((middle.x - center.x) / rx) ** 2 + ((middle.y - center.y) / ry) ** 2 < 1;
@@ -102,13 +102,13 @@ function bestForSize(
         );
         cost +=
           SERVER_COST * obstructingServers.length +
-          LABEL_COST * occupiedBoxes.filter((text) => segmentIntersectsBox(middle, to, text)).length;
+          LABEL_COST * occupiedBoxes.filter((occupied) => segmentIntersectsBox(middle, to, occupied)).length;
       }
       if (best && best.cost <= cost) continue;
-      const tokenLeft = middle.x - nameBox.width / 2;
-      const tokenBox = { left: tokenLeft, top, right: tokenLeft + nameBox.width, bottom: top + nameBox.height };
+      const nameLeft = middle.x - nameBox.width / 2;
+      const placedNameBox = { left: nameLeft, top, right: nameLeft + nameBox.width, bottom: top + nameBox.height };
       best = {
-        placement: { ...box, id: 1, nameBox: tokenBox, statusLineCount: height > nameBox.height ? 1 : 0 },
+        placement: { ...box, id: 1, nameBox: placedNameBox, statusLineCount: height > nameBox.height ? 1 : 0 },
         cost,
       };
     }
@@ -123,11 +123,11 @@ export function isFreeForClient(
 ): boolean {
   const paddedBox = { left: box.left - gap, top: box.top - gap, right: box.right + gap, bottom: box.bottom + gap };
   return (
-    !occupiedBoxes.some((text) => boxesOverlap(text, paddedBox)) &&
-    serverPositions.every((token) => distanceToBox(token, paddedBox) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
+    !occupiedBoxes.some((occupied) => boxesOverlap(occupied, paddedBox)) &&
+    serverPositions.every((server) => distanceToBox(server, paddedBox) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
     // Keep clear of the links, where messages travel. The outermost links are those between neighbors.
-    !serverPositions.some((token, i) =>
-      segmentIntersectsBox(token, serverPositions[(i + 1) % serverPositions.length]!, box, LINK_CLEARANCE),
+    !serverPositions.some((server, i) =>
+      segmentIntersectsBox(server, serverPositions[(i + 1) % serverPositions.length]!, box, LINK_CLEARANCE),
     ) &&
     !(partitionBand && segmentIntersectsBox(partitionBand.a, partitionBand.b, paddedBox, 10))
   );

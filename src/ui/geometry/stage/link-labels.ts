@@ -2,6 +2,7 @@
 import { boxesOverlap, boxContains, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 
 interface LinkLabelInput {
+  /** The two ends of the link. */
   readonly a: Point;
   readonly b: Point;
   readonly width: number;
@@ -47,8 +48,8 @@ export function placeLinkLabel(input: LinkLabelInput): Box | null {
   };
   const isFree = (box: Box) =>
     boxContains(insetFrame, box) &&
-    occupiedBoxes.every((text) => !boxesOverlap(text, box)) &&
-    serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
+    occupiedBoxes.every((other) => !boxesOverlap(other, box)) &&
+    serverPositions.every((serverPosition) => distanceToBox(serverPosition, box) >= serverClearanceRadius) &&
     links.every((link) => !segmentIntersectsBox(link.a, link.b, box, GAP));
   for (const side of [outwardSign, -outwardSign]) {
     for (const fraction of FRACTIONS) {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { createRoute } from './routes.ts';
 import { placeMessageLabel } from './message-labels.ts';
 
+// The last argument of `createRoute` is the distance that the route keeps from each server's center.
 const at = (x: number, y: number) => ({ x, y });
 
 test('places a label above a horizontal route', () => {

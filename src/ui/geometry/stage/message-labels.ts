@@ -56,7 +56,7 @@ export function placeMessageLabel(
     for (const fraction of [0.15, 0.35, 0.5, 0.65, 0.85]) {
       const box = messageLabelBox(pointOnRoute(route, route.length * fraction), spot, width);
       count += boxes.filter((other) => boxesOverlap(box, other)).length;
-      count += serverPositions.filter((token) => distanceToBox(token, box) < serverClearanceRadius).length;
+      count += serverPositions.filter((center) => distanceToBox(center, box) < serverClearanceRadius).length;
     }
     return count;
   };
@@ -64,7 +64,7 @@ export function placeMessageLabel(
   const isClearAt = (routeDistance: number, obstacles: readonly Box[] = []) => {
     const box = messageLabelBox(pointOnRoute(route, routeDistance), spot, width);
     return (
-      serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
+      serverPositions.every((center) => distanceToBox(center, box) >= serverClearanceRadius) &&
       !obstacles.some((other) => boxesOverlap(box, other))
     );
   };

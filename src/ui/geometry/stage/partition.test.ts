@@ -69,9 +69,9 @@ describe('stop signs', () => {
     );
     const fractions = placeStopSigns(links, serverPositions, [], serverRadius * SERVER_CLEARANCE_RADII);
     const signs = links.map(({ from, to }, i) => pointBetween(from, to, fractions[i]!));
-    for (const disc of signs)
-      for (const token of serverPositions)
-        expect(distance(disc, token)).toBeGreaterThan(serverRadius + STOP_SIGN_RADIUS);
+    for (const signPosition of signs)
+      for (const serverPosition of serverPositions)
+        expect(distance(signPosition, serverPosition)).toBeGreaterThan(serverRadius + STOP_SIGN_RADIUS);
     for (const [i, p] of signs.entries())
       for (const q of signs.slice(i + 1)) expect(distance(p, q)).toBeGreaterThan(STOP_SIGN_RADIUS);
   });

@@ -118,7 +118,7 @@ export function placeStopSigns(
       const p = pointBetween(from, to, fraction);
       const freeDistance = Math.min(
         60,
-        ...serverPositions.map((token) => distance(token, p) - serverClearanceRadius),
+        ...serverPositions.map((server) => distance(server, p) - serverClearanceRadius),
         ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_SIGN_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),
       );

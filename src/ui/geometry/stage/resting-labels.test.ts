@@ -3,6 +3,7 @@ import { createRoute } from './routes.ts';
 import { type StationaryMessage, placeStationaryLabels } from './resting-labels.ts';
 
 const route = createRoute({ x: 0, y: 200 }, { x: 400, y: 200 }, 50);
+// The messages of a group share one label. `routeDistance` is the position along the route, in pixels.
 const stationaryMessage = (id: number, changes: Partial<StationaryMessage> = {}): StationaryMessage => ({
   ...{ id, group: `${id}`, route, routeDistance: 150, labelWidth: 80 },
   ...changes,

@@ -43,7 +43,7 @@ export function placeStationaryLabels(
   const lines = messages.flatMap(({ route }) => routeSegments(route));
   const isFree = (box: Box) =>
     !occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
-    serverPositions.every((token) => distanceToBox(token, box) >= serverClearanceRadius) &&
+    serverPositions.every((serverPosition) => distanceToBox(serverPosition, box) >= serverClearanceRadius) &&
     !lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
 
   const placements = new Map<number, MessageLabelPlacement>();

@@ -1,12 +1,11 @@
 /**
  * Positions the servers in the cluster view. Up to 9 servers form an ellipse and have labels, 10 to 25 are small icons
  * spaced evenly along the ellipse, and 26 or more form a grid.
- *
- * This constant is the maximum ratio of the ellipse's width to its height.
  */
 import { bisectLeft, cumsum, range } from 'd3';
 import type { Box, Point } from '../plane.ts';
 
+/** The maximum ratio of the ellipse's width to its height. */
 export const MAX_RING_ASPECT = 1.9;
 /** The space that a server icon needs around its center, in radii. This fits a candidate's timer ring. */
 export const SERVER_CLEARANCE_RADII = 1.7;
@@ -67,7 +66,7 @@ function chooseServerRadius(serverCount: number, width: number, height: number):
   if (serverCount > 9) return Math.min(22, Math.max(11, (width + height) / (serverCount * 2.6)));
   const sizeFactor = Math.min(1, Math.max(0.62, Math.min(width / 900, height / 420)));
   const fullRadius = serverCount <= 5 ? 33 : serverCount <= 7 ? 29 : 25;
-  // Tokens stay large enough to tap in a narrow view, but shrink in a very short view so that they don't overlap.
+  // Icons stay large enough to tap in a narrow view, but shrink in a very short view so that they don't overlap.
   const preferredRadius = Math.max(serverCount <= 5 ? 25 : 17, Math.round(fullRadius * sizeFactor));
   return Math.min(preferredRadius, Math.max(11, Math.round(4 + height / 12)));
 }

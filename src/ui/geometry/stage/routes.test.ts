@@ -12,17 +12,20 @@ test('runs a route from the edge of one server to the edge of the other', () => 
 });
 
 test('offsets the route of a duplicate sideways', () => {
+  // The offset is 8 px.
   const route = createRoute({ x: 0, y: 0 }, { x: 300, y: 0 }, 50, 8);
   expect(route.from).toEqual({ x: 50, y: 8 });
 });
 
 test('moves a message linearly in simulated time, and clamps it to its route', () => {
+  // The message is sent at time 10 and arrives at time 20.
   expect([0, 10, 15, 20, 30].map((now) => routeProgress(10, 20, now))).toEqual([0, 0, 0.5, 1, 1]);
 });
 
 test('shows a held message at the midpoint', () => expect(routeProgress(10, Infinity, 5000)).toBe(0.5));
 
 test('shows a timer as full when it is reset, and empty at its deadline', () => {
+  // The timer is set at time 100 and expires at time 200.
   expect([100, 150, 200, 250].map((now) => timerFractionLeft(100, 200, now))).toEqual([1, 0.5, 0, 0]);
   expect(timerFractionLeft(Number.NaN, Number.NaN, 5)).toBeNaN();
 });
@@ -41,6 +44,7 @@ test('labels at most six messages, prefers votes to heartbeats, and labels a bro
 });
 
 test('picks the first text that fits, or none', () => {
+  // The available width is 60 px, and the font size is 14 px.
   expect(firstThatFits(['a very long sentence', 'short'], 60, 14)).toBe('short');
   expect(firstThatFits(['a very long sentence'], 60, 14)).toBe('');
 });

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { leftEdge, panOrigin, rightEdge, timeAt, xOfTime, zoomOrigin } from './scale.ts';
 
+// The origin is the time that is drawn at `originX`. Times are in microseconds, and `scale` is in pixels per
+// microsecond.
 const axis = { scale: 0.01, originX: 600, width: 1000 };
 const origin = 500_000;
 const limits = { min: 0, max: 900_000 };
 
-test('the origin is at nowX, and the edges follow from the scale', () => {
+test('the origin is at originX, and the edges follow from the scale', () => {
   expect(xOfTime(origin, origin, axis)).toBe(600);
   expect([leftEdge(origin, axis), rightEdge(origin, axis)]).toEqual([440_000, 540_000]);
 });

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { niceStep, timeTicks } from './ticks.ts';
 
 describe('ticks', () => {
+  // Times are in microseconds, `scale` is in pixels per microsecond, and the labels are in seconds.
   const texts = (from: number, to: number, scale: number) => timeTicks(from, to, scale).map(({ text }) => text);
 
   test('fall on round times', () =>

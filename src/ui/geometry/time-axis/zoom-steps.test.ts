@@ -3,6 +3,7 @@ import { DEFAULT_ZOOM_LEVEL, heartbeatZoomLevel, ZOOM_LEVEL_SPANS, zoomLevelForS
 
 const span = (level: number) => ZOOM_LEVEL_SPANS[level]! / 1_000_000;
 
+// The second argument of `zoomLevelForSpeed` is the current level, or null if there is none yet.
 describe('the visible time span', () => {
   test.each([
     [0.001, 0.35],

@@ -4,6 +4,7 @@ import { rowLayout } from '../row-layout.ts';
 
 const AREA = { originTime: 0, scale: 1, width: 600, now: 600, playing: true, rowHeight: 36 };
 
+// `conflictNumber` is the bar's position in a linearizability conflict, starting at 1, or 0 if it is not part of one.
 const barFor = (from: number, to: number, conflictNumber = 0): LabeledClientBar => ({
   bar: { id: from, outcome: 'done', from, to },
   labelVariants: ['reads x=1'],
@@ -62,6 +63,7 @@ test('shows the selected client, then conflicting clients, then neighbors if not
 });
 
 test('makes room for two clients by shrinking the server rows on a desktop', () => {
+  // Five servers, with 298 px of available height.
   const [withoutClients, withClients] = [0, 2].map((clients) => rowLayout(5, 'desktop', 298, clients));
   expect(withClients).toMatchObject({ visibleRowCount: 5, clientRowCount: 2 });
   expect(withClients!.height - withoutClients!.height).toBeLessThan(10);

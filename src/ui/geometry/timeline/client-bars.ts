@@ -50,6 +50,7 @@ interface Label {
 }
 
 export const BAR_FONT_SIZE = 13;
+/** The size of the badge that numbers a bar in a conflict: the operations that together violate linearizability. */
 export const BAR_BADGE_SIZE = 16;
 /** The width of the arrow after a bar whose outcome is unknown. */
 export const BAR_ARROW_WIDTH = 10;

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { chooseLabeledFlags } from './commit-flags.ts';
 
+// A flag marks where a server advanced commitIndex. `chooseLabeledFlags` takes the flags and the width of a label, and
+// returns the indexes of the flags that get one.
 const flag = (x: number, server = 1) => ({ x, server });
 
 test('labels a flag if the previous label in its row leaves room', () => {

@@ -9,6 +9,7 @@ import {
   headerLabelSpan,
 } from './header.ts';
 
+// A mark is the symbol of an event, such as a crash, in the timeline's header.
 const mark = (key: number, x: number, priority = 1, labelWidth = 60): HeaderMark => ({ key, x, labelWidth, priority });
 
 describe('labels in the timeline’s header', () => {

@@ -36,10 +36,10 @@ const LABEL_SIZE = 13;
 const LABEL_MARGIN = 6;
 
 /** Whether more than half of the heartbeat rounds are within `MIN_ROUND_SPACING` pixels of the previous round. */
-export function areHeartbeatsCrowded(strokes: readonly TimelineMessage[], scale: number): boolean {
+export function areHeartbeatsCrowded(messages: readonly TimelineMessage[], scale: number): boolean {
   const lastSentAt = new Map<ServerId, Micros>();
   const gaps: number[] = [];
-  for (const { kind, from, sentAt } of strokes) {
+  for (const { kind, from, sentAt } of messages) {
     if (kind !== 'heartbeat') continue;
     const previousSentAt = lastSentAt.get(from);
     if (previousSentAt !== undefined && previousSentAt !== sentAt) gaps.push((sentAt - previousSentAt) * scale);

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { overviewBands, overviewMarks, overviewSpan } from './overview.ts';
 import type { RoleSegment } from './role-bars.ts';
 
+// The overview is the strip that shows the whole run. `overviewBands` takes the segments, the end time and the scale in
+// pixels per microsecond. The last argument of `overviewMarks` is that scale too.
 const segment = (at: number, role: RoleSegment['role'], term: number): RoleSegment => ({
   at,
   role,

@@ -18,6 +18,7 @@ test('keeps the same aspect ratio for any cluster size', () => {
 test('keeps only the last of several overlapping term bullets at the start of a row', () => {
   const segment = (at: number, term: number) => ({ at, term, role: 'follower', status: 'up' }) as const;
   const timeRange = { from: 0, to: 1000, scale: 1 };
+  // Takes [time, term] pairs, and returns the segments that are kept as 'term@time'.
   const terms = (...segments: Parameters<typeof segment>[]) =>
     previewSegments(
       segments.map((args) => segment(...args)),

@@ -48,8 +48,8 @@ export function layOutRow(segments: readonly RoleSegment[], { from, to, scale }:
     }
     if (segment.at < from) return;
     const before = segments[i - 1];
-    const sign = before && faultMarkBetween(before.status, segment.status);
-    if (sign) faultMarks.push({ x, kind: sign });
+    const faultKind = before && faultMarkBetween(before.status, segment.status);
+    if (faultKind) faultMarks.push({ x, kind: faultKind });
     // A server's first segment also gets a bullet, whether it starts with the run or when the server is added.
     if (segment.status !== 'down' && before?.term !== segment.term)
       termBullets.push({ x, term: segment.term, role: segment.role });

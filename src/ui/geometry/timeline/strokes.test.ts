@@ -1,3 +1,6 @@
+/**
+ * Rows are 40 px high. The message kind 'stored' is a successful AppendEntries reply, and 'mismatch' is a rejection.
+ */
 import { describe, expect, test } from 'vitest';
 import { partitionBandsOf, bandSpan, createBlockedMessageEndY } from './partition-bands.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
@@ -30,6 +33,7 @@ describe('message lines', () => {
 
   test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
     // A path's key is its line style and its term. The style 'asked' is for PreVote, and 'answer' for other replies.
+    // A 'snapshotPart' message is the reply to a snapshot chunk.
     const { paths } = draw(
       stroke({ kind: 'snapshot' }),
       stroke({ kind: 'snapshotPart' }),
@@ -153,6 +157,7 @@ describe('a partition band', () => {
   });
 
   test('stops a blocked message at its nearer edge', () => {
+    // `stop(senderY, receiverY, time)` returns the y at which the message's line ends.
     const stop = createBlockedMessageEndY([{ at: 50, until: 150, y: 80 }], 40);
     expect(stop(20, 180, 100)).toBe(73);
     expect(stop(180, 20, 100)).toBe(87);

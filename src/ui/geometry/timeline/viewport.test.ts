@@ -4,6 +4,8 @@ import { leftEdge, panOrigin, rightEdge, xOfTime } from '../time-axis/scale.ts';
 import { DEFAULT_ZOOM_LEVEL, MANUAL_CLOCK_ZOOM_LEVEL } from '../time-axis/zoom-steps.ts';
 import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
+// The timeline is 904 px wide, and is drawn in tiles of equal width. Its origin is the time that is drawn at `originX`.
+// `followedOrigin` returns the next origin, given the previous one and the playhead.
 const axis = timelineScale(DEFAULT_ZOOM_LEVEL, 904);
 const second = 1_000_000;
 
@@ -39,8 +41,8 @@ describe('the timeline’s viewport', () => {
         times,
         times,
         fc.integer({ min: 0, max: 15 }),
-        (previousOrigin, now, timeAfterPlayhead, step) => {
-          const scale = timelineScale(step, 904);
+        (previousOrigin, now, timeAfterPlayhead, zoomLevel) => {
+          const scale = timelineScale(zoomLevel, 904);
           const origin = followedOrigin(previousOrigin, { now, end: now + timeAfterPlayhead }, scale);
           expect(now).toBeGreaterThanOrEqual(leftEdge(origin, scale) - 1);
           expect(now).toBeLessThanOrEqual(rightEdge(origin, scale));

@@ -1,6 +1,7 @@
 /**
- * The timeline's use of the time axis: it zooms in fixed steps and never moves past the end of the run. While the playhead is
- * in the past, the axis stays in place and the playhead moves along it.
+ * The timeline's use of the time axis: it zooms in fixed steps and never moves past the end of the run. While the
+ * playhead is in the past, the axis stays in place and the playhead moves along it. The origin is the time at the
+ * playhead's default position, `originX`. A tile is a slice of time that is drawn as a unit.
  */
 import type { Micros } from '../../../sim/state/types.ts';
 import { type AxisScale, leftEdge, type OriginLimits, panOrigin, rightEdge } from '../time-axis/scale.ts';

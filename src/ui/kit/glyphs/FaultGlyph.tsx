@@ -4,7 +4,7 @@ import styles from './glyphs.module.css';
 
 /**
  * The symbols for faults and commands: × for a crash, cut, partition or loss, ▲ for restart, ‖ for pause, ▶ for resume
- * and ✓ for heal. 'command' is a diamond for any other command.
+ * and ✓ for heal. 'command' is a diamond for any other command, and 'circledCross' is × in a circle.
  */
 export type FaultGlyphKind =
   | 'crash'

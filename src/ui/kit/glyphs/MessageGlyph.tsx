@@ -4,7 +4,11 @@ import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes } from './outlines.ts';
 import styles from './glyphs.module.css';
 
-/** The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. */
+/**
+ * The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. `stored` is a
+ * successful reply, `mismatch` is a failed consistency check, `oldTerm` is a rejection for a stale term, and
+ * `snapshotPart` acknowledges a snapshot chunk.
+ */
 export type MessageGlyphKind =
   | 'voteRequest'
   | 'voteGranted'
@@ -218,6 +222,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
   }
 }
 
+// "Ink" is the color of ordinary text, and a "term fill" is a background in the color of the term.
 function TextOnTermFill({ text, size }: { text: string; size: number }) {
   return (
     <text className={styles.textOnTermFill} textAnchor="middle" y={size * 0.36} fontSize={size}>

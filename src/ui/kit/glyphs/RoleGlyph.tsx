@@ -19,7 +19,7 @@ interface ShapeProps {
   readonly status: GlyphStatus;
   readonly term: number;
   readonly radius: number;
-  /** The server's membership. A learner gets a dotted ring, and a non-member ('none') is drawn pale. */
+  /** A learner gets a dotted ring, and a non-member ('none') is drawn pale. 'outgoing' is a voter only in C_old. */
   readonly membership?: 'learner' | 'none' | 'outgoing' | undefined;
 }
 

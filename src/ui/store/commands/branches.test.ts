@@ -229,7 +229,7 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   await flushPromises();
   actions.addBookmark('kept');
   const { recordedEnd, clock, eventCount, branches } = state();
-  // The epoch changes whenever a run or branch is loaded.
+  // `historyVersion` changes whenever a run or branch is loaded.
   const { historyVersion } = state();
   environment.worker.crash();
   await vi.waitFor(() => expect(state().historyVersion).not.toBe(historyVersion));

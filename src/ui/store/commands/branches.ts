@@ -1,4 +1,7 @@
-/** Creates, switches and compares the branches of the run. Undo and redo also switch branches. */
+/**
+ * Creates, switches and compares the branches of the run. Undo and redo also switch branches. A notice with the topic
+ * 'transport' appears next to the playback controls.
+ */
 import type { BranchId, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
 import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';

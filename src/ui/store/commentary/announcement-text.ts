@@ -13,10 +13,10 @@ export const clusterStateAnnouncement = (state: RunState): string => speakState(
 
 /** Returns the announcement for a seek, or for a command that started a new branch. */
 export function jumpAnnouncement(
-  { historyVersion: previousEpoch, eventCount: previousEventCount }: Pick<RunState, 'historyVersion' | 'eventCount'>,
-  { historyVersion: newEpoch, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
+  { historyVersion: previousVersion, eventCount: previousEventCount }: Pick<RunState, 'historyVersion' | 'eventCount'>,
+  { historyVersion: newVersion, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
-  // The epoch changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
-  if (newEpoch !== previousEpoch) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
+  // The version changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
+  if (newVersion !== previousVersion) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
   return seekAnnouncement(newEventCount < previousEventCount ? 'back' : 'forward', time, newEventRows[0] ?? null);
 }

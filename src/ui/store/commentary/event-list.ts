@@ -56,20 +56,20 @@ export function createEventList({ store, live, session, frames, player }: Depend
   /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
   let lastTotal = -1;
   let shownMatchCount = 0;
-  /** The epoch of the rows that are shown. The store's epoch changes whenever another run or branch is shown. */
-  let epochOfRows = -1;
+  /** The `historyVersion` of the rows that are shown. It changes whenever another run or branch is shown. */
+  let versionOfRows = -1;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
   async function query(beforeEventId: EventsQuery['before']) {
-    const { eventList, historyVersion: requestEpoch } = getState();
+    const { eventList, historyVersion: requestVersion } = getState();
     const { filter, server } = eventList;
     const reply = await session.request({
       type: 'getEvents',
       query: { filter, server, before: beforeEventId, limit: PAGE_SIZE },
     });
-    const { eventList: currentList, historyVersion: currentEpoch } = getState();
-    if (!reply?.ok || requestEpoch !== currentEpoch) return null;
+    const { eventList: currentList, historyVersion: currentVersion } = getState();
+    if (!reply?.ok || requestVersion !== currentVersion) return null;
     return currentList.filter === filter && currentList.server === server ? reply.value : null;
   }
 
@@ -86,12 +86,12 @@ export function createEventList({ store, live, session, frames, player }: Depend
     { rows: newestRows, matchingCount: matchCount, total: totalCount }: EventPage,
     maxAdded: number,
   ): void {
-    const { eventList, historyVersion: currentEpoch } = getState();
+    const { eventList, historyVersion: currentVersion } = getState();
     const { rows: shownRows } = eventList;
     const topRowId = shownRows[0]?.id ?? -1;
     const wentBack = topRowId >= totalCount;
-    const isReset = currentEpoch !== epochOfRows || shownRows.length === 0;
-    epochOfRows = currentEpoch;
+    const isReset = currentVersion !== versionOfRows || shownRows.length === 0;
+    versionOfRows = currentVersion;
     lastTotal = totalCount;
     const newRows = newestRows.filter((row) => row.id > topRowId);
     const isContiguous = newRows.length < newestRows.length || newRows.length === matchCount;

@@ -10,7 +10,7 @@ export interface CommentaryState {
 }
 
 export interface EventListState {
-  /** `refused` shows rejected requests and denied votes. */
+  /** `key` shows the important events, such as elections. `refused` shows rejected requests and denied votes. */
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   /** Limits the list to one server's events; 0 for all servers. */
   readonly server: ServerId;

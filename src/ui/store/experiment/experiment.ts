@@ -1,4 +1,7 @@
-/** The store of the experiment page. The user makes a prediction, and then a worker runs the trials in batches. */
+/**
+ * The store of the experiment page. The user makes a prediction, and then a worker runs the trials in batches. A
+ * setting is one variant of the experiment, such as a range of election timeouts.
+ */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { Experiment, TrialScenario } from '../../../content/experiment/index.ts';
 import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';

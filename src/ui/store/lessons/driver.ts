@@ -1,4 +1,7 @@
-/** Moves the run to the position that a lesson needs, on the lesson's own branch, whatever the user has done since. */
+/**
+ * Moves the run to the position that a lesson needs, on the lesson's own branch, whatever the user has done since. A
+ * marker is a labeled point in the run, and the playback limit is the last moment that the student may see.
+ */
 import type { PlaybackTarget } from '../../../content/lessons/player.ts';
 import type { RunMarker } from '../../../content/lessons/types.ts';
 import { isBefore, type Moment } from '../../../history/record/moment.ts';

@@ -52,7 +52,6 @@ export interface LessonActions extends AnswerActions {
   /** Closes the lesson, and leaves its run open for the user to explore. */
   leaveLesson(): void;
   continueLesson(): void;
-  /** Goes to the previous step. */
   goToPreviousLessonStep(): void;
   goToLessonStep(step: number): void;
   submitObservation(option: number): void;
@@ -106,7 +105,7 @@ export function createLessonPlayer({
   const { getState, setState, subscribe } = store;
   const control = createRunControl({ store, player });
   let loadRunByName: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
-  /** The hand counts by "lesson/step index", so that stepping back by mistake doesn't lose them. */
+  /** The votes of each show of hands, by "lesson/step index", so that stepping back by mistake doesn't lose them. */
   const handCountsByStep = new Map<string, readonly number[]>();
   /** The user's choice of timeline or space-time diagram, which is restored when the lesson closes. */
   let savedHistoryView: State['historyView'] | null = null;
@@ -374,6 +373,7 @@ export function createLessonPlayer({
       if (lesson === null) return;
       const runToRestore = savedRun;
       releaseRun();
+      // The topic 'transport' marks notices about the playback controls.
       notices.dismissAll(({ topic }) => topic === 'transport');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });

@@ -6,7 +6,8 @@ import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
 import type { LessonProgress } from './state.ts';
 
-// Tests how lessons control their runs, and the runs that prove quiz answers.
+// Tests how lessons control their runs, and the runs that prove quiz answers. `playbackLimit` is the moment at
+// which a lesson holds the run. `comparedBranch` is the branch that is shown for comparison, or 0 for none.
 
 /** Advances to the next task, and gives the lesson time to start watching the task's condition. */
 async function advanceToTask(testStore: TestStore): Promise<void> {

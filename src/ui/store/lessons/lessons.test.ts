@@ -18,7 +18,9 @@ import {
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 
-// Tests lessons through the whole store, with the real simulation service.
+// Tests lessons through the whole store, with the real simulation service. `playbackLimit` is the moment at which a
+// lesson holds the run. An observation is the answer to the follow-up question about what happened. A story is the
+// list of a scenario's notes and questions, and a hand count is the number of votes for an option in a class poll.
 
 test('a lesson opens at its first step in a new history entry, with the run held before the first question', async () => {
   const testStore = await openTestLesson();
@@ -32,7 +34,7 @@ test('a lesson opens at its first step in a new history entry, with the run held
   expect(environment.historyEntries).toHaveLength(1);
 });
 
-test('the recorded answer and the exported results have both lines of the chosen option', async () => {
+test('the recorded answer and the exported results have the text and the detail of the chosen option', async () => {
   const { actions, state } = await openTestLesson('s3-is-asked-twice');
   await actions.draftAnswer({ kind: 'choice', option: 0 });
   await actions.submitAnswer();

@@ -17,7 +17,7 @@ export interface ProgressTracker {
   /** Returns the id of the step to resume at, or '' for the first step. */
   getResumeStep(lesson: string): string;
   recordStep(lesson: string, step: string, done: boolean): void;
-  /** Pass '' to clear the plan. */
+  /** Sets the id of the lesson plan (a sequence of lessons) that the user is following. Pass '' to clear it. */
   setPlan(plan: string): void;
   recordAnswer(answer: Omit<GivenAnswer, 'when'>): void;
   erase(): void;

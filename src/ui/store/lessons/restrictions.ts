@@ -21,6 +21,7 @@ export function whyCommandsBlocked({ lesson, presenting }: State): string {
 
 /** The user can't undo the lesson's own commands. */
 const whyUndoBlocked = ({ lesson, scenario, run }: State): string =>
+  // `acts` are the scenario's own commands.
   lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0 ? lessonText.nothingToUndo : '';
 
 /** Explains why playback can't continue past the lesson's playback limit. */

@@ -71,7 +71,7 @@ describe.each(['auto', 'manual'] as const)('with the %s clock', (clock) => {
     },
   );
 
-  test('a held run plays up to the hold, and shows a notice on any attempt to go further', async () => {
+  test('a run plays up to its playback limit, and shows a notice on any attempt to go further', async () => {
     const { control, midpoint, state, position, actions, playUntilPaused, recordedEnd } =
       await startWithRecordedRun(clock);
     expect(await control.setPlaybackLimit(midpoint)).toBe(true);

@@ -66,7 +66,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
     async playTo(moment, mode) {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
-      // The epoch changes whenever another run or branch is shown.
+      // `historyVersion` changes whenever another run or branch is shown.
       const { historyVersion } = getState();
       const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', decidesQuestion: mode !== 'play' };
       player.play(guidance);

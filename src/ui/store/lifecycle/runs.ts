@@ -28,6 +28,7 @@ export interface RunActions {
    * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
    */
   startWithLogs(servers: readonly StartingServer[]): Promise<void>;
+  /** Reopens the run that was saved during the user's last visit. */
   continuePreviousRun(): void;
   discardPreviousRun(): void;
 }
@@ -177,6 +178,7 @@ export function createRuns({
     restartWithNewSeed: () => void restart({ seed: environment.randomSeed() }),
     async startWithLogs(servers) {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
+      // `known` is the stored name for the end of the recorded part of the run.
       prebuiltRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
       await switchOrReport(prebuiltRun, false);
     },

@@ -28,6 +28,7 @@ interface BrokenLinkCallbacks {
   readonly onDismissed: () => void;
 }
 
+/** The topic of all notices about links. A new notice replaces the previous one with the same topic. */
 export const LINK_NOTICE_TOPIC = 'address';
 
 interface Dependencies {

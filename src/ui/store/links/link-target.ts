@@ -1,4 +1,7 @@
-/** Resolves a parsed link to the run, lesson or page that it opens. */
+/**
+ * Resolves a parsed link to the run, lesson or page that it opens. A story is the list of notes and questions that
+ * accompanies a run.
+ */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import type { ParsedLink, LinkViewState, SharedRun } from '../../../formats/link/index.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
@@ -213,4 +216,5 @@ function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarg
   };
 }
 
+/** Checks only that both runs have branch data, or that neither does. */
 const sameBranches = (a: unknown, b: unknown) => (a === null) === (b === null);

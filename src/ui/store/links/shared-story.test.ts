@@ -9,6 +9,7 @@ import { type TestStore, startTestStore } from '../testing/test-store.ts';
 
 const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
+/** A scenario's story is the list of its notes and questions. */
 const storyIn = (state: State) => state.scenario!.story;
 
 /** Opens a scenario at its first question, before the outcome. */

@@ -52,9 +52,9 @@ const visibleState = async ({ state, actions }: TestStore) => {
     forks,
     end: recordedEnd,
     selection,
-    dock: historyView,
+    historyView,
   };
-  return { ...fields, servers: comparableServers, rows, entries, digest: await actions.fetchStateHash() };
+  return { ...fields, servers: comparableServers, rows, entries, stateHash: await actions.fetchStateHash() };
 };
 
 describe('a link', () => {
@@ -313,7 +313,7 @@ describe('an invalid link', () => {
     actions.setHistoryView('spaceTime');
     await environment.advance(1000);
     await eventually(() => expect(environment.hash).toMatch(/^1/));
-    // The epoch would change if a run were loaded.
+    // `historyVersion` would change if a run were loaded.
     const [{ historyVersion, clock, selection, historyView }, address] = [state(), environment.hash];
     environment.navigateToHash(BROKEN_HASH);
     await eventually(() => expect(problems(testStore)).toHaveLength(1));

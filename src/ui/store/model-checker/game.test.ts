@@ -1,3 +1,4 @@
+/** Tests the game "Break it", in which each level turns off one rule and the user chooses steps that violate safety. */
 import { expect, test, vi } from 'vitest';
 import { deepEqual } from '../deep-equal.ts';
 import { startTestStore } from '../testing/test-store.ts';
@@ -17,7 +18,7 @@ async function enterGame() {
   return { testStore, game, state, round, waitForSearch };
 }
 
-test('following the hints solves a level in the fewest steps (par), the best score is saved, and the next visit opens the next level', async () => {
+test('hints solve a level in the fewest steps, the best score is saved, and the next level opens next time', async () => {
   const { testStore, game, state, round, waitForSearch } = await enterGame();
   const { level } = round();
   for (let step = 0; step < level.shortestStepCount; step++) {
@@ -39,7 +40,7 @@ test('following the hints solves a level in the fewest steps (par), the best sco
   });
 });
 
-test('with all rules on, the search finds no violation and the user gets two steps more than the shortest solution (par)', async () => {
+test('with all rules on, no violation is found, and the user gets two steps more than the shortest solution', async () => {
   const { game, state, round, waitForSearch } = await enterGame();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   // The second argument turns the level's rule on.

@@ -31,10 +31,10 @@ async function openPage(hash = 'cluster?seed=1&servers=3') {
     workers,
     results,
     queryForm,
-    all: allSearches,
-    newest: newestSearch,
-    found: waitForFoundRun,
-    toEnd: seekToEnd,
+    allSearches,
+    newestSearch,
+    waitForFoundRun,
+    seekToEnd,
   };
 }
 
@@ -43,9 +43,9 @@ test('a found run plays as a branch that ends in the state that the model checke
   const hashBefore = await page.actions.fetchStateHash();
   const { id } = page.state().servers.find((server) => server?.role === 'follower')!;
   await page.queryForm.applyPreset({ question: { kind: 'winsElection', server: id } });
-  const found = await page.found();
+  const found = await page.waitForFoundRun();
   expect(await page.play(found)).toBe('');
-  const { servers, branches, undoLabel } = await page.toEnd();
+  const { servers, branches, undoLabel } = await page.seekToEnd();
   expect(servers[id]!.role).toBe('leader');
   expect(found.run.steps.at(-1)!.clusterAfter.servers).toMatchObject(
     servers.slice(1).map(({ role, currentTerm }) => ({ role, term: currentTerm })),
@@ -65,11 +65,11 @@ test('a rule that is disabled for the search is disabled in the result’s link,
   void page.queryForm.setDisabledRule('votesTwice');
   void page.queryForm.setQuestion({ kind: 'violatesProperty', property: 'electionSafety' });
   await page.queryForm.search();
-  const found = await page.found();
+  const found = await page.waitForFoundRun();
   const linkedPage = await openPage((await page.fetchLink(found)).split('#')[1]);
   expect(linkedPage.state().violations).toEqual([]);
   expect(linkedPage.state().scenario!.story).toHaveLength(found.run.steps.length);
-  expect((await linkedPage.toEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
+  expect((await linkedPage.seekToEnd()).violations).toMatchObject([{ check: 'electionSafety' }]);
   expect(page.state().disabledRules).toEqual([]);
 });
 
@@ -77,8 +77,8 @@ test('a found run with a different start replaces the current run until it is un
   const page = await openPage();
   const { run } = page.state();
   await page.queryForm.applyPreset({ start: { kind: 'rule', rule: 'votesTwice' } });
-  await page.play(await page.found());
-  expect((await page.toEnd()).violations).toHaveLength(1);
+  await page.play(await page.waitForFoundRun());
+  expect((await page.seekToEnd()).violations).toHaveLength(1);
   page.actions.undo();
   await vi.waitFor(() => expect(page.state().run).toEqual(run));
 });
@@ -94,39 +94,40 @@ test('bounds that the user has set are kept when the question changes', async ()
 });
 
 test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
-  const { queryForm, results, newest, workers } = await openPage();
+  const { queryForm, results, newestSearch, workers } = await openPage();
   await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
-  await waitUntil(() => newest().progress.stateCount > 0);
+  await waitUntil(() => newestSearch().progress.stateCount > 0);
   expect([results.stopAll(), results.stopAll()]).toEqual([true, false]);
-  const { id, progress } = newest();
+  const { id, progress } = newestSearch();
   const worker = workers.runningWorkers().at(-1)!;
   const requestCount = worker.requests.length;
-  await waitUntil(() => newest().progress.stateCount > progress.stateCount);
-  expect([newest().phase, worker.requests.length]).toEqual(['stopped', requestCount]);
+  await waitUntil(() => newestSearch().progress.stateCount > progress.stateCount);
+  expect([newestSearch().phase, worker.requests.length]).toEqual(['stopped', requestCount]);
   results.resume(id);
   await waitUntil(() => worker.requests.length > requestCount + 1);
   await queryForm.leave();
-  expect([newest().phase, workers.runningWorkers()]).toEqual(['released', []]);
+  // A `released` search has lost its worker, so it can't be resumed.
+  expect([newestSearch().phase, workers.runningWorkers()]).toEqual(['released', []]);
 });
 
 test('at most two searches run at a time, and a repeated search is listed once', async () => {
-  const { queryForm, all } = await openPage();
+  const { queryForm, allSearches } = await openPage();
   await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
   for (const steps of [30, 31, 31]) {
     queryForm.setBounds({ steps });
     await queryForm.search();
   }
-  expect(all().map(({ phase }) => phase)).toEqual(['searching', 'searching', 'released']);
+  expect(allSearches().map(({ phase }) => phase)).toEqual(['searching', 'searching', 'released']);
   await queryForm.leave();
 });
 
 test('a worker crash and an invalid question both fail with an error message', async () => {
-  const { queryForm, newest, workers } = await openPage();
+  const { queryForm, newestSearch, workers } = await openPage();
   await queryForm.applyPreset(SMALL_CLUSTER_QUERY);
   workers.runningWorkers().at(-1)!.crash();
-  await waitUntil(() => newest().phase === 'failed');
-  expect(newest().problem).toMatch(/memory/);
+  await waitUntil(() => newestSearch().phase === 'failed');
+  expect(newestSearch().problem).toMatch(/memory/);
   await queryForm.applyPreset({ question: { kind: 'expect', expect: { leeder: 'S1' } } });
-  await waitUntil(() => newest().phase === 'failed');
-  expect(newest().problem).toMatch(/leeder/);
+  await waitUntil(() => newestSearch().phase === 'failed');
+  expect(newestSearch().problem).toMatch(/leeder/);
 });

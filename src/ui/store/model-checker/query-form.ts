@@ -23,6 +23,7 @@ export interface QueryFormState {
   readonly output: ModelCheckOutput;
 }
 
+/** A proposal is the question and the default bounds that the worker suggests for a start state. */
 export interface ModelCheckForm extends ModelCheckProposal {
   readonly start: ModelCheckStart;
   /** The bounds that the user has set. The others use the defaults for the question. */
@@ -54,7 +55,7 @@ interface OutcomePath {
 export interface QueryFormActions {
   readonly useQueryForm: UseBoundStore<StoreApi<QueryFormState>>;
   /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
-  applyPreset(ask: ModelCheckPreset): Promise<void>;
+  applyPreset(preset: ModelCheckPreset): Promise<void>;
   /** Defaults to the current moment of the run. */
   setStart(start?: ModelCheckStart): Promise<void>;
   setDisabledRule(disabledRule: MutantId | undefined): Promise<void>;
@@ -64,7 +65,7 @@ export interface QueryFormActions {
   /**
    * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
    */
-  restoreSearch(answer: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
+  restoreSearch(entry: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
   listNextOutcomes(): Promise<void>;
   selectOutcome(outcome: NextOutcome): Promise<void>;
   /** Call when the page closes. Terminates all workers and resets the form. */

@@ -8,7 +8,7 @@ export interface Notice {
   readonly id: number;
   readonly severity: 'info' | 'problem';
   readonly text: string;
-  /** The part of the UI that the notice is about, such as 'transport'; '' for a general notice. */
+  /** The part of the UI that the notice is about, such as 'transport' (the playback controls), or ''. */
   readonly topic: string;
   readonly button?: { readonly label: string; run(): void };
 }

@@ -60,6 +60,7 @@ describe('Auto speed', () => {
     }
   });
 
+  // These are the key messages, for which Auto speed slows down. 'mismatch' is an AppendEntries rejection.
   test.each(['voteRequest', 'voteGranted', 'voteRefused', 'append', 'mismatch', 'clientRequest'] as const)(
     'shows a %s message for at least 0.8 s, regardless of the previous speed and other messages',
     (kind) => {
@@ -158,7 +159,7 @@ describe('playback with the manual clock', () => {
     }
   });
 
-  test('divides every duration by the pace', () => {
+  test('divides every duration by the speed multiplier', () => {
     for (const changes of [
       { note: noteWithWords(20) },
       { eventsBeforeNote: 40 },

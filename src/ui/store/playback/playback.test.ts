@@ -205,7 +205,7 @@ describe('searching', () => {
     );
     expect(limits[0]).toBe(recordedEnd.now + 3600 * SECOND);
     for (const [name, args] of [
-      ['theCowsComeHome', {}],
+      ['noSuchCondition', {}],
       ['leaderElected', { server: 77 }],
     ] as const) {
       const noticesBefore = state().notices;

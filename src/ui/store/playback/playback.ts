@@ -12,8 +12,8 @@ export interface PlaybackActions {
   togglePlay(): void;
   setAutoSpeed(): void;
   setSpeed(speed: number): void;
-  /** One of `MANUAL_SPEEDS`. */
-  setManualSpeed(pace: number): void;
+  /** Sets the speed at which a run with the manual clock is replayed: one of `MANUAL_SPEEDS`. */
+  setManualSpeed(speed: number): void;
   increaseSpeed(): void;
   decreaseSpeed(): void;
 }
@@ -33,6 +33,7 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   function play(): void {
     search.cancelTimeSearch();
     const reason = player.whyCannotAdvance();
+    // `transport` is the topic of notices about the playback controls.
     if (reason !== '') notices.show('info', reason, 'transport');
     else player.play();
   }

@@ -73,6 +73,7 @@ interface Dependencies {
 }
 
 export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies): Player {
+  // Measures the playback speed that is really achieved.
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().serverCount);
@@ -143,6 +144,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
 
   /** Whether the frame has reached the lesson's target or its playback limit. */
   function hasReachedStop({ events, now, heldAt }: Frame): boolean {
+    // `heldAt` is the playback limit, which hides the events after an open question.
     return [heldAt, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
   }
   const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
@@ -180,6 +182,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     frames.publishNow(environment.realTime());
   }
 
+  // `isClockFrame` is true if the playback clock requested the frame.
   frames.onBeforeFrame((frame, isClockFrame) => {
     clock.receiveFrame(frame, isClockFrame);
     manualStepMs = frame.manual ? manualStepDuration(frame) : 0;

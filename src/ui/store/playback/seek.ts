@@ -61,6 +61,7 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
     search.cancelTimeSearch();
     const reply = await player.pauseAndRequest({ type });
     if (!reply?.error) return selectLatestEventIfEventSelected(store);
+    // The topic 'transport' marks notices about the playback controls.
     if (reply.error.kind === 'noEarlierEvent') notices.show('info', storeText.alreadyAtStart, 'transport');
     if (reply.error.kind !== 'noNextEvent') return;
     notices.show('info', player.whyCannotAdvance() || storeText.noServerRunning, 'transport');

@@ -1,6 +1,7 @@
 /**
  * Searches through time for a key event, a message or a condition. The worker searches in slices, so the page can show
- * the progress and cancel the search at any point.
+ * the progress and cancel the search at any point. A notice with the topic 'transport' appears next to the playback
+ * controls.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { CommandArgs } from '../../../sim/index.ts';

@@ -15,14 +15,14 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
   pressClicker(
     { lesson: lesson as unknown as OpenLesson | null, playing },
     {
-      nextKeyEvent: record('nextKey'),
-      previousKeyEvent: record('previousKey'),
+      nextKeyEvent: record('nextKeyEvent'),
+      previousKeyEvent: record('previousKeyEvent'),
       goToPreviousLessonStep: record('back'),
       continueLesson: record('continue'),
       skipTask: record('skip'),
       revealAnswer: record('reveal'),
       submitObservation: (option: number) => void calls.push(`observe ${option}`),
-      openNextLesson: record('following'),
+      openNextLesson: record('nextLesson'),
       goToLessonStep: (step: number) => void calls.push(`step ${step}`),
     },
     direction,
@@ -31,8 +31,8 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
 }
 
 test('without a lesson, the clicker moves between key events', () => {
-  expect(press(1, null)).toBe('nextKey');
-  expect(press(-1, null)).toBe('previousKey');
+  expect(press(1, null)).toBe('nextKeyEvent');
+  expect(press(-1, null)).toBe('previousKeyEvent');
 });
 
 test.each<[LessonPhase, string]>([
@@ -46,7 +46,7 @@ test.each<[LessonPhase, string]>([
   ['observing', 'observe 1'],
   ['replaying', ''],
   ['explaining', 'continue'],
-  ['ended', 'following'],
+  ['ended', 'nextLesson'],
 ])('in the %s phase of a lesson, Next calls "%s"', (phase, calls) => expect(press(1, phase)).toBe(calls));
 
 test('Next resumes an outcome that was paused while playing', () => {

@@ -107,7 +107,7 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
     runCommand: (command) => calls.push(command),
     setHandCount: (option, count) => calls.push(`hands ${option} ${count}`),
     getNextLessonTitle: () => '',
-    setNotesWindowOpen: (openLesson) => calls.push(openLesson ? 'opened' : 'closed'),
+    setNotesWindowOpen: (isOpen) => calls.push(isOpen ? 'opened' : 'closed'),
   });
   return {
     ...connection,
@@ -124,6 +124,7 @@ describe('the speaker notes', () => {
     expect(note).toMatchObject({
       title: 'A vote',
       step: 1,
+      // The number of steps.
       of: 2,
       text: 'Look at S4.',
       phase: 'asking',
@@ -131,6 +132,7 @@ describe('the speaker notes', () => {
       own: 'Wait for the room.',
       teacher: 'Ask twice.',
       next: 'It leads.',
+      // The text of the question, and the number of raised hands for each option.
       question: { ask: 'Who votes?', hands: [3, 1] },
     });
     expect(note.question?.options.map(({ right }) => right)).toEqual([true, false]);
@@ -161,6 +163,7 @@ describe('the speaker notes', () => {
 });
 
 describe('message parsing', () => {
+  // `presentation` is the presentation's id. `ask` requests the notes, `act` is a command, and `hands` is a vote count.
   const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(stateWithLesson(), talkTimer, '') };
 
   test('accepts valid messages', () => {

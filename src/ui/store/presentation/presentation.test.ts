@@ -127,6 +127,7 @@ test('the notes window controls the presentation, and is notified when the page 
   const { startPresentation, receive, hide, sentMessages, store, actions } = start();
   startPresentation();
   await vi.dynamicImportSettled();
+  // An 'act' message is a command from the notes window. The command 'code' toggles the QR code.
   const sendCommand = (name: string) => receive({ kind: 'act', presentation: 'me', act: name });
   sendCommand('next');
   sendCommand('previous');
@@ -141,6 +142,7 @@ test('the notes window controls the presentation, and is notified when the page 
   expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   sendCommand('code');
   expect(store.getState()).toMatchObject({ isScreenBlank: false, dialog: 'none' });
+  // A 'hands' message sets the number of votes for an option in a class poll.
   receive({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
   expect(actions.setHandCount).toHaveBeenCalledWith(1, 9);
   // Messages for another presentation and invalid messages are ignored.
@@ -156,6 +158,7 @@ test('a presentation that ends while the connection is loading does not answer t
   startPresentation();
   leavePresentation();
   await vi.dynamicImportSettled();
+  // An 'ask' message requests the current speaker notes.
   receive({ kind: 'ask', presentation: '' });
   expect(sentMessages).toEqual([]);
   expect(store.getState().notesWindowOpen).toBe(false);

@@ -109,7 +109,8 @@ export function createPresentation(
 
   function runCommand(command: ProjectorCommand): void {
     const { isScreenBlank, dialog } = getState();
-    // On a blank screen a command only brings the picture back, as any key on the projector does.
+    // While the screen is blank, a command only shows the presentation again, as any key on the projector does. The
+    // exception is `code`, which toggles the QR code.
     if (isScreenBlank && command !== 'code') return setState({ isScreenBlank: false });
     switch (command) {
       case 'next':

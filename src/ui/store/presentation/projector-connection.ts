@@ -71,6 +71,7 @@ export function createProjectorConnection({
 
   function updateTimer(command: 'start' | 'stop' | 'reset'): void {
     const now = environment.wallClockTime();
+    // `since` is when the timer was last started, or null while it is stopped. `before` is the time counted until then.
     const { since: startedAt, before: earlierTotalMs } = timer;
     if (command === 'start') timer = { since: startedAt ?? now, before: earlierTotalMs };
     if (command === 'stop')

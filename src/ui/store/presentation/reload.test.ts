@@ -33,6 +33,7 @@ test('after a reload, the presentation resumes at the same time once the run is 
   expect(reloadedPage.present).not.toHaveBeenCalled();
   reloadedPage.store.setState({ phase: 'ready', run });
   await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
+  // `false` opens the run paused.
   expect(reloadedPage.load).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
   // The saved position is used only once.
   const thirdPage = loadPage(session);

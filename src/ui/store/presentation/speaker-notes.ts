@@ -47,7 +47,7 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
     step: stepIndex + 1,
     of: lesson.steps.length,
     text: textOf(step, phase === 'explaining'),
-    // The messages have fixed names for these two phases.
+    // The messages to the notes window use older names for these two phases.
     phase: phase === 'movingToStep' ? 'going' : phase === 'doingTask' ? 'doing' : phase,
     own: step?.speakerNotes ?? '',
     teacher: lesson.instructorNotes,
@@ -73,6 +73,7 @@ function questionNotes(
   serverCount: number,
 ): NonNullable<SpeakerNotes['question']> {
   const options = optionNotes(pollChoicesFor(prompt, serverCount));
+  // `ask` is the text of the question, and `hands` counts the raised hands for each option.
   return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0) };
 }
 

@@ -15,9 +15,9 @@ export interface PresentationState {
   readonly isProjectorExplanationOpen: boolean;
   /** Whether the presenter has turned the logs on or off; null lets the projector view decide. */
   readonly projectorLogsOverride: boolean | null;
-  /** The presenter is typing the hand counts as numbers. */
+  /** Whether the presenter is typing a poll's vote counts, instead of clicking once for each raised hand. */
   readonly isTypingHandCounts: boolean;
-  /** The option of each hand, in the order counted. */
+  /** For each raised hand in a class poll, the index of the option that it voted for, in the order counted. */
   readonly countedHands: readonly number[];
 }
 

@@ -12,6 +12,9 @@ export interface LessonPolicy {
   whyUndoBlocked(): string;
   /** Why the run can't advance past the lesson's playback limit. */
   whyPlaybackLimited(): string;
-  /** The scenario that is being presented as a lesson. It is saved in place of the lesson's copy, which has no story. */
+  /**
+   * The scenario that is being presented as a lesson. It is saved in place of the lesson's copy, which lacks the
+   * scenario's notes and questions.
+   */
   getPresentedScenario(): OpenScenario | undefined;
 }

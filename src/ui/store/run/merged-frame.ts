@@ -58,6 +58,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     isManualClock: frame.manual,
     eventsAtNow: frame.eventsAtNow,
     recordedEnd: sameMoment(previous.recordedEnd, frame.end) ? previous.recordedEnd : frame.end,
+    // `heldAt` is the frame's name for the last moment that a lesson lets the user reach.
     playbackLimit:
       previous.playbackLimit && frame.heldAt && sameMoment(previous.playbackLimit, frame.heldAt)
         ? previous.playbackLimit

@@ -1,4 +1,7 @@
-/** Dismisses informational notices that have a topic when the run jumps or gets a new command. Problems stay. */
+/**
+ * When the run jumps in time or gets a new command, dismisses the informational notices that are about one part of the
+ * UI (their `topic`). General notices and error notices stay.
+ */
 import type { Notices } from '../notices/notices.ts';
 import type { SliceStore } from '../slice.ts';
 import type { RunState } from './state.ts';

@@ -126,6 +126,7 @@ export const initialRunState: RunState = {
     current: { voters: [], outgoing: [], learners: [] },
     configurationByServer: [],
     configurationsInUse: [],
+    // No membership change is in progress, so there is no `step` (its current phase) either.
     change: null,
     step: null,
   },

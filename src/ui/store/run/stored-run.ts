@@ -75,7 +75,10 @@ export function readStoredRun(value: unknown): StoredRun | null {
   };
 }
 
-/** Returns null for an invalid scenario, so that the run can still open without it. */
+/**
+ * Returns null for an invalid scenario, so that the run can still open without it. The `story` is the scenario's notes
+ * and questions, and `acts` are its own commands.
+ */
 function readScenario(value: unknown, run: Run): OpenScenario | null {
   const {
     name,

@@ -1,6 +1,7 @@
 /**
- * Finds the current step of a scenario's story, and how much of the story applies to the current branch. The story
- * applies as long as the branch has the scenario's commands, ignoring rule changes.
+ * A scenario's story is its list of notes and questions. This module finds the story's current step, and how much of
+ * the story applies to the current branch. It applies as long as the branch has the scenario's commands, ignoring rule
+ * changes.
  */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchId, BranchInfo } from '../../../history/index.ts';

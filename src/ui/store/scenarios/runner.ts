@@ -58,6 +58,7 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
       return outcome;
     },
     getCached: (text) => resultsByText.get(text)?.result,
+    // A surprise run is a randomly generated scenario.
     playRandom: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     async preview(text) {
       const reply = await request({ type: 'previewScenario', text });
@@ -83,9 +84,10 @@ export function toScenarioRun(
   { run, end, story }: ScenarioResult,
   scenario: Omit<OpenScenario, 'story' | 'acts'>,
 ): StoredRun {
-  // `acts` are the scenario's own commands.
+  // `story` lists the scenario's notes and questions, and `acts` are its own commands.
   const openScenario = { ...scenario, story, acts: run.commands };
   // Start just after the servers have booted.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };
+  // `known` is the end of the recorded part of the run.
   return { run, ...start, known: end, branch: FIRST_BRANCH, branches: null, bookmarks: [], scenario: openScenario };
 }

@@ -2,7 +2,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
-// Tests opening scenarios from the library, from text and from a random seed.
+// Tests opening scenarios from the library, from text and from a random seed. A story is the list of a scenario's
+// notes and questions.
 
 const WAIT_OPTIONS = { timeout: 20_000 };
 const eventually = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
@@ -78,6 +79,7 @@ describe('a library scenario', () => {
     expect(await receiver.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
     await environment.advance(600);
+    // A hash that starts with the format version, 1, encodes a whole run.
     await eventually(() => expect(environment.hash).toMatch(/^1/));
   });
 
@@ -168,10 +170,12 @@ test('a random scenario depends only on its seed, starts playing, and offers ano
   expect(secondStore.state()).toMatchObject({ run: run!, recordedEnd });
   expect(run!.commands.length).toBeGreaterThan(5);
   expect(firstStore.state().playing).toBe(true);
+  // `surprise` is the topic of the notice about a random scenario.
   const scenarioNotices = () => firstStore.state().notices.filter(({ topic }) => topic === 'surprise');
   expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
+  // `jumpCount` grows whenever the state is replaced, as it is when another run opens.
   const { jumpCount } = firstStore.state();
   scenarioNotices()[0]!.button!.run();
   await eventually(() => expect(firstStore.state().jumpCount).toBeGreaterThan(jumpCount));

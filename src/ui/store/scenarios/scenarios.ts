@@ -91,7 +91,7 @@ export function createScenarios({
     );
   }
 
-  async function visit(storedRun: StoredRun, playing: boolean): Promise<boolean> {
+  async function switchToRun(storedRun: StoredRun, playing: boolean): Promise<boolean> {
     const problem = await runs.switchTo(storedRun, { playing, addHistoryEntry: true });
     if (problem === '') store.setState({ page: 'run' });
     else notices.show('problem', scenarioText.cannotOpen(problem));
@@ -102,11 +102,14 @@ export function createScenarios({
     const seed = environment.randomSeed();
     const result = await runner.playRandom(seed);
     if (result === null) return;
-    if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), true)))
+    if (
+      !(await switchToRun(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), true))
+    )
       return;
     const { options, commands } = result.run;
     const faultCount = commands.filter(({ name, args }) => isFault(name, args)).length;
     const retryButton = { label: scenarioText.another, run: () => void openRandomScenario() };
+    // 'surprise' is the topic of notices about random scenarios.
     notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'surprise', retryButton);
   }
 
@@ -119,14 +122,14 @@ export function createScenarios({
     async openScenario(name, { playing }) {
       const storedRun = await loadRun(name);
       if (storedRun === null) notices.show('problem', scenarioText.notFound(name));
-      else await visit(storedRun, playing);
+      else await switchToRun(storedRun, playing);
     },
     openRandomScenario,
     checkScenario: runner.check,
     async openScenarioText(text) {
       const outcome = await runner.play(text);
       if ('problems' in outcome) return outcome.problems;
-      await visit(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
+      await switchToRun(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
       return [];
     },
     async fetchScenarioText(title) {

@@ -1,4 +1,8 @@
-/** Lets the user add notes and questions to the current run, which turns it into a custom scenario. */
+/**
+ * Lets the user add notes and questions to the current run, which turns it into a custom scenario.
+ *
+ * A story is the list of a run's notes and questions, each at a moment of the run.
+ */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import type { Notices } from '../notices/notices.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UNREADABLE_SUFFIX, createDeviceStorage } from './device-storage.ts';
 import { type FakeStorage, FakeEnvironment } from '../testing/environment.ts';
 
-const isText = (value: unknown) => (typeof value === 'string' ? value : null);
+const parseText = (value: unknown) => (typeof value === 'string' ? value : null);
 
 function setUp() {
   const environment = new FakeEnvironment();
@@ -17,11 +17,11 @@ function setUp() {
 describe('device storage', () => {
   test('saves, loads and removes a value', () => {
     const { device, notices } = setUp();
-    expect(device.load('a', isText)).toBeNull();
+    expect(device.load('a', parseText)).toBeNull();
     device.save('a', 'text');
-    expect(device.load('a', isText)).toBe('text');
+    expect(device.load('a', parseText)).toBe('text');
     device.remove('a');
-    expect(device.load('a', isText)).toBeNull();
+    expect(device.load('a', parseText)).toBeNull();
     expect(notices).toEqual([]);
   });
 
@@ -30,7 +30,7 @@ describe('device storage', () => {
     (text) => {
       const { device, storage, notices } = setUp();
       storage.setItem('raftarium.a', text);
-      expect(device.load('a', isText)).toBeNull();
+      expect(device.load('a', parseText)).toBeNull();
       expect(storage.getItem('raftarium.a')).toBeNull();
       expect(storage.getItem(`raftarium.a${UNREADABLE_SUFFIX}`)).toBe(text);
       expect(notices).toHaveLength(1);
@@ -49,7 +49,7 @@ describe('device storage', () => {
   test('reports blocked or full storage once, and does not throw', () => {
     const { device, environment, notices } = setUp();
     environment.localStorage = null;
-    expect(device.load('a', isText)).toBeNull();
+    expect(device.load('a', parseText)).toBeNull();
     expect(device.save('a', 1)).toBe(false);
     device.remove('a');
     expect(notices).toHaveLength(1);

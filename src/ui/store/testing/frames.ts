@@ -5,6 +5,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
   return {
     now: 0,
     events: 0,
+    // Whether the clock is manual.
     manual: false,
     nextEventAt: Infinity,
     eventsAtNow: 0,
@@ -16,6 +17,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     historyVersion: 1,
     branch: 1,
     branches: null,
+    // The status of a search through time, such as "Run until".
     search: null,
     run: null,
     restoreProblems: [],
@@ -52,6 +54,7 @@ export function makeMessageInFlight(changes: Partial<MessageInFlight> = {}): Mes
     term: 1,
     sentAt: 0,
     deliverAt: 5000,
+    // The number of entries in an AppendEntries, or the index that a successful reply acknowledges.
     count: 0,
     fate: 'arrive',
     duplicate: false,

@@ -17,6 +17,7 @@ export interface ViewState {
     | 'experiment'
     | 'logEditor'
     | 'modelChecker'
+    // The "Break it" game.
     | 'game';
   /** The query that the model checker opens with. */
   readonly modelCheckPreset: ModelCheckPreset;
@@ -36,7 +37,7 @@ export interface ViewState {
   readonly comparedBranch: BranchId;
   /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
   readonly historyView: 'timeline' | 'spaceTime';
-  /** In a short window the timeline is a single strip of leaders until the user unfolds it. */
+  /** In a short window the timeline is a single row that shows the leaders, until the user expands it. */
   readonly isTimelineExpanded: boolean;
   /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
   readonly firstServerRow: number;
@@ -63,7 +64,7 @@ export interface ViewState {
   readonly reducedMotion: boolean;
   /** Whether shortcuts that consist of a single character key are enabled. */
   readonly characterShortcutsEnabled: boolean;
-  /** Which events are announced to screen readers. */
+  /** Which events are announced to screen readers. `key` means only important ones, such as elections and faults. */
   readonly announcementLevel: 'all' | 'key' | 'off';
   readonly dialog:
     | 'none'
@@ -82,6 +83,7 @@ export interface ViewState {
     | 'membershipChange'
     | 'readModes'
     | 'historyFile'
+    // Checks the linearizability of a time range.
     | 'intervalCheck';
 }
 

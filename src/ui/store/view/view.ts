@@ -14,9 +14,13 @@ export interface ViewActions {
   /** Like `setPanelTab`, but also switches a phone to the view that contains the panel. */
   openPanel(tab: PanelTab): void;
   setPanelOpen(open: boolean): void;
-  setHistoryView(dock: ViewState['historyView']): void;
-  setTimelineExpanded(unfolded: boolean): void;
+  setHistoryView(view: ViewState['historyView']): void;
+  setTimelineExpanded(isExpanded: boolean): void;
   scrollServerRows(rowDelta: number, hiddenRowCount: number): void;
+  /**
+   * Gives this client priority for a timeline row. `conflictEvent` identifies the linearizability violation at that
+   * time, or is -1.
+   */
   pinClient(client: number, conflictEvent: number): void;
   setViewAsServer(server: ServerId): void;
   /** Opens the Rules panel at this rule; '' closes the rule. */
@@ -72,6 +76,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     },
     setPointerTool: (pointerTool) => setState({ pointerTool }),
     setPanelTab: (panelTab) => setState({ panelTab, panelOpen: true }),
+    // On a phone, the `more` view holds every tab of the side panel except Events.
     openPanel: (panelTab) =>
       setState({ panelTab, panelOpen: true, phoneView: panelTab === 'events' ? 'events' : 'more' }),
     setPanelOpen: (panelOpen) => setState({ panelOpen }),

@@ -108,11 +108,11 @@ const MOVING_ELEMENTS = ['strip', 'recordedClip', 'recordedStrip', 'now'] as con
  */
 function useLaneAnimation(axis: TimelineScale) {
   const drawnDuration = DRAWN_WIDTHS * (axis.width / axis.scale);
-  const [originTime, setBaseTime] = useState(0);
+  const [originTime, setOriginTime] = useState(0);
   const getOffsets = useCallback(() => {
     const origin = getTimelineOrigin(axis);
-    const nextBaseTime = Math.max(0, Math.floor(leftEdge(origin, axis) / drawnDuration)) * drawnDuration;
-    if (nextBaseTime !== originTime) setBaseTime(nextBaseTime);
+    const nextOriginTime = Math.max(0, Math.floor(leftEdge(origin, axis) / drawnDuration)) * drawnDuration;
+    if (nextOriginTime !== originTime) setOriginTime(nextOriginTime);
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, axis));
     const [recordedClip, recordedStrip] = showLeftOf(Math.min(x(end), axis.width), x(originTime), axis.width);

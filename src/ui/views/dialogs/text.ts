@@ -9,7 +9,8 @@ export const dialogText = {
     tour: 'New here?',
     startTour: 'Take the two-minute tour',
     none: (text: string) => `No shortcuts match “${text}”. Try “crash”, “cut” or “speed”.`,
-    when: (when: string) => ` (${when})`,
+    /** The situation in which a shortcut applies. */
+    when: (condition: string) => ` (${condition})`,
   },
   newRun: {
     title: 'New run',

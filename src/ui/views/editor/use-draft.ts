@@ -23,13 +23,13 @@ export function useDraft(): EditorDraft {
     text: null,
     previousText: null,
   });
-  const [saveError, setProblem] = useState('');
+  const [saveError, setSaveError] = useState('');
   const unsavedText = useRef<string | null>(null);
   const flush = useCallback(() => {
     if (unsavedText.current === null) return;
     const saveResult = actions.saveDraft(unsavedText.current);
     unsavedText.current = null;
-    saveResult.then(setProblem, () => undefined);
+    saveResult.then(setSaveError, () => undefined);
   }, []);
   const setText = (newText: string) => {
     unsavedText.current = newText;

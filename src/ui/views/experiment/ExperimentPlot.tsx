@@ -32,7 +32,7 @@ export function ExperimentPlot() {
   const { width, height } = useSize(box, DEFAULT_SIZE);
   // `rank` is the trial's zero-based position in its series, which is sorted by election time.
   const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
-  const plane = createPlotArea(width, height, MIN_TIME, MAX_TIME);
+  const plotArea = createPlotArea(width, height, MIN_TIME, MAX_TIME);
   const curves = allSeries.map(timesOf);
   const hoveredSeries = hoveredPoint && allSeries[hoveredPoint.curve];
   const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
@@ -41,7 +41,7 @@ export function ExperimentPlot() {
 
   const hoverNearest = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    setHoveredPoint(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plane));
+    setHoveredPoint(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plotArea));
   };
   return (
     <figure className={styles.figure}>
@@ -58,30 +58,30 @@ export function ExperimentPlot() {
           onPointerLeave={() => setHoveredPoint(null)}
           onClick={() => hoveredSeries && trial && void openTrial(hoveredSeries.setting, trial.seed)}
         >
-          <Axes plane={plane} />
+          <Axes plotArea={plotArea} />
           <svg
             className={styles.clip}
-            x={plane.left}
-            y={plane.top - 2}
-            width={Math.max(0, plane.right - plane.left)}
-            height={Math.max(0, plane.bottom - plane.top + 2)}
-            viewBox={`${plane.left} ${plane.top - 2} ${Math.max(1, plane.right - plane.left)} ${Math.max(1, plane.bottom - plane.top + 2)}`}
+            x={plotArea.left}
+            y={plotArea.top - 2}
+            width={Math.max(0, plotArea.right - plotArea.left)}
+            height={Math.max(0, plotArea.bottom - plotArea.top + 2)}
+            viewBox={`${plotArea.left} ${plotArea.top - 2} ${Math.max(1, plotArea.right - plotArea.left)} ${Math.max(1, plotArea.bottom - plotArea.top + 2)}`}
           >
             {allSeries.map(({ setting }) => (
-              <path key={setting.id} className={styles.published} d={straightCurve(setting.publishedCurve, plane)} />
+              <path key={setting.id} className={styles.published} d={straightCurve(setting.publishedCurve, plotArea)} />
             ))}
             {curves.map(({ times, trialCount }, i) => (
               <path
                 key={allSeries[i]!.setting.id}
                 className={styles.curve}
                 strokeDasharray={SERIES_DASHES[i]}
-                d={stepCurve(times, trialCount, plane)}
+                d={stepCurve(times, trialCount, plotArea)}
               />
             ))}
           </svg>
-          <Labels allSeries={allSeries} plane={plane} />
+          <Labels allSeries={allSeries} plotArea={plotArea} />
           {trialTime && (
-            <circle className={styles.point} r="6" cx={plane.x(trialTime.time)} cy={plane.y(rank / total)} />
+            <circle className={styles.point} r="6" cx={plotArea.x(trialTime.time)} cy={plotArea.y(rank / total)} />
           )}
         </svg>
       </div>
@@ -94,30 +94,30 @@ export function ExperimentPlot() {
   );
 }
 
-type Plane = ReturnType<typeof createPlotArea>;
+type PlotArea = ReturnType<typeof createPlotArea>;
 
 /** Returns the times of the finished trials, and the total number of trials. */
 function timesOf({ trials }: TrialSeries) {
   return { times: trials.flatMap(({ elapsed }) => elapsed ?? []), trialCount: trials.length };
 }
 
-function Axes({ plane }: { readonly plane: Plane }) {
-  const { left, right, top, bottom } = plane;
+function Axes({ plotArea }: { readonly plotArea: PlotArea }) {
+  const { left, right, top, bottom } = plotArea;
   return (
     <g className={styles.axes}>
       {Y_AXIS_TICKS.map((fraction) => (
         <g key={fraction}>
-          <line x1={left} x2={right} y1={plane.y(fraction)} y2={plane.y(fraction)} />
-          <text x={left - 8} y={plane.y(fraction) + 4} textAnchor="end">
+          <line x1={left} x2={right} y1={plotArea.y(fraction)} y2={plotArea.y(fraction)} />
+          <text x={left - 8} y={plotArea.y(fraction) + 4} textAnchor="end">
             {experimentText.percent(fraction)}
           </text>
         </g>
       ))}
       {curveTicks(MIN_TIME, MAX_TIME).map(({ at, labeled }) => (
         <g key={at}>
-          <line x1={plane.x(at)} x2={plane.x(at)} y1={labeled ? top : bottom} y2={bottom + (labeled ? 6 : 4)} />
+          <line x1={plotArea.x(at)} x2={plotArea.x(at)} y1={labeled ? top : bottom} y2={bottom + (labeled ? 6 : 4)} />
           {labeled && (
-            <text x={plane.x(at)} y={bottom + 20} textAnchor="middle">
+            <text x={plotArea.x(at)} y={bottom + 20} textAnchor="middle">
               {experimentText.tick(at)}
             </text>
           )}
@@ -134,29 +134,29 @@ function Axes({ plane }: { readonly plane: Plane }) {
 }
 
 /** Labels each curve with its timeout range, above the curve's end. */
-function Labels({ allSeries, plane }: { readonly allSeries: readonly TrialSeries[]; readonly plane: Plane }) {
+function Labels({ allSeries, plotArea }: { readonly allSeries: readonly TrialSeries[]; readonly plotArea: PlotArea }) {
   const curveEnds = allSeries
     .flatMap(({ setting, trials }) => {
       const lastFinishedTrial = trials.findLast(({ elapsed }) => elapsed !== null);
       if (lastFinishedTrial?.elapsed == null) return [];
       const fraction = (trials.indexOf(lastFinishedTrial) + 1) / trials.length;
-      return [{ ...setting, x: plane.x(lastFinishedTrial.elapsed), y: plane.y(fraction) }];
+      return [{ ...setting, x: plotArea.x(lastFinishedTrial.elapsed), y: plotArea.y(fraction) }];
     })
     .sort((a, b) => a.x - b.x);
-  const minLabelX = plane.left + AXIS_LABEL_WIDTH;
-  const usesShortLabels = plane.right - minLabelX < allSeries.length * LABEL_WIDTH;
+  const minLabelX = plotArea.left + AXIS_LABEL_WIDTH;
+  const usesShortLabels = plotArea.right - minLabelX < allSeries.length * LABEL_WIDTH;
   const labelXs = spreadLabels(
     curveEnds.map(({ x }) => x),
     curveEnds.map(() => (usesShortLabels ? SHORT_LABEL_WIDTH : LABEL_WIDTH)),
     minLabelX,
-    plane.right,
+    plotArea.right,
   );
   return (
     <g className={styles.labels}>
       {curveEnds.map(({ id, label, x, y }, i) => (
         <g key={id}>
-          <line x1={x} y1={y} x2={labelXs[i]} y2={plane.top - 12} />
-          <text x={labelXs[i]} y={plane.top - 17} textAnchor="middle">
+          <line x1={x} y1={y} x2={labelXs[i]} y2={plotArea.top - 12} />
+          <text x={labelXs[i]} y={plotArea.top - 17} textAnchor="middle">
             {label.replace(usesShortLabels ? /^\d+| ms/g : ' ms', '')}
           </text>
         </g>

@@ -35,6 +35,7 @@ export function HeadlineBar() {
       ) : event < 0 ? (
         clusterHeadline
       ) : (
+        // `fallback` is shown while the code loads, and `placeholder` while the event loads.
         <EventHeadline event={event} placeholder={clusterHeadline} fallback={clusterHeadline} />
       )}
       <Navigation />

@@ -20,6 +20,7 @@ const navigationItems = {
   lessons: { onSelect: () => actions.setPage('lessons'), menuClass: '' },
   share: { onSelect: () => actions.openDialog('share'), menuClass: styles.below },
   present: { onSelect: actions.startPresentation, menuClass: styles.below },
+  // `narrow` shows an element only in windows under 900 px wide, and `wide` only in the others.
   newRun: { onSelect: () => actions.openDialog('newRun'), menuClass: styles.narrow },
   logEditor: { onSelect: () => actions.setPage('logEditor'), menuClass: styles.narrow },
   modelChecker: { onSelect: () => actions.openModelChecker(), menuClass: styles.narrow },

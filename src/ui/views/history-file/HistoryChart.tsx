@@ -18,7 +18,7 @@ export interface HistoryOperationsProps {
   readonly onSelect: (id: number) => void;
 }
 
-const MAX_GUTTER = 130;
+const MAX_CLIENT_COLUMN_WIDTH = 130;
 
 /**
  * Draws each operation as a bar from its request to its response. A line connects the linearization points in order.
@@ -33,17 +33,17 @@ export function HistoryChart({
   const scroller = useRef<HTMLDivElement>(null);
   const visibleWidth = useWidth(scroller, 0);
   const nameWidths = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
-  const gutter = Math.min(MAX_GUTTER, Math.ceil(Math.max(...nameWidths)) + 20);
+  const clientColumnWidth = Math.min(MAX_CLIENT_COLUMN_WIDTH, Math.ceil(Math.max(...nameWidths)) + 20);
   const { width, height, rows, bars } = useMemo(
-    () => layOutHistory(operations, visibleWidth - gutter),
-    [operations, visibleWidth, gutter],
+    () => layOutHistory(operations, visibleWidth - clientColumnWidth),
+    [operations, visibleWidth, clientColumnWidth],
   );
 
   useEffect(() => {
     const element = scroller.current;
     const bar = scrollToId === null ? undefined : bars.get(scrollToId);
     if (element === null || bar === undefined) return;
-    const plotWidth = element.clientWidth - gutter;
+    const plotWidth = element.clientWidth - clientColumnWidth;
     const { scrollLeft, scrollTop, clientHeight } = element;
     // Leave most of the space on the left, to show the operations that came before the revealed operation.
     if (bar.left < scrollLeft || bar.right > scrollLeft + plotWidth) {
@@ -52,7 +52,7 @@ export function HistoryChart({
     if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
       element.scrollTop = bar.y - clientHeight / 2;
     }
-  }, [scrollToId, bars, gutter]);
+  }, [scrollToId, bars, clientColumnWidth]);
 
   const points = operations.flatMap(({ id, orderNumber }) => {
     const { linearizationX, y, height: barHeight } = bars.get(id)!;
@@ -60,7 +60,7 @@ export function HistoryChart({
   });
   return (
     <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chart} tabIndex={0}>
-      <div className={styles.clients} style={{ width: gutter, height }}>
+      <div className={styles.clients} style={{ width: clientColumnWidth, height }}>
         {rows.map((row) => (
           <div key={row.client} style={{ height: row.height }} title={row.client}>
             {historyFileText.client(row.client)}

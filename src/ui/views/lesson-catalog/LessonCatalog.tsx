@@ -39,6 +39,7 @@ export function LessonCatalog() {
   );
 }
 
+/** Links to the library and the quiz. The class `roomy` hides them unless the window is wide. */
 function OtherPages() {
   return (
     <>

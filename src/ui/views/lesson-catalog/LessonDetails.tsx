@@ -12,7 +12,7 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { LessonProgressBar, completionOf } from './LessonProgressBar.tsx';
 import { presentLesson, restartLesson, startOrResumeLesson } from './lesson-actions.ts';
 import { lessonCatalogText } from './text.ts';
-import open from '../../components/page/card-details.module.css';
+import detailStyles from '../../components/page/card-details.module.css';
 import styles from './LessonCatalog.module.css';
 
 interface Props {
@@ -36,19 +36,19 @@ export function LessonDetails({ lesson, progress, number, topicTitle, isFullPage
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);
   return (
-    <aside className={open.open} aria-label={lessonCatalogText.details} data-page={isFullPage || undefined}>
+    <aside className={detailStyles.open} aria-label={lessonCatalogText.details} data-page={isFullPage || undefined}>
       {isFullPage && (
-        <Button ref={backButton} className={open.back} onClick={onBack}>
+        <Button ref={backButton} className={detailStyles.back} onClick={onBack}>
           ← {lessonCatalogText.backToList}
         </Button>
       )}
       <LessonPicture key={id} lesson={lesson} />
-      <div className={open.text}>
+      <div className={detailStyles.text}>
         <p className={styles.kicker}>{lessonCatalogText.number(number)}</p>
         <h2>
           <SubscriptText text={title} />
         </h2>
-        <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, topicTitle)}</p>
+        <p className={detailStyles.facts}>{lessonCatalogText.facts(minutes, sections, topicTitle)}</p>
         <p className={styles.completion}>
           <LessonProgressBar completion={completion} />
         </p>
@@ -74,7 +74,7 @@ export function LessonDetails({ lesson, progress, number, topicTitle, isFullPage
             ),
           ])}
         </ul>
-        <div className={open.actions}>
+        <div className={detailStyles.actions}>
           <Button variant="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
             {completion.resumeStepNumber > 0
@@ -107,7 +107,7 @@ function Picture({ name, showsLogs }: { readonly name: string; readonly showsLog
   const container = useRef<HTMLDivElement>(null);
   const preview = usePreview(name, container);
   return (
-    <div ref={container} className={open.picture}>
+    <div ref={container} className={detailStyles.picture}>
       <PreviewPicture preview={preview} showsLogs={showsLogs} defaultServerCount={5} />
     </div>
   );

@@ -50,7 +50,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [positionKey]);
   const step = currentLessonStep(openLesson);
-  // Claims appear only after the answer is revealed, because they would give it away.
+  // Claims are general statements that the model checker can verify. They would reveal the answer, so they come later.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (

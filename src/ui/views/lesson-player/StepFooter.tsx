@@ -24,6 +24,7 @@ export function StepFooter({
   readonly hidesBackButton?: boolean;
   readonly children?: ReactNode;
 }) {
+  // After a click inside `data-leads`, the panel moves the focus to its next heading.
   return (
     <div className={styles.foot} data-leads="">
       {children}

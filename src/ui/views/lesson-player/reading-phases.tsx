@@ -47,6 +47,7 @@ export function ReadingPhase({
 function LatestExplanation() {
   const explanation = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
   if (!explanation) return null;
+  // `data-story` makes the layout hide the logs, which leaves room for the explanation. -1 highlights no event.
   return (
     <section className={styles.proof} aria-labelledby="why" data-story="">
       <h3 id="why">{lessonPlayerText.why}</h3>
@@ -96,7 +97,7 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
 /** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
 function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
   const settings = useStore((state) => state.network.settings);
-  const verdicts = settingEffectNotes(settings);
+  const effectNotes = settingEffectNotes(settings);
   return catalog.settings
     .filter(({ id }) => ids.includes(id))
     .map((setting) => (
@@ -104,7 +105,7 @@ function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
         key={setting.id}
         setting={setting}
         value={settings[setting.id]}
-        effectNote={verdicts[setting.id] ?? ''}
+        effectNote={effectNotes[setting.id] ?? ''}
       />
     ));
 }

@@ -27,6 +27,7 @@ export function useLessonKeys(): void {
         return;
       const target = event.target instanceof Element ? event.target : document.body;
       if (target.closest(HANDLES_OWN_KEYS)) return;
+      // A control has passive focus if it was focused by a click or by code, so Enter is not meant for that control.
       const handled =
         event.key === 'Enter'
           ? (target.closest(ACTIVATABLE) === null || hasPassiveFocus(target)) && advance(lesson)

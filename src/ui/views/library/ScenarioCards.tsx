@@ -21,6 +21,7 @@ export function ScenarioCards(props: {
   readonly groups: readonly ScenarioCardGroup[];
   readonly selectedName: string;
   readonly completedNames: readonly string[];
+  /** The search terms to highlight. */
   readonly terms: readonly string[];
   /** `viaKeyboard` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
   readonly onOpen: (name: string, viaKeyboard: boolean) => void;
@@ -32,9 +33,9 @@ export function ScenarioCards(props: {
   return (
     <CardList onMove={(name) => onOpen(name, true)}>
       {groups.map(({ id, title, cards }) => (
-        <section key={id} className={styles.group} aria-labelledby={`pack-${id}`}>
+        <section key={id} className={styles.group} aria-labelledby={`topic-${id}`}>
           <header className={styles.groupHead}>
-            <h2 id={`pack-${id}`}>{title}</h2>
+            <h2 id={`topic-${id}`}>{title}</h2>
             <span>{terms.length > 0 ? libraryText.resultCount(cards.length) : libraryText.inOrder(cards.length)}</span>
             <span className={styles.count}>
               {pageText.completedCount(cards.filter(({ name }) => completedNames.includes(name)).length, cards.length)}
@@ -71,7 +72,7 @@ const Card = memo(function Card(props: {
   /** Whether this card is the list's single tab stop. */
   readonly hasTabStop: boolean;
   readonly terms: readonly string[];
-  readonly onOpen: (name: string, byKey: boolean) => void;
+  readonly onOpen: (name: string, viaKeyboard: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
   const { card, isSelected, isDone, hasTabStop, terms, onOpen, onStart } = props;

@@ -28,14 +28,14 @@ const play = (name: string) => start(name, true);
 /** The page for browsing and searching the scenarios. */
 export function ScenarioLibrary() {
   const [library, retry] = useAsyncResult(actions.fetchLibrary);
-  const sentence = library ? libraryText.subtitle(library.cards.length, library.topics.length) : '';
+  const subtitle = library ? libraryText.subtitle(library.cards.length, library.topics.length) : '';
   const lessonsButton = (
     <Button variant="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
       {libraryText.lessons}
     </Button>
   );
   return (
-    <OverlayPage title={libraryText.title} subtitle={sentence} navigation={lessonsButton}>
+    <OverlayPage title={libraryText.title} subtitle={subtitle} navigation={lessonsButton}>
       {library ? (
         <LibraryContent library={library} />
       ) : (
@@ -190,9 +190,9 @@ function SavedList({ saved }: { readonly saved: readonly SavedScenario[] }) {
     setProblem({ name, text: firstProblem ? libraryText.notAScenario(firstProblem.line, firstProblem.problem) : '' });
   };
   return (
-    <section aria-labelledby="pack-saved">
+    <section aria-labelledby="saved-scenarios-heading">
       <header className={cardStyles.groupHead}>
-        <h2 id="pack-saved">{libraryText.saved}</h2>
+        <h2 id="saved-scenarios-heading">{libraryText.saved}</h2>
         <span>{libraryText.scenarios(saved.length)}</span>
       </header>
       {saved.length === 0 && <p className={savedStyles.none}>{libraryText.nothingSaved}</p>}

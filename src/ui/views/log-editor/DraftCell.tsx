@@ -14,6 +14,7 @@ export function DraftCell(props: {
   /** Whether this entry makes the logs impossible. */
   readonly isInvalid?: boolean;
 }) {
+  // The state 'open' means that the entry is not on a majority, and the status 'removed' that it will be deleted.
   const { term, range, isInvalid = false } = props;
   return (
     <EntryBox

@@ -12,6 +12,7 @@ import styles from './LogEditor.module.css';
 interface Props {
   readonly row: DraftRow;
   readonly serverLog: ServerLog;
+  /** The analysis of all logs: ranges of entries, each with the servers that store it and whether it is safe. */
   readonly ranges: readonly EntrySafetyRange[];
   /** Entries before this index are not drawn. */
   readonly firstIndex: number;

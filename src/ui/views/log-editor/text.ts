@@ -127,6 +127,7 @@ export const logEditorText = {
 
   analysis: 'Analysis',
   safetyHeading: 'Which entries are safe',
+  /** The label for each status of an entry: `open` means that a future leader may or may not have it. */
   safetyStatus: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<
     EntrySafetyStatus,
     string
@@ -155,7 +156,7 @@ export const logEditorText = {
  * one line.
  */
 export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
-  const withStatus = (fate: EntrySafetyStatus) => ranges.filter((range) => range.status === fate);
+  const withStatus = (status: EntrySafetyStatus) => ranges.filter((range) => range.status === status);
   const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
   return [
     ...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, firstIndex: firstSafeRange.firstIndex }] : []),

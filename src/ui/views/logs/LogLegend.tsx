@@ -16,6 +16,7 @@ import { logsText } from './text.ts';
 
 // A symbol in the legend. `open` is an uncommitted entry, `known` is the commitIndex bar, `members` is a configuration
 // entry, `arriving` is an incoming snapshot, `copy` is a duplicate command, and `register` starts a client session.
+// `majority` is an uncommitted entry on a majority, `removed` will be overwritten, and `covered` is in a snapshot.
 type LegendItem =
   | EntryState
   | 'known'
@@ -64,6 +65,7 @@ interface LegendProps {
 /** The legend below the logs. It explains only the symbols that are currently visible. */
 export const LogLegend = memo(function LogLegend(props: LegendProps) {
   const { serverIds, leader, width, height, metrics = DESKTOP_LEGEND } = props;
+  // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasCommitIndex = useStore(selectReachesVisible(props, 'commitIndex'));
   const hasApplied = useStore(selectReachesVisible(props, 'lastApplied'));
@@ -129,6 +131,7 @@ function findLegendItems({ serverIds, visible }: LegendProps, showsVerdicts: boo
   for (const id of serverIds) {
     const snapshotIndex = snapshotIndexes[id] ?? 0;
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, first) : null;
+    // A snapshot block needs a legend item only if it is too narrow for its `whole` label.
     if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).whole) addItem('snapshot', 0);
     for (const { state, entry } of logRowCells(logOfServer(window, id, snapshotIndex), visible, showsVerdicts)) {
       if (state !== 'covered') addItem(state, entry?.term ?? 0);

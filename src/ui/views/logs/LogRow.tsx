@@ -31,7 +31,7 @@ interface LogRowProps {
   readonly tabStopColumn: number;
   /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
-  /** The log index of the cell at x = 0 of the strip. */
+  /** The log index of the cell at x = 0 of the horizontally scrolling row. */
   readonly originIndex: number;
   readonly layout: LogColumns;
   readonly height: number;
@@ -67,6 +67,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   // A lesson's marks: "log" highlights the row, "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
   const marks = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
+  // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
   const showsVerdicts = useStore(selectShowsVerdicts);
   const showsDiskStatus = props.hasDiskStatusColumn && diskStatus !== '';
   const { columnPitch, cellWidth } = layout;
@@ -104,6 +105,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(1)}
       />
       {cells.map(({ index, state, entry }) => {
+        // Column 0 is the row header. If earlier entries are merged into one block, that block is column 1.
         const column = index - first + (mergedColumnCount > 0 ? 2 : 1);
         const cellProps = {
           left: xOfIndex(index),
@@ -111,6 +113,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           gridPosition: index < first ? '' : `${rowNumber}:${column}`,
           tabIndex: tabIndexFor(column),
         };
+        // A crashed server has lost lastApplied, so its applied markers are drawn as outlines.
         const applied = index > lastApplied ? 'no' : isDown ? 'hollow' : 'yes';
         const styleProps = {
           ...({ applied, isHighlighted: marks.includes(`hi ${index}`) } as const),
@@ -120,6 +123,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               index === selectedEntry?.index &&
               entryAt(window, id, index)?.term === selectedEntry.term),
         };
+        // The entry is covered by the server's snapshot.
         if (state === 'covered')
           return (
             <CoveredCell

@@ -161,6 +161,7 @@ interface LogsHeaderProps {
   readonly longestLogLength: number;
 }
 
+/** Selects the note in the header, which says how to read the logs. */
 const selectNote =
   (termsOnly: boolean) =>
   (state: State): string => {

@@ -21,13 +21,13 @@ const ROW_LABEL_WIDTH = 82;
 const LEGEND = { fontSize: 14, gap: 12, inset: 14 };
 const RIGHT_MARGIN = 14;
 
-const renderHead = (id: number) => <ServerHead id={id} glyphSize={24} className={styles.head} />;
+const renderRowLabel = (id: number) => <ServerHead id={id} glyphSize={24} className={styles.head} />;
 
 /** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, DEFAULT_SIZE);
-  const { serverCount, logs: window } = useStoreFields('serverCount', 'logs');
+  const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const legend = legendSize(width);
   const sideColumn = useStore(selectSideColumn);
@@ -37,19 +37,19 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
     () =>
       fitCommandFont(
         availableWidth,
-        window,
+        logWindow,
         projectorRows(height - HEADER_HEIGHT - legend.height, serverCount),
         showsStateMachines,
       ),
-    [availableWidth, window, height, legend.height, serverCount, showsStateMachines],
+    [availableWidth, logWindow, height, legend.height, serverCount, showsStateMachines],
   );
-  const layout = useMemo(() => projectorColumns(availableWidth, window, rows), [availableWidth, window, rows]);
-  const visible = useVisibleLogs(window, layout, rows.commandFontSize);
+  const layout = useMemo(() => projectorColumns(availableWidth, logWindow, rows), [availableWidth, logWindow, rows]);
+  const visible = useVisibleLogs(logWindow, layout, rows.commandFontSize);
   const fontSizes = { '--term-size': `${rows.termFontSize}px`, '--command-size': `${rows.commandFontSize}px` };
   return (
     <section ref={element} className={styles.logs} aria-label={logsText.logs}>
       <LogTable
-        {...{ visible, serverIds, layout, availableWidth, sideColumn, renderRowLabel: renderHead }}
+        {...{ visible, serverIds, layout, availableWidth, sideColumn, renderRowLabel }}
         className={styles.rows}
         style={{ height: HEADER_HEIGHT + serverCount * rows.rowHeight + legend.height, ...fontSizes } as CSSProperties}
         rowHeight={rows.rowHeight}
@@ -57,12 +57,13 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
         headerHeight={HEADER_HEIGHT}
         left={ROW_LABEL_WIDTH}
       >
-        {window.longestLogLength === 0 ? (
+        {logWindow.longestLogLength === 0 ? (
           <p className={styles.empty}>{logsText.empty}</p>
         ) : (
           <LogLegend
             visible={visible}
             serverIds={serverIds}
+            // No leader's nextIndex and matchIndex are shown.
             leader={0}
             width={width - LEGEND.inset}
             height={legend.height}

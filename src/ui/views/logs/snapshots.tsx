@@ -13,7 +13,7 @@ import { logsText } from './text.ts';
 /** The width of hatching that must stay visible around the label, as a multiple of the font size. */
 const LABEL_PADDING = 1.7;
 
-/** Returns the label for a snapshot block of the given width. `fitsFullLabel` is true if the word "snapshot" fits too. */
+/** Returns the label for a snapshot block of the given width. `whole` is true if the word "snapshot" fits too. */
 export function snapshotBlockText(lastIndex: number, width: number, fontSize: number) {
   const fitsFullLabel = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
   return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), whole: fitsFullLabel };
@@ -49,6 +49,7 @@ export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, .
     return block && <Block text={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text} {...block} />;
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
+  // A crashed server's mark is 'hollow': the server applied the entries, but then lost its state machine.
   const isApplied = lastHidden > 0 && lastApplied >= lastHidden;
   const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
   return (

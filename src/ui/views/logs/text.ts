@@ -17,6 +17,7 @@ export function spokenCommand(command: string): string {
   return match ? command.replace(match.form, match.spoken) : command;
 }
 
+/** The status of an entry. `open` is not on a majority, and `removed` is certain to be overwritten. */
 const states = {
   committed: 'committed',
   majority: 'on a majority, not committed',

@@ -21,12 +21,12 @@ const useSearch = (id: number): ModelCheckEntry | undefined =>
 
 /** Shows a search's progress while it runs, and then its result. */
 export function SearchResult({ id }: { readonly id: number }) {
-  const answer = useSearch(id);
+  const modelCheck = useSearch(id);
   const form = useQueryForm((state) => state.form);
-  if (answer === undefined) return null;
-  const { query, foundRun, phase } = answer;
+  if (modelCheck === undefined) return null;
+  const { query, foundRun, phase } = modelCheck;
   const { start } = query;
-  const { title, detail } = describeOutcome(answer);
+  const { title, detail } = describeOutcome(modelCheck);
   return (
     <>
       <ResultHeading overline={requestText(query)} title={title} detail={detail}>
@@ -35,7 +35,7 @@ export function SearchResult({ id }: { readonly id: number }) {
         ) : (
           <div className={styles.actions}>
             {/* The buttons are keyed by position, so that the focus stays when Stop changes to Continue. */}
-            {followUpsFor(answer).map(({ label, run }, i) => (
+            {followUpsFor(modelCheck).map(({ label, run }, i) => (
               <Button key={i} onClick={run}>
                 {label}
               </Button>
@@ -51,7 +51,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           <RunPicture run={foundRun} />
           <div className={styles.counts}>
             <p>
-              {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumptions.join(' ')}
+              {countsText(modelCheck)}. Bounds: {boundsText(query.bounds)}. {modelCheck.assumptions.join(' ')}
             </p>
             {start.kind === 'rule' && !start.keepsRuleEnabled && (
               <Button
@@ -65,8 +65,8 @@ export function SearchResult({ id }: { readonly id: number }) {
       )}
       {!foundRun && phase !== 'failed' && (
         <>
-          <DepthProgress search={answer} />
-          <Coverage search={answer} />
+          <DepthProgress search={modelCheck} />
+          <Coverage search={modelCheck} />
         </>
       )}
     </>
@@ -75,14 +75,14 @@ export function SearchResult({ id }: { readonly id: number }) {
 
 /** Announces the result to screen readers, but not the changing statistics. */
 export function ResultAnnouncement({ id }: { readonly id: number }) {
-  const answer = useSearch(id);
-  const outcome = answer && describeOutcome(answer);
+  const modelCheck = useSearch(id);
+  const outcome = modelCheck && describeOutcome(modelCheck);
   return (
     <p role="status" className="visually-hidden">
       {outcome &&
         (outcome.kind === 'searching'
           ? modelCheckerText.searching
-          : `${requestText(answer.query)} ${outcome.title} ${outcome.detail}`)}
+          : `${requestText(modelCheck.query)} ${outcome.title} ${outcome.detail}`)}
     </p>
   );
 }

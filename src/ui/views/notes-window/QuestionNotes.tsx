@@ -7,6 +7,7 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
+// `seen` is the follow-up question, which asks what the class saw happen.
 interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
   readonly question: NonNullable<SpeakerNotes['question']>;
   readonly connection: NotesConnection;

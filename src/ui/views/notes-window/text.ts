@@ -28,6 +28,8 @@ export const notesWindowText = {
   question: 'Question',
   correct: 'correct',
   reveal: 'Reveal',
+  // A status line for each phase of a lesson. `free` means that no lesson is open, `going` is moving to a step, and
+  // `doing` is doing a task.
   phase: {
     free: '',
     going: 'The simulation will run until it reaches the next step.',

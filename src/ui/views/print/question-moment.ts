@@ -15,14 +15,14 @@ import type { PrintedLogsState } from './PrintedLogs.tsx';
  * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
  */
 export function firstQuestionMoment(state: State): Moment | null {
-  const { lesson, scenario, recordedEnd, playbackLimit: holdMoment } = state;
-  if (lesson) return isFirstQuestionAhead(lesson) ? holdMoment : null;
+  const { lesson, scenario, recordedEnd, playbackLimit } = state;
+  if (lesson) return isFirstQuestionAhead(lesson) ? playbackLimit : null;
   const step = scenario?.story.find(({ question }) => question !== null);
   const sharedEvents = Math.min(recordedEnd.events, countEventsSharedWithScenario(state));
   return step && step.moment.events <= sharedEvents && isStepOnBranch(state, step) ? step.moment : null;
 }
 
-/** Whether the lesson's first question is still ahead, so that the run is held at that question. */
+/** Whether the lesson's first question is still ahead, so that playback stops at that question. */
 function isFirstQuestionAhead({ lesson, position: { step, phase } }: OpenLesson): boolean {
   const firstQuestionIndex = lesson.steps.findIndex(({ question }) => question !== undefined);
   return (

@@ -3,6 +3,8 @@ import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { OpenLesson } from '../../store/index.ts';
 import { nextProjectorAction } from './next-action.ts';
 
+// The second argument of `nextProjectorAction` is whether playback was stopped. In the `observing` phase, the class is
+// asked what it saw.
 const lessonAt = (phase: LessonPhase, step = 0) =>
   ({ lesson: { steps: [{}, {}] }, position: { step, phase } }) as unknown as OpenLesson;
 

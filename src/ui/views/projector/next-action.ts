@@ -24,6 +24,7 @@ export function nextProjectorAction(openLesson: OpenLesson | null, isPlaybackSto
       return pausedAction(projectorText.next.skipTask);
     case 'asking':
       return pausedAction(projectorText.reveal);
+    // The lesson is asking the class what just happened.
     case 'observing':
       return pausedAction(projectorText.continue);
     case 'movingToStep':

@@ -42,6 +42,7 @@ export function Quiz() {
   // The quiz question to open, or null to start with the due questions.
   const preset = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
+  // The class `roomy` hides the button in a narrow window.
   const lessonsButton = (
     <Button variant="headline" className={pageStyles.roomy} onClick={toLessons}>
       {quizText.lessons}
@@ -84,6 +85,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
   const [view, setView] = useState(() => initialView(content, preset));
+  // `visits` lists the questions that the user has opened, with the current one last.
   const { dueQuestions, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, dueQuestions), [syllabus, dueQuestions]);
   // A visit's `submittedOption` is -1 until the user submits an answer.
@@ -163,7 +165,7 @@ interface SidebarProps {
   readonly onChoose: (section: string) => void;
 }
 
-/** Lists the questions that are due, the overview, and the topics. */
+/** Lists the questions that are due, the overview, and the topics. The class `packs` styles a list of sidebar rows. */
 function QuizSidebar({ sections, selectedSectionId, onChoose }: SidebarProps) {
   const row = (id: string, title: string, count: number) => (
     <SidebarRow

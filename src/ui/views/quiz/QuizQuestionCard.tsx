@@ -90,7 +90,7 @@ export function QuizQuestionCard({
           </>
         ) : (
           <>
-            <Button variant="primary" unavailable={chosenIndex < 0} aria-describedby="to-do" onClick={submit}>
+            <Button variant="primary" unavailable={chosenIndex < 0} aria-describedby="submit-hint" onClick={submit}>
               {quizText.submit}
             </Button>
             <Button onClick={onNext}>{nextLabel}</Button>
@@ -100,7 +100,7 @@ export function QuizQuestionCard({
       </div>
       {/* This hint is below the buttons and present until submission, so that nothing moves when an option is chosen. */}
       {!isSubmitted && (
-        <p id="to-do" className={styles.small}>
+        <p id="submit-hint" className={styles.small}>
           {chosenIndex < 0 ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}

@@ -35,6 +35,7 @@ const syllabus: Syllabus = {
 // `question` is a key such as "q01/2", for the second variant of item q01.
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const progressWith = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
+// A question is due when it is time for the user to review it.
 const due = (id: string, variantIndex: number): DueQuizItem => ({
   item: item(id),
   variantIndex,

@@ -21,15 +21,15 @@ const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
 export function quizSections(
-  { topics: parts, lessons, quiz }: Syllabus,
+  { topics: syllabusTopics, lessons, quiz }: Syllabus,
   due: readonly DueQuizItem[],
 ): readonly QuizSection[] {
-  const partOf = ({ id }: QuizItem): string =>
+  const topicIdOf = ({ id }: QuizItem): string =>
     lessons.find((lesson) => lesson.quizItemIds.includes(id))?.topic ?? OTHER_TOPIC_ID;
-  const topics = [...parts, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
+  const topics = [...syllabusTopics, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
-    questions: variantsOf(quiz.filter((item) => partOf(item) === id)),
+    questions: variantsOf(quiz.filter((item) => topicIdOf(item) === id)),
   }));
   return [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }, ...topics].filter(
     ({ questions }) => questions.length > 0,

@@ -19,7 +19,7 @@ const MIN_SCORE_RATIO = 0.6;
 
 /**
  * Returns the entries that contain the most keywords, with more weight on rare words. `rank` is 4 for the best entry
- * and approaches 5 for the worst.
+ * and approaches 5 for the worst. Lower ranks are listed first.
  */
 export function rankByKeywords(
   entries: readonly SearchEntry[],

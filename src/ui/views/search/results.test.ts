@@ -30,6 +30,7 @@ const resultIdsFor = (query: string): readonly string[] =>
     options.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 
+// The result `act/setLogs` is the action that opens the log editor.
 describe('an exam question', () => {
   test.each([
     'Three servers have the logs 1 1 2, 1 1 1 and 1 1 2 3. Who can win the next election?',

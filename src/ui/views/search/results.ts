@@ -50,8 +50,8 @@ const LOG_EDITOR_ACTION_ID = 'act/setLogs';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
 const MAX_CORRECTED_TERMS = 4;
 
-export function createSearch(entries: readonly SearchEntry[], concepts: readonly GlossarySection[]): SearchFunction {
-  const topics = concepts.flatMap((concept) => concept.entries);
+export function createSearch(entries: readonly SearchEntry[], sections: readonly GlossarySection[]): SearchFunction {
+  const topics = sections.flatMap((section) => section.entries);
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const names = topics.flatMap(namesOf);
   const spelling = createSpeller(names, [...names, ...entries.flatMap(({ title, texts }) => [title, ...texts])]);
@@ -98,7 +98,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
         const showsTerm = highlightedTerms.some((term) => containsAllTerms([entry.title, excerpt], [term]));
         return { entry, excerpt, topic: showsTerm || !topic ? '' : topic.name };
       });
-      return { kind, hits: repeatsLast(hits), rank: entriesOfKind[0]?.rank ?? Infinity };
+      return { kind, hits: moveRepeatsToEnd(hits), rank: entriesOfKind[0]?.rank ?? Infinity };
     });
     const nonEmptyGroups = groups.filter(({ hits }) => hits.length > 0).sort((a, b) => a.rank - b.rank);
     const suggestions = nonEmptyGroups.length === 0 && !topic ? spelling.suggest(terms.join(' ')) : [];
@@ -175,7 +175,7 @@ function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string 
 }
 
 /** Lists the first hit of each lesson or question before any further hits of the same one. */
-function repeatsLast(hits: readonly SearchHit[]): readonly SearchHit[] {
+function moveRepeatsToEnd(hits: readonly SearchHit[]): readonly SearchHit[] {
   const isFirst = ({ entry }: SearchHit, i: number) =>
     hits.findIndex((hit) => hit.entry.parentId === entry.parentId) === i;
   return [...hits.filter(isFirst), ...hits.filter((hit, i) => !isFirst(hit, i))];

@@ -15,9 +15,9 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   const { lesson, scenario, run } = state;
   if (lesson !== null && !lesson.isFromScenario) return LESSON_TARGETS;
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
-  // A link to the question would omit the actions that a student has taken since.
+  // A link to the question would omit the actions that a student has taken since. `acts` are the scenario's commands.
   const hasUserCommands = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
-  // `acts` are the scenario's own commands. Only built-in scenarios have a name.
+  // Only built-in scenarios have a name.
   return lesson === null && (scenario?.name !== '' || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 

@@ -219,6 +219,7 @@ describe('the Safety tab', () => {
     expect(panelText).toMatch(/Election Safety violated 1 time.*Safety violated Show me/);
   });
   test('reports the commit rule by its own name while the five properties hold', () => {
+    // The fact `unacknowledged: 1` means that a commitIndex covers an entry that is not committed.
     const commitRuleViolation: Violation = {
       ...violation,
       check: 'commitRule',

@@ -42,6 +42,7 @@ describe('the Why? tab', () => {
   test('uses different markers for faults, other causes and the explained event', () => {
     const view = renderView(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
     const marks = [...view.querySelectorAll('[data-mark]')].map((mark) => mark.getAttribute('data-mark'));
+    // An ordinary cause has a 'hollow' marker, and the explained event has a 'solid' one.
     expect(marks.slice(0, 3)).toEqual(['fault', 'hollow', 'solid']);
   });
   test('shows the first cause and the last four steps, with a button for the rest', () => {
@@ -132,6 +133,7 @@ describe('the Rules tab', () => {
   test('shows a dash instead of zero for a rule that is not counted', () =>
     expect(text(boxes())).toMatch(/PS-6 [^§]*? – not counted/));
   test('highlights the rules that fired in the event, and can list only those', () => {
+    // `data-lit` highlights a rule with its verdict: 'acted' if it took effect, and `'refused'` if it rejected something.
     expect(renderView(boxes()).querySelectorAll('[data-lit="acted"]')).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');

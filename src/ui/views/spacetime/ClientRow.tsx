@@ -29,6 +29,8 @@ interface ClientRowProps extends DiagramLayerProps {
  * confirms the write.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
+  // `viewAs` is the server whose perspective is shown, or 0. `data-unknown` dims what that server can't know, and
+  // `data-spoiler` hides text during a lesson question.
   const { diagram, ids, layout, originTime, scale, viewAs, hidesLabels } = props;
   const clientEvents = diagram.events.flatMap(({ event, at, newClientStatus }) =>
     newClientStatus ? [{ event, x: (at - originTime) * scale, client: newClientStatus }] : [],

@@ -33,7 +33,7 @@ interface Props {
    */
   readonly showsSideLetters: boolean;
   /** Reports the focused event, so that the plot can draw a focus ring. */
-  readonly onFocusEvent: (ring: DiagramEvent | null) => void;
+  readonly onFocusEvent: (focusedEvent: DiagramEvent | null) => void;
 }
 
 /** If a row has more events than this, only its key events get cells. */
@@ -45,7 +45,7 @@ const PREFETCH_COUNT = 3;
 /** The column of a row's header. Every other cell uses its event id as its column. */
 const HEADER_COLUMN = -1;
 
-const byEvent = bisector((dot: TimelineEvent) => dot.event);
+const byEvent = bisector((timelineEvent: TimelineEvent) => timelineEvent.event);
 
 /**
  * The keyboard and screen reader interface of the diagram: a grid with one tab stop, a row for each server, and a cell
@@ -75,11 +75,11 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
     [hasFocus, at, focusedCell.row, onFocusEvent],
   );
 
-  const name = (dot: TimelineEvent): string => {
-    const row = eventRows.get(dot.event);
+  const name = (timelineEvent: TimelineEvent): string => {
+    const row = eventRows.get(timelineEvent.event);
     return row
       ? spaceTimeText.describedEvent(plainText(spokenSentence(sentenceOf(row))), row.at)
-      : spaceTimeText.event(dot.event, dot.server, dot.at);
+      : spaceTimeText.event(timelineEvent.event, timelineEvent.server, timelineEvent.at);
   };
   return (
     <div
@@ -108,16 +108,16 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
               <ServerHeader id={id} layout={layout} showsSideLetters={showsSideLetters} />
             )}
           </span>
-          {(rows.get(id) ?? []).map((dot) => (
+          {(rows.get(id) ?? []).map((timelineEvent) => (
             <span
-              key={dot.event}
+              key={timelineEvent.event}
               role="gridcell"
               className="visually-hidden"
-              aria-selected={dot.event === selected}
-              onClick={() => actions.select({ kind: 'event', event: dot.event })}
-              {...cellProps(id, dot.event)}
+              aria-selected={timelineEvent.event === selected}
+              onClick={() => actions.select({ kind: 'event', event: timelineEvent.event })}
+              {...cellProps(id, timelineEvent.event)}
             >
-              {name(dot)}
+              {name(timelineEvent)}
             </span>
           ))}
         </div>
@@ -131,10 +131,10 @@ const selectionOf = (row: number): Selection =>
 
 type Rows = ReadonlyMap<number, readonly TimelineEvent[]>;
 
-function cellsOf(dots: readonly TimelineEvent[], ids: readonly number[], maxCells: number): Rows {
+function cellsOf(timelineEvents: readonly TimelineEvent[], ids: readonly number[], maxCells: number): Rows {
   const limit = (events: readonly TimelineEvent[]) =>
     events.length <= maxCells ? events : events.filter(isKeyEvent).slice(-maxCells);
-  return new Map(ids.map((id) => [id, limit(dots.filter(({ server }) => server === id))]));
+  return new Map(ids.map((id) => [id, limit(timelineEvents.filter(({ server }) => server === id))]));
 }
 
 /** Finds the cell to focus when the focused event has scrolled out of view: the nearest event, or the row's header. */
@@ -152,9 +152,9 @@ function nearestCell({ row: server, column }: RovingCell, rows: Rows, ids: reado
 function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: readonly number[]): boolean | RovingCell {
   const cells = rows.get(row) ?? [];
   const index = column === HEADER_COLUMN ? -1 : byEvent.left(cells, column);
-  const moveTo = (dot: TimelineEvent): RovingCell => {
-    bringIntoView(dot.at);
-    return { row: dot.server, column: dot.event };
+  const moveTo = (timelineEvent: TimelineEvent): RovingCell => {
+    bringIntoView(timelineEvent.at);
+    return { row: timelineEvent.server, column: timelineEvent.event };
   };
   switch (key) {
     case 'ArrowRight':
@@ -173,7 +173,10 @@ function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: re
       const server = ids[ids.indexOf(row) + (key === 'ArrowDown' ? 1 : -1)];
       if (server === undefined) return true;
       const at = cells[index]?.at;
-      const nearestEvent = at === undefined ? undefined : least(rows.get(server) ?? [], (dot) => Math.abs(dot.at - at));
+      const nearestEvent =
+        at === undefined
+          ? undefined
+          : least(rows.get(server) ?? [], (timelineEvent) => Math.abs(timelineEvent.at - at));
       return nearestEvent ? moveTo(nearestEvent) : { row: server, column: HEADER_COLUMN };
     }
     case 'Home':

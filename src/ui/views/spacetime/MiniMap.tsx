@@ -16,6 +16,7 @@ import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './MiniMap.module.css';
 
 interface Props {
+  /** The ids of the servers, one for each row. */
   readonly ids: readonly number[];
   readonly gutterWidth: number;
   readonly width: number;
@@ -101,7 +102,7 @@ interface RunThumbnailProps {
 const MAX_STROKES = 400;
 
 /** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */
-export const RunThumbnail = memo(function SmallRun({
+export const RunThumbnail = memo(function RunThumbnail({
   ids,
   width,
   rowHeight,

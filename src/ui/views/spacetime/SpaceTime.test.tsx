@@ -103,6 +103,7 @@ const tile = (from: number, to: number): TimelineData => ({
   commits: [],
 });
 const diagram = diagramOf([tile(1250, 1270), tile(1270, 1290)]);
+// The arguments are the number of servers, the height, and whether the layout is compact.
 const layout = diagramLayout(5, 640, false);
 const [voteEvent, timeoutEvent] = sampleState.eventList.rows;
 const explanation: Explanation = {
@@ -142,6 +143,7 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     axis: { scale, originX: 528, width: 880 },
     fixedOrigin: 1294 * MS,
     at: 1288 * MS,
+    // The server whose perspective is shown, or 0 for none.
     viewAs: 0,
     hidesLabels: false,
     compact: false,
@@ -232,6 +234,7 @@ describe("the client's row", () => {
     event,
     at: ms * MS,
     server: CLIENT_ROW_ID,
+    // This is `EventMark.client`.
     marks: 512,
     newClientStatus: { state, target: 2, command: 'x=8' },
   });

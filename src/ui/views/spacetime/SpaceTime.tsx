@@ -97,6 +97,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
     nextDeliveryAt: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
+  // Letters name the sides of the current partition if no band between the rows shows it.
   const showsSideLetters = sides.length > 0 && !partitionBands.some(({ until }) => until === Infinity);
   const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 
@@ -143,6 +144,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
       aria-label={spaceTimeText.diagram}
       data-compact={compact || undefined}
       data-bare={isEmbedded || undefined}
+      // Marks the view for image export.
       data-picture="spaceTime"
     >
       <div className={styles.toolbar}>

@@ -34,6 +34,9 @@ const NOTE_WIDTH = 220;
 
 /**
  * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `EventGrid` instead.
+ * A stroke is the line of one message, a lifeline is a server's row, and a strip is a layer that slides with time. `at`
+ * is the current time. The class `known` fades recorded events after the playhead, and `data-beyond` lets a lesson hide
+ * them.
  */
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placedStrokes, axis, fixedOrigin, focusRing } = props;

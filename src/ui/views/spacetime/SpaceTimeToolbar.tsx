@@ -9,13 +9,14 @@ import {
 import { chainQueryFor } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-const selectPanned = (viewport: { readonly window: unknown }) => viewport.window !== null;
-const selectCollapsed = (viewport: { readonly areHeartbeatsCollapsed: boolean }) => viewport.areHeartbeatsCollapsed;
+const selectHasPanned = (viewport: { readonly window: unknown }) => viewport.window !== null;
+const selectAreHeartbeatsCollapsed = (viewport: { readonly areHeartbeatsCollapsed: boolean }) =>
+  viewport.areHeartbeatsCollapsed;
 
 /** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
 export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: boolean }) {
   const selection = useStore((state) => state.selection);
-  const collapsed = useDiagramViewport(selectCollapsed);
+  const collapsed = useDiagramViewport(selectAreHeartbeatsCollapsed);
   const look = isInHeadline ? 'headline' : 'plain';
   const query = chainQueryFor(selection);
   return (
@@ -46,7 +47,7 @@ export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: bool
 /** Returns to the playhead. The button appears only after the user has panned away. */
 export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
   return (
-    useDiagramViewport(selectPanned) && (
+    useDiagramViewport(selectHasPanned) && (
       <Button variant={look} onClick={followPlayheadInDiagram}>
         {spaceTimeText.backToNow}
       </Button>

@@ -1,4 +1,7 @@
-/** The data for the visible time range, merged from several tiles so that each message and event appears once. */
+/**
+ * The data for the visible time range, merged from several tiles so that each message and event appears once. A tile is
+ * the cached data for one fixed span of time.
+ */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
 import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '../../geometry/spacetime/rows.ts';
@@ -87,16 +90,16 @@ export interface AnnotatedLayerProps extends DiagramLayerProps {
 }
 
 export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
-  const strokes = new Map<number, TimelineMessage>();
+  const messages = new Map<number, TimelineMessage>();
   const cuts = new Map<Micros, LinkCutInterval>();
   const marks = new Map<string, TimelineMark>();
-  const dots = new Map<number, TimelineEvent>();
+  const events = new Map<number, TimelineEvent>();
   const segmentsByServer = new Map<number, (readonly RoleSegment[])[]>();
   for (const timeline of timelines) {
-    for (const stroke of timeline.messages) strokes.set(stroke.id, stroke);
+    for (const message of timeline.messages) messages.set(message.id, message);
     for (const cut of timeline.partitions) cuts.set(cut.at, cut);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
-    for (const dot of timeline.events) dots.set(dot.event, dot);
+    for (const timelineEvent of timeline.events) events.set(timelineEvent.event, timelineEvent);
     for (const { server, segments } of timeline.tracks)
       segmentsByServer.set(server, [...(segmentsByServer.get(server) ?? []), segments]);
   }
@@ -104,10 +107,10 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
     from: timelines[0]?.from ?? 0,
     to: timelines.at(-1)?.to ?? 0,
     lifelines: new Map([...segmentsByServer].map(([server, segments]) => [server, joinSegments(segments)])),
-    messages: [...strokes.values()],
+    messages: [...messages.values()],
     marks: [...marks.values()],
     partitions: [...cuts.values()],
-    events: [...dots.values()].sort((a, b) => a.event - b.event),
+    events: [...events.values()].sort((a, b) => a.event - b.event),
     messagesOmitted: timelines.some((timeline) => timeline.messagesOmitted),
     eventsOmitted: timelines.some((timeline) => timeline.eventsOmitted),
   };
@@ -195,9 +198,9 @@ export function useStrokePlacement({
   clientY,
   originTime,
   scale,
-  collapsesHeartbeats: foldsHeartbeats,
-  tickHalfHeight: tickHeight,
-  nextDeliveryAt: nextStepTime,
+  collapsesHeartbeats,
+  tickHalfHeight,
+  nextDeliveryAt,
 }: StrokePlacementOptions) {
   const bands = useMemo(() => partitionBandsOf(diagram.partitions, ids, rowHeight), [diagram, ids, rowHeight]);
   const placed = useMemo(() => {
@@ -209,10 +212,10 @@ export function useStrokePlacement({
       scale,
       rowY,
       blockedMessageEndY: createBlockedMessageEndY(bands, rowHeight),
-      collapsesHeartbeats: foldsHeartbeats,
-      tickHalfHeight: tickHeight,
-      nextDeliveryAt: nextStepTime,
+      collapsesHeartbeats,
+      tickHalfHeight,
+      nextDeliveryAt,
     });
-  }, [diagram, ids, rowHeight, clientY, bands, originTime, scale, foldsHeartbeats, tickHeight, nextStepTime]);
+  }, [diagram, ids, rowHeight, clientY, bands, originTime, scale, collapsesHeartbeats, tickHalfHeight, nextDeliveryAt]);
   return { bands, placed };
 }

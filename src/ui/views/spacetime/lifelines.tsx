@@ -1,3 +1,7 @@
+/**
+ * A lifeline is a server's horizontal line in the space-time diagram. `viewAs` is the server whose point of view is
+ * shown, or 0 for none.
+ */
 import { memo } from 'react';
 import { termBulletHalfWidth, TermBulletShape } from '../../kit/glyphs/index.ts';
 import type { Box } from '../../geometry/plane.ts';

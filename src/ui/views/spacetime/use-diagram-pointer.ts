@@ -67,5 +67,6 @@ export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, optio
 const canScroll = (element: HTMLElement | null): boolean =>
   element !== null && element.scrollHeight > element.clientHeight + 1;
 
+// `data-outcome` marks the bar of a client operation.
 const isControl = ({ target }: MouseEvent): boolean =>
   target instanceof Element && target.closest('button, [role=slider], [role=grid], [data-outcome]') !== null;

@@ -48,6 +48,9 @@ function draw({ state, ...changes }: Changes = {}): string {
   return renderToStaticMarkup(<Scene {...props} {...changes} />);
 }
 
+// The tests match CSS classes in the markup: `caught` is a server inside the lasso, `heard` and `silent` are servers
+// that have and have not replied, `waits` is the line of a pending client request, `works` is the open direction of a
+// one-way cut, and `plate` is the background of a held message's pause icon.
 const count = (text: string, part: string) => text.split(part).length - 1;
 const withServer = (changedServer: ServerState) => ({
   cluster: {
@@ -76,6 +79,7 @@ describe('servers', () => {
     expect(html).toContain('data-status="down"');
     expect(html).toContain('>Down<');
     expect(html).toContain('crashed at 1.200 s');
+    // Only election timer rings have this dash pattern.
     expect(count(html, 'stroke-dasharray="100 200"')).toBe(3);
   });
 

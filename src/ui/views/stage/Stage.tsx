@@ -186,20 +186,22 @@ export function Stage() {
     );
   }, [allMessages, serverCount, selection]);
   const roles = useThrottledRoles(servers, playing);
-  const { linkFaults, stageLayout: withFaults } = useLinkFaults(
+  const { linkFaults, stageLayout: layoutWithFaults } = useLinkFaults(
     network,
     useTimerRingLayout(baseLayout, servers, roles),
   );
-  const { snapshotLabels, stageLayout: withSnapshots } = useSnapshotLabels(withFaults, cluster, selection);
+  // Each of these hooks reserves space in the layout. A pile is a group of old messages that is collapsed into a
+  // button.
+  const { snapshotLabels, stageLayout: layoutWithSnapshots } = useSnapshotLabels(layoutWithFaults, cluster, selection);
   const {
     messages: messagesInFlight,
     stageLayout,
     piles,
     onOpen,
-  } = useMessagePiles(inFlight, withSnapshots, selection);
+  } = useMessagePiles(inFlight, layoutWithSnapshots, selection);
   const context: StageActionContext = { ...cluster, messagesInFlight };
   const [actionsBox, setActionsBox] = useState<Box | null>(null);
-  const withActions = useMemo(
+  const layoutWithActions = useMemo(
     () => (actionsBox ? { ...stageLayout, occupiedBoxes: [...stageLayout.occupiedBoxes, actionsBox] } : stageLayout),
     [stageLayout, actionsBox],
   );
@@ -261,6 +263,8 @@ export function Stage() {
     instructions ||
     (serverCount >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
   const isBesideTools = instructions !== '' && !hidesToolbar;
+  // `data-picture` marks the view for image export. `data-morphs` and `data-grows` turn on the animations for role
+  // changes and for a change of cluster size.
   return (
     <section
       ref={root}
@@ -275,7 +279,7 @@ export function Stage() {
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <Scene
         {...content}
-        stageLayout={withActions}
+        stageLayout={layoutWithActions}
         allMessagesInFlight={inFlight}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blockedMessages={blocked}

@@ -95,11 +95,12 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
       voterCount: total,
     } = quorumStatusForCluster({ serverCount, membership }, side);
     const isMajority = voterCount >= majority;
-    // Without a band between the sides, they are identified by letter.
+    // If no hatched band is drawn between the sides, they are identified by letter. `names` is ordered longest first.
     const { partitionBand, compact } = stageLayout;
     const names = partitionBand
       ? stageText.side[isMajority ? 'majority' : 'minority']
       : stageText.side.lettered(sideLetter(i));
+    // A caption that had to be placed away from its side names that side's servers instead.
     const name = stageLayout.captionIsOffSide[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div

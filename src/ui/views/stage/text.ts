@@ -35,7 +35,7 @@ export const stageText = {
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
   /** A server's place in the configuration, when it isn't an ordinary voter. */
   membership: {
-    /** What the chosen membership change will make of the server. */
+    /** The server's status after the chosen membership change. */
     planned: { voter: 'will join', learner: 'will be a learner', none: 'will leave' },
     learner: 'Learner',
     newServer: 'New server',
@@ -52,6 +52,7 @@ export const stageText = {
   preVote: 'PreVote',
   down: 'Down',
   paused: 'Paused',
+  /** The server is paused, but its clock keeps running. */
   stalled: 'Stalled',
   crashedAt: (at: string) => [`crashed at ${at}`, at],
   pausedSince: (at: string, queuedCount: number) =>
@@ -124,6 +125,7 @@ export const stageText = {
   shortSnapshotTitle: (chunk: number, total: number) =>
     total === 1 ? 'InstallSnapshot' : `InstallSnapshot ${chunk}/${total}`,
   indexRange: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
+  /** Separates a snapshot from the entries that will be sent after it. */
   then: 'then',
   noReply: 'no reply',
 
@@ -162,9 +164,10 @@ export const stageText = {
     cut: 'No link was cut. Drag across a line between two servers.',
   },
 
+  /** The captions of C_old and C_new during joint consensus. */
   groups: {
-    count: (group: 'old' | 'new', agreed: number, total: number, isEnough: boolean, isShort: boolean) => {
-      return `C_${group}: ${isEnough || isShort ? '' : 'only '}${agreed} of ${total}`;
+    count: (group: 'old' | 'new', agreed: number, total: number, isEnough: boolean, isCompact: boolean) => {
+      return `C_${group}: ${isEnough || isCompact ? '' : 'only '}${agreed} of ${total}`;
     },
     outline: (group: 'old' | 'new', needed: number) =>
       `${group === 'old' ? 'solid' : 'dashed'} outline, ${needed} needed`,
@@ -172,6 +175,7 @@ export const stageText = {
     inBoth: 'in both',
   },
 
+  /** The first-visit hint next to the leader. */
   hint: 'Double-click to crash it.',
   hintTouch: 'Double-tap to crash it.',
 

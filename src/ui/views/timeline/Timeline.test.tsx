@@ -90,6 +90,7 @@ const timeline: TimelineData = {
     },
   ],
 };
+// A tile is a slice of the timeline that is loaded and drawn as a unit.
 const tile: TimelineTile = { index: 11, from: timeline.from, to: timeline.to, timeline };
 const props = { tile, scale: timelineScale(DEFAULT_ZOOM_LEVEL, 904).scale, x: 0, serverIds: IDS, rowHeight: 39 };
 const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hiddenCount: 0, hiddenAboveCount: 0, pinnedCount: 0 };
@@ -99,6 +100,7 @@ beforeEach(() => loadSampleState());
 describe('a tile', () => {
   test('draws a line for a follower, bars for a leader and a candidate, and a gap for a crashed server', () => {
     const html = renderToStaticMarkup(<TileLines {...props} />);
+    // 'light' is the line style of a heartbeat.
     expect(html).toContain('data-look="light"');
     expect(html).toContain('data-look="lost"');
     // One bar is the leader's, and the other is the candidate's.
@@ -161,6 +163,7 @@ test('only faults are drawn in the danger color', () => {
       <TimelineHeader {...headerProps} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} hidesLabels />,
     );
   };
+  // The CSS class `userCommand` gives a mark the neutral color.
   for (const name of ['crash', 'partition', 'drop'] as const)
     expect(renderCommand(name)).not.toContain('_userCommand_');
   for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const)

@@ -195,20 +195,20 @@ const ClientRows = lazyComponent(
 
 function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: TimelineScale }) {
   const {
-    clientRowCount: clients,
-    clientRowHeight: clientRow,
+    clientRowCount,
+    clientRowHeight,
     headerHeight,
     visibleRowCount: visibleRows,
     rowHeight,
     gutterWidth,
   } = layout;
   const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(axis), axis), [axis]);
-  if (clients === 0) return null;
+  if (clientRowCount === 0) return null;
   const placement = { top: headerHeight + visibleRows * rowHeight, gutterWidth, width: axis.width };
   return (
     <ClientRows
-      rowCount={clients}
-      rowHeight={clientRow}
+      rowCount={clientRowCount}
+      rowHeight={clientRowHeight}
       {...placement}
       scale={axis.scale}
       getLeftEdgeTime={getLeftEdge}
@@ -270,11 +270,11 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
   const zoomLevel = useAutomaticZoomStep() - (layout.clientRowCount > 0 && width < NARROW_WIDTH ? 1 : 0);
-  const time = useMemo(
+  const axis = useMemo(
     () => timelineScale(zoomLevel, Math.max(120, width - layout.gutterWidth - 12)),
     [zoomLevel, width, layout],
   );
-  const tiles = useTiles(time);
+  const tiles = useTiles(axis);
   const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
   const term = useStore(selectTerm);
@@ -296,14 +296,14 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
       </div>
       <TimelinePlot
         rows={rows}
-        axis={time}
+        axis={axis}
         tiles={leaderTiles}
         rings={NO_RINGS}
         causalChain={null}
         onZoom={noop}
         onZoomToHeartbeat={noop}
       />
-      <Clients layout={layout} axis={time} />
+      <Clients layout={layout} axis={axis} />
     </section>
   );
 });

@@ -151,12 +151,14 @@ export const TimelinePlot = memo(function TimelinePlot({
       : { from: nowX - 2, to: nowX + playheadFlagOffset(flagMovesAside) + playheadFlagWidth(layout) };
   }, [pausedTime, originTime, scale, layout, flagMovesAside]);
   const ruler = axisHeight >= 20 && <TimeTicks originTime={originTime} from={from} to={to} scale={scale} y={bottom} />;
-  const hatching = (
+  const partitionBands = (
     <g transform={`translate(${x(from)} 0)`}>
       <PartitionBands bands={bands} from={from} to={to} scale={scale} rowHeight={rowHeight} />
     </g>
   );
   const layerStyle = { left: 0, width };
+  // Style sheets select three layers by attribute: `data-veil` is the overlay that dims the future, `data-beyond` is
+  // the area after the end of the recording, and `data-just` has the latest marks, on top of the playhead.
   return (
     <div
       className={styles.plot}
@@ -182,7 +184,7 @@ export const TimelinePlot = memo(function TimelinePlot({
             />
           )}
           <g transform={`translate(0 ${headerHeight})`}>
-            {hatching}
+            {partitionBands}
             {tiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
@@ -206,7 +208,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         <SlidingStrip stripRef={strips.pendingStrip}>
           {ruler}
           <g transform={`translate(0 ${headerHeight})`}>
-            {hatching}
+            {partitionBands}
             {tiles.map((tile) => (
               <TilePendingArrivals key={tile.index} {...tileProps(tile)} />
             ))}

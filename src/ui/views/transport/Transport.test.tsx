@@ -25,6 +25,7 @@ describe('the playback controls', () => {
 
   test('name the action that Undo reverts, or say that there is nothing to undo', () => {
     renderView(<Transport />);
+    // The sample state's `undoLabel` is 'partition'.
     expect(button('partition')).toBeVisible();
     renderView(<Transport />, { undoLabel: '' });
     expect(button(transportText.nothingToUndo)).toBeVisible();

@@ -85,13 +85,13 @@ function RedoButton() {
 }
 
 function SpaceTimeButton() {
-  const dock = useStore((state) => state.historyView);
+  const historyView = useStore((state) => state.historyView);
   return (
     <Button
       className={styles.spaceTime}
-      onClick={() => actions.setHistoryView(dock === 'timeline' ? 'spaceTime' : 'timeline')}
+      onClick={() => actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline')}
     >
-      {dock === 'timeline' ? transportText.spaceTime : transportText.backToCluster}
+      {historyView === 'timeline' ? transportText.spaceTime : transportText.backToCluster}
     </Button>
   );
 }

@@ -23,6 +23,7 @@ export function ClockDisplay() {
   );
 }
 
+/** The value of the Auto option, which adapts the speed to what is happening in the run. */
 const AUTO = 'follow';
 
 /** The speed picker. With the manual clock, it scales the pace of the replay instead, and Auto means 1x. */

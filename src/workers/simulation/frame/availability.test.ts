@@ -19,13 +19,13 @@ test('a frame lists the servers that a leader has heard from only while CheckQuo
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   const { servers } = await advanceTo(SECOND);
   const { id } = servers.find(({ role }) => role === 'leader')!;
-  expect(servers.map(({ respondedServers: heardServers }) => heardServers)).toEqual(Array(5).fill(undefined));
+  expect(servers.map(({ respondedServers }) => respondedServers)).toEqual(Array(5).fill(undefined));
   expect(serversHeardByLeader(await command('setOption', { option: 'checkQuorum', state: 'on' }))).toEqual([id]);
   expect(serversHeardByLeader(await advanceTo(1.1 * SECOND))).toHaveLength(5);
   // The frame includes the leader although only the option has changed.
   const frameAfter = await command('setOption', { option: 'checkQuorum', state: 'off' });
   expect(
-    frameAfter.servers.filter((server) => server.id === id).map(({ respondedServers: heardServers }) => heardServers),
+    frameAfter.servers.filter((server) => server.id === id).map(({ respondedServers }) => respondedServers),
   ).toEqual([undefined]);
   // During a transfer the leader's election timer runs, but not for a quorum check.
   const to = id === 1 ? 2 : 1;

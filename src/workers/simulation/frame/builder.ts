@@ -40,6 +40,7 @@ interface FrameContext {
   readonly view: FrameViewport;
   /** Selects the events that the frame reports in `recentEvents`. */
   readonly eventFilter: EventFilter;
+  /** The `EventMark` flags of the event at which playback stopped, or 0. */
   readonly stoppedOnMarks: number;
   readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
@@ -61,6 +62,7 @@ export function buildFrame(
   const { messages, omittedCount } = selectMessagesInFlight(world, view);
   const { needsFullState } = sent;
   sent.needsFullState = false;
+  // Each changed part of the frame is stamped with this number. The `new...` functions return only what has changed.
   const revision = ++sent.revision;
   const isNewConflict =
     passedFields.clientVerdict?.kind === 'notLinearizable' && passedFields.clientVerdict.conflict.event >= sent.events;
@@ -73,7 +75,7 @@ export function buildFrame(
     now: world.now,
     events: world.events,
     manual: world.isClockManual,
-    nextEventAt: nextAt(history),
+    nextEventAt: visibleNextEventTime(history),
     eventsAtNow: world.eventsAtNow,
     end: endMoment(history),
     // A frozen history ends here, so that a lesson doesn't reveal what comes next.
@@ -88,19 +90,19 @@ export function buildFrame(
     messages,
     omittedMessageCount: omittedCount,
     network: newNetwork(sent, world, revision),
-    membership: newMembers(sent, world),
+    membership: newMembership(sent, world),
     logs: newLogs(sent, world, view, revision),
-    clientOperations: newClients(sent, world),
+    clientOperations: newClientOperations(sent, world),
     violations: newViolations(sent, world),
     disabledRules: newDisabledRules(sent, world),
   };
 }
 
 /**
- * Returns the time of the next event. For a held history it returns at most the hold's time, so as not to reveal what
- * follows.
+ * Returns the time of the next event. A frozen history ends at a lesson's question, so the result is then limited to
+ * that end, which keeps later events hidden.
  */
-function nextAt({ world, end, isFrozen }: History): Micros {
+function visibleNextEventTime({ world, end, isFrozen }: History): Micros {
   if (!isFrozen || world.events < end.events) return nextEventTime(world);
   return world.now < end.now ? end.now : Infinity;
 }
@@ -202,7 +204,7 @@ function newNetwork(sent: SentState, world: World, revision: number): Frame['net
   return networkState(world, revision);
 }
 
-function newMembers(sent: SentState, world: World): Frame['membership'] {
+function newMembership(sent: SentState, world: World): Frame['membership'] {
   const dependencies = membershipDependencies(world);
   if (sameList(sent.membershipInputs, dependencies)) return null;
   sent.membershipInputs = dependencies;
@@ -220,7 +222,7 @@ function newLogs(sent: SentState, world: World, view: FrameViewport, revision: n
   return logWindow(logs, world, view, revision);
 }
 
-function newClients(sent: SentState, world: World): Frame['clientOperations'] {
+function newClientOperations(sent: SentState, world: World): Frame['clientOperations'] {
   const operations = newestOperations(world);
   if (sameList(sent.operations, operations)) return null;
   sent.operations = operations;

@@ -56,6 +56,7 @@ test.each([
   await command('setReads', { way: 'lease' });
   await advanceToMs(700);
   await command('partition', { sides: [[1]] });
+  // S1's clock now runs at 25% of normal speed.
   const { lease, clockRate } = leaderIn(await command('drift', { server: 1, rate: 25 }));
   expect(clockRate).toBe(25);
   // Subtract the 5 ms that the request takes to reach the leader.
@@ -68,6 +69,7 @@ test.each([
 });
 
 test.each([
+  // A pause stops the server's clock, but a stall does not.
   ['pause', false],
   ['stall', true],
 ])('after %s, the lease still has an end time: %s', async (name, hasEndTime) => {

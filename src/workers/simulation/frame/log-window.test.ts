@@ -4,6 +4,7 @@ import { entryAt } from '../../../raft/index.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority, newestLeader } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
+// A cell is an item of `logs.entries`, which lists each distinct entry once, however many servers store it.
 test('an entry in several starting logs is a single cell', () => {
   const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: id === 3 ? [1] : [1, 1] }));
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual', initial });

@@ -4,7 +4,7 @@
  */
 import { type Entry, lastIndex, type Log } from '../../../raft/index.ts';
 import { sameEntry } from '../../../raft/core/log.ts';
-import { entryHeldAt, type World } from '../../../sim/index.ts';
+import { entryAtEvenIfCompacted, type World } from '../../../sim/index.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import type { LogWindow, FrameViewport } from './types.ts';
 
@@ -16,6 +16,7 @@ export function logWindow(
   revision: number,
 ): LogWindow {
   const longestLogLength = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
+  // A `logEnd` of 0 means that the window follows the end of the longest log.
   const windowEnd = viewport.logEnd === 0 ? longestLogLength : Math.min(viewport.logEnd, longestLogLength);
   const windowStart = Math.max(1, windowEnd - viewport.logColumns + 1);
   const entries: LogCell[] = [];
@@ -28,7 +29,7 @@ export function logWindow(
   const rows = logs.map((log) => {
     const row = new Int16Array(windowEnd - windowStart + 1).fill(-1);
     for (let index = windowStart; log && index <= Math.min(windowEnd, lastIndex(log)); index++) {
-      const entry = entryHeldAt(world, log, index);
+      const entry = entryAtEvenIfCompacted(world, log, index);
       if (entry === undefined) continue;
       let position = positions.get(entry);
       if (position === undefined) {

@@ -11,7 +11,7 @@ function phasesOf(voters: readonly number[]): readonly string[] {
   const phases: string[] = [];
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
-    // `now` is the configuration that makes decisions: C_old ('old'), C_old,new ('both') or C_new ('new').
+    // `step` is the change in progress. Decisions are made by C_old ('old'), C_old,new ('both') or C_new ('new').
     const phase = step === null ? 'none' : `${step.decidingConfiguration}${step.isJoint ? ', joint' : ''}`;
     if (phase !== phases.at(-1)) phases.push(phase);
     stepEvent(history);
@@ -40,6 +40,7 @@ test('with a disabled rule, servers in a newer configuration than the leader’s
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   const firstLeader = newestLeader(history.world)!;
+  // Turns off joint consensus, so that the leader switches directly to the new configuration.
   issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
   issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: firstLeader.id });
   while (membershipState(history.world).current.voters.length < 5) stepEvent(history);

@@ -58,6 +58,7 @@ const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'requestKind'
 function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;
+  // `answered` has the latest heartbeat round that each follower has replied to.
   const [answeredRound = 0, sentRound] = [heartbeatRoundsOf(server).answered[to], body.round];
   return waitingReadsOf(server).some(
     ({ waitsFor, round }) => waitsFor === 'round' && answeredRound < round && round <= sentRound,

@@ -10,7 +10,7 @@ import {
   defaultRun,
   executeCommand,
   forkWorld,
-  takeEvent,
+  processNextEvent,
   type World,
 } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
@@ -47,6 +47,7 @@ function injectFault(world: World, random: (limit: number) => number): void {
     ['cutOneWay', { from: a, to: otherServer(a) }],
     ['partition', { sides: [[a]] }],
     ['healAll', {}],
+    // A `target` of 0 lets the client choose the server.
     ['write', { op: 'set', key: 'x', value: '1', target: 0 }],
   ];
   executeCommand(world, ...commands[random(commands.length)]!);
@@ -64,7 +65,7 @@ function futureLeaderTerms(world: World, events: number): Set<number> {
   const futureWorld = forkWorld(world);
   const terms = new Set<number>();
   for (let i = 0; i < events; i++) {
-    if (takeEvent(futureWorld) === null) break;
+    if (processNextEvent(futureWorld) === null) break;
     for (const term of termsWithLeader(futureWorld)) terms.add(term);
   }
   return terms;
@@ -73,15 +74,16 @@ function futureLeaderTerms(world: World, events: number): Set<number> {
 describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
   test.each([0, 1, 2, 3, 4, 5, 6, 7])('the headline is true at every event, seed %i', (seed) => {
     const run = defaultRun(seed, size);
+    // `dials` holds the run's settings. `loss` is in parts per thousand, and `diskLatency` is in microseconds.
     const settings = { ...run.options.dials, loss: 20 * (seed % 3), diskLatency: seed % 2 === 0 ? 4000 : 0 };
     const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
     const random = createRandom(seed * 31 + size);
-    for (let boots = 0; boots < size; boots++) takeEvent(world);
+    for (let boots = 0; boots < size; boots++) processNextEvent(world);
     const leaderByTerm = new Map<number, number>();
     const checkedClaims = new Set<string>();
     for (let i = 0; i < 600; i++) {
       if (random(6) === 0) injectFault(world, random);
-      else if (takeEvent(world) === null) injectFault(world, random);
+      else if (processNextEvent(world) === null) injectFault(world, random);
       for (const { id, server } of world.nodes)
         if (server.volatile.role.name === 'leader') leaderByTerm.set(server.persistent.currentTerm, id);
 
@@ -98,7 +100,7 @@ describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
         const id = Number(/S(\d+)/.exec(text)![1]);
         expect(leaderByTerm.get(claimedTerm), text).not.toBe(id);
         const futureWorld = forkWorld(world);
-        for (let k = 0; k < 400 && takeEvent(futureWorld) !== null; k++) {
+        for (let k = 0; k < 400 && processNextEvent(futureWorld) !== null; k++) {
           const { server } = futureWorld.nodes[id - 1]!;
           if (server.volatile.role.name === 'leader') expect(server.persistent.currentTerm, text).not.toBe(claimedTerm);
         }
@@ -112,7 +114,7 @@ test('every event of a run with random faults has a well-formed sentence', () =>
   const random = createRandom(9);
   const distinctTexts = new Set<string>();
   for (let i = 0; i < 4000; i++) {
-    const event = random(8) === 0 ? executeCommand(world, ...randomCommand(random)) : takeEvent(world);
+    const event = random(8) === 0 ? executeCommand(world, ...randomCommand(random)) : processNextEvent(world);
     if (event === null) continue;
     for (const sentence of sentencesOf(describeEvent(event))) {
       const text = plainText(spokenSentence(sentence));

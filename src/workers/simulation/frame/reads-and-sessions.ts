@@ -56,6 +56,7 @@ function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'leas
   const { leaseUntil } = heartbeatRoundsOf(server);
   if (leaseUntil === 0 || !usesLeases(world.options) || !hasCommittedInOwnTerm(server, world.options)) return {};
   const isFrozen = status === 'paused' && !isPausedWithClockRunning && serverTime(world, node) < leaseUntil;
+  // `leaseUntil` is on the server's own clock, which read `readingAtAnchor` at the simulated time `anchorTime`.
   const endsAt = isFrozen ? Infinity : clock.anchorTime + realDuration(node, leaseUntil - clock.readingAtAnchor);
   return { lease: { endsAt, duration: realDuration(node, leaseDuration(world.settings)) } };
 }

@@ -169,6 +169,7 @@ export interface ServerState extends ReadsAndSessionsState {
    * tracks that.
    */
   readonly hasRecentLeaderContact?: boolean;
+  /** The state on disk. The log on disk matches the log in memory up to `lastIndexMatchingMemory`. */
   readonly durable: {
     readonly currentTerm: Term;
     readonly votedFor: ServerId;
@@ -176,6 +177,7 @@ export interface ServerState extends ReadsAndSessionsState {
     readonly lastIndexMatchingMemory: Index;
   };
   readonly pendingWriteCount: number;
+  /** The number of messages and finished writes that are waiting for a paused server to resume. */
   readonly queuedInputCount: number;
   /**
    * The first keys of the key-value store, in ascending order. `storeSize` is the total. The inspected server gets more
@@ -267,7 +269,7 @@ export interface NetworkState {
    * The groups of servers if the cuts form a partition (two or more groups with no link between them). Otherwise empty.
    */
   readonly sides: readonly (readonly ServerId[])[];
-  /** The settings, such as latency and timeouts. The field has the same name as in a stored run. */
+  /** The settings, such as latency and timeouts. */
   readonly settings: Settings;
   /** The protocol options beyond Figure 2. */
   readonly options: OptionValues;
@@ -301,6 +303,7 @@ export interface ClientOperationState extends ClientStatus {
   readonly attempts: number;
   /** The read mode. Absent for a write. */
   readonly readMode?: ReadModeId;
+  /** Set for a duplicate command, an expired session, or a read of a key without a value. */
   readonly remark?: Exclude<ResultRemark, ''>;
   /** Set while the client is requesting a session for this operation (CL-2). */
   readonly isOpeningSession?: true;

@@ -8,6 +8,7 @@ import { buildSessionFrame, type MoveResult, type SimulationSession, type StartD
 export interface MethodContext {
   /** Null until a run is opened. */
   session: SimulationSession | null;
+  /** Takes a budget in milliseconds, and returns a function that says whether that much wall time has passed. */
   readonly startDeadline: StartDeadline;
   /** These apply to every run that is opened or played. */
   readonly historyOptions: HistoryOptions;
@@ -26,7 +27,10 @@ export function requireSession({ session }: MethodContext): SimulationSession {
   return session;
 }
 
-/** Builds a method that applies `move` to the open session and replies with a frame of the result. */
+/**
+ * Builds a method that applies `move` to the open session and replies with a frame of the result. A move is any request
+ * that changes the shown state, such as a seek or a command.
+ */
 export function moveMethod<Params extends { readonly view: FrameViewport }>(
   context: MethodContext,
   move: (session: SimulationSession, params: Params) => MoveResult,

@@ -73,6 +73,7 @@ export function createCoreMethods(context: MethodContext) {
       return startSession(branches, run, restoreProblems);
     },
 
+    // `moveMethod` wraps a method that moves through the run or changes it, so that it replies with a frame.
     advance: moveMethod(context, (session, params) =>
       advanceSession(session, { ...params, isOutOfTime: startDeadline(params.budgetMs) }),
     ),
@@ -83,6 +84,7 @@ export function createCoreMethods(context: MethodContext) {
       const limits = { giveUpAt, isOutOfTime: startDeadline(budgetMs) };
       return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, direction === -1, limits));
     }),
+    // A hold hides the events after a lesson's question. `withoutHold` runs a change on the complete branches.
     runCommand: moveMethod(context, (session, params) => withoutHold(session, () => runCommand(session, params))),
     undo: moveMethod(context, (session) => withoutHold(session, () => undoCommand(session))),
     redo: moveMethod(context, (session) => withoutHold(session, () => redoCommand(session))),

@@ -33,14 +33,14 @@ describe('the methods that are loaded on demand', () => {
     await openRun();
     const query = await client.request({ type: 'getRuleFirings', query: null as never });
     expect(query.error?.kind).toBe('badRequest');
-    const move = await client.request({
+    const mutationReply = await client.request({
       type: 'addBranch',
       name: '',
       commands: null as never,
       end: null as never,
       view: TEST_VIEWPORT,
     });
-    expect(move.error?.kind).toBe('crashed');
+    expect(mutationReply.error?.kind).toBe('crashed');
   });
 
   test('explain returns a causal chain that ends at the event, and accepts other kinds of query', async () => {
@@ -89,6 +89,7 @@ describe('the methods that are loaded on demand', () => {
     await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 3 }, view: TEST_VIEWPORT });
     const comparison = await client.value({ type: 'compareBranches', otherBranch: 1 });
+    // `a` is the shown branch, and `b` is the other branch.
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND, divergesAt: SECOND });
     expect(comparison!.differences).toContainEqual({ what: 'status', servers: [3], a: 'down', b: 'up' });
     expect(await client.value({ type: 'compareBranches', otherBranch: 9 })).toBeNull();
@@ -125,7 +126,7 @@ describe('running until a condition holds', () => {
 
   test('rejects an unknown condition or invalid arguments with a message', async () => {
     await openRun();
-    for (const reply of [await runUntil('theCowsComeHome'), await runUntil('leaderElected', { server: 77 })]) {
+    for (const reply of [await runUntil('noSuchCondition'), await runUntil('leaderElected', { server: 77 })]) {
       expect(reply).toMatchObject({ error: { kind: 'badRequest', message: expect.stringMatching(/\.$/) } });
     }
   });
@@ -156,6 +157,7 @@ describe('running until a condition holds', () => {
 describe('a disabled rule', () => {
   const disabledRuleRun = () => {
     const run = doubleVoteRun();
+    // `unsafe` lists the disabled rules. With `forgetsVote`, a server forgets its vote when it crashes.
     return { ...run, options: { ...run.options, unsafe: ['forgetsVote'] } };
   };
 

@@ -39,6 +39,10 @@ import type { RpcMethods } from '../../rpc/server.ts';
 import type { SimulationApi, SimulationParams } from '../protocol.ts';
 import { MAX_EVENT_ROWS, MAX_REPLAY_MS, type MethodContext, moveMethod, requireSession } from './context.ts';
 
+/**
+ * A hold is the moment after which a lesson hides the run. In a method's result, `eventFilter` selects the events that
+ * the frame reports, and 'key' means only the important ones.
+ */
 export function createOnDemandMethods(context: MethodContext) {
   const { startDeadline } = context;
   const history = () => currentHistory(requireSession(context));

@@ -10,7 +10,7 @@ import {
 } from '../../../history/index.ts';
 import {
   CLIENT,
-  entryHeldAt,
+  entryAtEvenIfCompacted,
   type EventId,
   type Micros,
   nodeOf,
@@ -33,23 +33,23 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   const row = describeRecordedEvent(history, event);
   if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, firstLogIndex: 1, logBefore: [], logAfter: [] };
   const worldBefore = worldAt(history, momentBefore(history, id));
-  const worldAfter = worldAt(history, momentAfter(history, id));
-  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfter, event.server)];
+  const worldAfterLastCommand = worldAt(history, momentAfter(history, id));
+  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfterLastCommand, event.server)];
   const logs = [persistentStateOf(nodeBefore).log, persistentStateOf(nodeAfter).log] as const;
   const firstLogIndex = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
   return {
     row,
     before: stateOf(worldBefore, nodeBefore),
-    after: stateOf(worldAfter, nodeAfter),
+    after: stateOf(worldAfterLastCommand, nodeAfter),
     timerBefore: timerLeft(worldBefore, nodeBefore),
-    timerAfter: timerLeft(worldAfter, nodeAfter),
+    timerAfter: timerLeft(worldAfterLastCommand, nodeAfter),
     firstLogIndex,
     logBefore: termsFrom(worldBefore, logs[0], firstLogIndex),
-    logAfter: termsFrom(worldAfter, logs[1], firstLogIndex),
+    logAfter: termsFrom(worldAfterLastCommand, logs[1], firstLogIndex),
   };
 }
 
-// The revision is 0, because this state is not part of a frame.
+// The 0 is the revision number, which only frames use, to tell whether a server's state has changed.
 const stateOf = (world: World, node: SimNode) =>
   serverState(node, world.options, displayedConfiguration(world), 0, createKeyValueSampler([node], node.id)(node));
 
@@ -61,6 +61,7 @@ function timerLeft({ now }: World, { status, electionTimer: { remaining, deadlin
 /** Lists the terms from index `first` on, including those of entries that have been compacted. */
 function termsFrom(world: World, log: Log, first: number): readonly Term[] {
   const terms: Term[] = [];
-  for (let index = first; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
+  for (let index = first; index <= lastIndex(log); index++)
+    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? 0);
   return terms;
 }

@@ -27,12 +27,14 @@ function sampleMessages(): Map<string, Record<string, unknown>> {
   const collect = (currentWorld: World) => {
     for (const envelope of messagesInFlight(currentWorld)) {
       const { body } = envelope;
-      const type = body.type === 'AppendEntriesRequest' && body.entries.length > 0 ? 'Append' : body.type;
+      const type =
+        body.type === 'AppendEntriesRequest' && body.entries.length > 0 ? 'AppendEntriesWithEntries' : body.type;
       if (!fields.has(type)) fields.set(type, Object.fromEntries(messageFields(envelope)));
     }
   };
   for (let time = 0; time < 2_000_000; time += 2_000) {
     advanceTo(world, time);
+    // With `target: 0`, the client looks for the leader itself.
     if (time % 500_000 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
     collect(world);
   }
@@ -46,7 +48,7 @@ test('messages have the field names of Figure 2', () => {
   expect(fieldNames('RequestVoteResponse')).toEqual(['term', 'voteGranted']);
   const appendFieldNames = ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries[]', 'leaderCommit'];
   expect(fieldNames('AppendEntriesRequest')).toEqual(appendFieldNames);
-  expect(fieldNames('Append')).toEqual(appendFieldNames);
+  expect(fieldNames('AppendEntriesWithEntries')).toEqual(appendFieldNames);
   expect(fieldNames('AppendEntriesResponse')).toEqual(['term', 'success', 'matchIndex']);
   expect(fieldNames('ClientRequest')).toEqual(['command']);
   expect(fields.get('ClientRequest')).toEqual({ command: 'x=4' });
@@ -54,6 +56,7 @@ test('messages have the field names of Figure 2', () => {
 
 test('a rejection for a stale term has no log position', () => {
   const rejection = { type: 'AppendEntriesResponse', term: 4, success: false, matchIndex: 0, prevLogIndex: 3 } as const;
+  // `oldTerm` is true if the request was rejected for its stale term.
   const body = { ...rejection, conflictTerm: 0, conflictIndex: 0, oldTerm: false };
   const fieldsFor = (oldTerm: boolean) =>
     Object.fromEntries(messageFields({ ...envelopeFields, body: { ...body, oldTerm } }));

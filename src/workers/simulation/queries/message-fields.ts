@@ -20,6 +20,7 @@ export function messageFields({ body }: Envelope): readonly MessageField[] {
 const definedFields = (fields: Readonly<Record<string, MessageField[1] | undefined>>): readonly MessageField[] =>
   Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
 
+// The notes that the state machine can attach to a response to a client.
 const REMARKS = {
   '': undefined,
   noValue: 'the key has no value',
@@ -88,6 +89,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
+      // `seen` is the highest log index that the client has seen, which monotonic reads use.
       const { command, way: readMode = 'log', seen: lastSeenIndex } = body;
       const label = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
       return definedFields({

@@ -6,9 +6,9 @@ import type { SimulationParams } from '../protocol.ts';
 
 export function exportScenario(history: History, params: SimulationParams<'exportScenario'>): string {
   const notes = params.notes.map(({ moment, ...text }) => ({ ...positionOf(history, moment), ...text }));
-  // `end` is the world at the end of the branch. A frozen branch is held: a lesson hides its later events.
+  // `end` is the world at the end of the branch. A branch is frozen while a lesson hides its later events.
   const { run, nextCommandIndex } = history.end;
-  // If the branch is held, leave out the commands after the hold.
+  // If the branch is frozen, leave out the commands that are still hidden.
   const visibleRun = history.isFrozen ? { ...run, commands: run.commands.slice(0, nextCommandIndex) } : run;
   return writeScenario(
     recordScenario({ run: visibleRun, end: positionOf(history, endMoment(history)), title: params.title, notes }),

@@ -6,7 +6,7 @@ import type { ScenarioPreview } from '../protocol.ts';
 import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { buildSessionFrame, createSession } from '../session/session.ts';
 
-/** A card shows the ends of the logs. */
+/** A card shows the ends of the logs (`logEnd: 0`). The other zeros select no server and no messages. */
 const VIEWPORT: FrameViewport = {
   logEnd: 0,
   logColumns: 12,

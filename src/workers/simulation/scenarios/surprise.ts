@@ -1,4 +1,4 @@
-/** Generates a run with random faults. The same seed always gives the same run. */
+/** Generates a "surprise" run: a scenario with random faults. The same seed always gives the same run. */
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
 import {
   advanceTo,

@@ -38,7 +38,7 @@ test('a condition can become true during playback', async () => {
     type: 'getEvents',
     query: { filter: 'key', server: 0, before: Infinity, limit: 24 },
   });
-  // Bit 1 is `EventMark.role`: the newest role change is the election of the current leader.
+  // Bit 1 is `EventMark.roleChange`: the newest role change is the election of the current leader.
   const { server } = keyEvents.rows.find(({ marks }) => (marks & 1) !== 0)!;
   expect(await command('crash', { server })).toMatchObject({ conditionMet: false });
   expect(await advanceTo(3 * SECOND)).toMatchObject({ conditionMet: true });
@@ -55,8 +55,9 @@ test('a new command in the past meets a condition, but replaying an earlier comm
   expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: true, branch: 2 });
 });
 
-test('a condition can be met by a command that forks from a held branch', async () => {
+test('a condition can be met by a command that forks from a branch with a playback limit', async () => {
   const { events, now } = await seek(SECOND / 2);
+  // `setHold` sets the moment past which a lesson allows no playback.
   await client.frame({ type: 'setHold', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
   expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ conditionMet: true });

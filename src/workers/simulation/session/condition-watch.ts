@@ -1,6 +1,7 @@
 /**
  * Watches for a condition without slowing down the simulator's loop. Before each frame, it replays the new events in a
- * separate world and tests each one. This module is loaded on demand.
+ * separate world and tests each one. This module is loaded on demand. A result's `eventFilter` says whether the reply
+ * lists all recent events or only the key events.
  */
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
@@ -8,7 +9,7 @@ import type { History } from '../../../history/record/history.ts';
 import { firstDivergentEvent } from '../../../history/record/divergence.ts';
 import { worldAt } from '../../../history/record/replay.ts';
 import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
-import { takeEventDueBy } from '../../../sim/event-loop.ts';
+import { processNextEventDueBy } from '../../../sim/event-loop.ts';
 import {
   type MoveResult,
   currentHistory,
@@ -48,7 +49,7 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
         checkedHistory = history;
       }
       world.run = history.end.run;
-      while (!conditionMet && world.events < history.world.events && takeEventDueBy(world, Infinity))
+      while (!conditionMet && world.events < history.world.events && processNextEventDueBy(world, Infinity))
         conditionMet = isMet(world, world.currentEvent);
       return conditionMet;
     },

@@ -1,6 +1,8 @@
 /**
  * Searches a run for an event, in slices of wall time. The recorded part is searched by its event marks, and beyond
  * that the run is simulated. A successful search stops at the event, and a failed search returns to where it began.
+ * Event marks are category bits, such as a role change. A result's `eventFilter` selects the events that the frame
+ * reports, and 'key' means only the important ones.
  */
 import {
   advance,
@@ -52,8 +54,7 @@ export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean
 function returnToSearchStart(session: SimulationSession): void {
   const { search } = session;
   const history = currentHistory(session);
-  // If the search has reached a hold, stay there.
-  // A hold is where a lesson hides the rest of the run. A held history is frozen.
+  // A lesson can freeze the history to hide the rest of the run. If the search has reached that point, stay there.
   if (history.isFrozen && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;

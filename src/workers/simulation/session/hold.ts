@@ -36,6 +36,7 @@ export function setHold(session: SimulationSession, at: Moment | null, isOutOfTi
   const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
   if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) bumpHistoryVersion(session);
+  // The next frame reports only key events.
   return { eventFilter: 'key' };
 }
 

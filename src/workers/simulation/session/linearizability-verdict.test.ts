@@ -43,6 +43,7 @@ test('playback stops at the first non-linearizable response each time it passes 
   expect(await play(client)).toMatchObject({ ...violationMoment, end: { now: END_TIME }, hasNewViolation: true });
 });
 
+// A hold hides everything after a moment of the run, as a lesson does while its question is open.
 test('a held branch does not reveal a violation after the hold', async () => {
   const client = await openClientAt(END_TIME);
   expect((await client.frame({ type: 'setHold', at: momentBeforeViolation, view })).clientVerdict?.kind).toBe(
@@ -84,7 +85,6 @@ test('a failed search keeps a violation that it has passed', async () => {
     type: 'findEvent',
     goal,
     direction: 1,
-    // This is the first slice of the search.
     isFirstSlice: true,
     giveUpAt: END_TIME,
     budgetMs: 1000,

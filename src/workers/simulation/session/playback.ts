@@ -34,6 +34,7 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
     if (violation.events > recordedEventCount) truncateHistory(history, violation);
     else seek(history, violation);
   }
+  // Marks are `EventMark` bit flags. The result's `eventFilter` says which of the events passed are announced.
   const { stopOnMarks = 0 } = conditions;
   const lastEvent =
     stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);

@@ -22,6 +22,7 @@ export function openSavedBranches(
   budget: number,
   options: HistoryOptions,
 ): OpenedBranches {
+  // `startDeadline` starts a new time limit for each stage of the work.
   const { validBranches: storedBranches, problems } = parseBranches(request.branches, run);
   const restoreResult =
     storedBranches === null ? null : restoreBranches(run, storedBranches, startDeadline(budget), options);

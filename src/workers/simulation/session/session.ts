@@ -18,7 +18,7 @@ import { createSentState, resetSentState, type SentState } from '../frame/sent-s
 import { takeChangedVerdict } from './linearizability-verdict.ts';
 
 export interface SimulationSession {
-  /** The branches that requests can see. Under a hold, the held ones end at the hold. */
+  /** The branches that requests can see. While `hold` is set, the events that it hides are left out. */
   branches: Branches;
   hold: BranchHold | null;
   watch: ConditionWatch | null;
@@ -31,7 +31,7 @@ export interface SimulationSession {
   search: EventSearchStart | null;
 }
 
-/** Hides the events after a moment. It is implemented in `hold.ts`, which is loaded on demand. */
+/** Hides the events after a lesson's question. It is implemented in `hold.ts`, which is loaded on demand. */
 export interface BranchHold {
   /** The complete branches, including their hidden parts. */
   readonly completeBranches: Branches;
@@ -62,7 +62,7 @@ interface MoveProblem {
 export interface FrameRequestResult {
   /** Selects the events that the frame reports in `recentEvents`. */
   readonly eventFilter: EventFilter;
-  // The marks of the event at which playback stopped.
+  /** The `EventMark` flags of the event at which playback stopped. */
   readonly stoppedOnMarks?: number;
   readonly rejection?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;

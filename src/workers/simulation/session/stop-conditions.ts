@@ -93,8 +93,8 @@ function sendsNonRoutineMessage({ world }: History, { sentMessageCount, firstSen
 }
 
 /**
- * Creates the history of `run`, replays it up to `position.known` as far as the wall time allows, and seeks to
- * `position`.
+ * Creates the history of `run`, replays it up to `position.known` (the end of what was recorded earlier) as far as the
+ * wall time allows, and seeks to `position`.
  */
 export function openHistoryAt(
   run: Run,

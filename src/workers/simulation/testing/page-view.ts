@@ -8,6 +8,7 @@ import { networkState } from '../frame/network-state.ts';
 import type { MembershipState, LogWindow, NetworkState, ServerState } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
 
+// The zeros mean: follow the end of the longest log, show every server's messages, and inspect no server.
 const VIEWPORT = { logEnd: 0, logColumns: 500, messageFilterServer: 0, inspectedServer: 0, maxMessages: 500 };
 
 export interface PageView extends ClusterView {

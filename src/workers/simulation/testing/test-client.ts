@@ -13,7 +13,7 @@ import type {
 } from '../protocol.ts';
 import { createSimulationService } from '../service.ts';
 
-// The zeros follow the end of the logs, include all servers' messages, and inspect no server.
+// A 0 means, in turn: show the newest log entries, don't filter messages by server, and inspect no server.
 export const TEST_VIEWPORT: FrameViewport = {
   logEnd: 0,
   logColumns: 40,

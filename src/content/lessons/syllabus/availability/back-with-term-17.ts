@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
+ * `s5-misses`, S5 is missing a committed write. `claims` lists the model checker claims that back a step's general
+ * statements.
+ */
 export const preVoteRejoin: Lesson = {
   id: 'back-with-term-17',
   topic: 'availability',

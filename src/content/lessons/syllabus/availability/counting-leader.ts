@@ -1,3 +1,7 @@
+/**
+ * Markers are the labels of steps in the scenario. `claims` lists the model checker's claims that support a step's
+ * text.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const checkQuorumLesson: Lesson = {

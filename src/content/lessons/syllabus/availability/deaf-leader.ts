@@ -1,5 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
+// In the ids and markers, `deaf` means that S1 receives no messages, and `loyal-voters` means leader stickiness.
 export const oneWayPartitions: Lesson = {
   id: 'deaf-leader',
   topic: 'availability',
@@ -104,6 +105,7 @@ export const oneWayPartitions: Lesson = {
       },
     },
     {
+      // S1 keeps starting elections.
       id: 'restless',
       startMarker: 'more-leaders',
       jumpsToMarker: true,
@@ -164,6 +166,7 @@ export const oneWayPartitions: Lesson = {
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
+      // The partition has healed without a new election.
       id: 'peace',
       startMarker: 'peace',
       jumpsToMarker: true,

@@ -1,4 +1,4 @@
-/** The lessons of this topic, in teaching order. */
+/** The lessons of this topic, in teaching order. Each file is named after the released id of its lesson. */
 import type { Lesson } from '../../types.ts';
 import { readIndexLesson } from './ask-a-majority.ts';
 import { leases } from './leases.ts';

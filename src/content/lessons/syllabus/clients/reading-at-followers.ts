@@ -1,3 +1,7 @@
+/**
+ * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `proof` is the marker of the event
+ * that proves an explanation. `claims` lists the ids of the model checker claims that back a step's general statements.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const followerReads: Lesson = {

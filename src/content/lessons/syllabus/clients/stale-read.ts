@@ -1,5 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file.
+ * `claims` lists the model checker claims that back a step's general statements.
+ */
 export const staleRead: Lesson = {
   id: 'stale-read',
   topic: 'clients',

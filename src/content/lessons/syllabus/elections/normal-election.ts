@@ -1,3 +1,8 @@
+/**
+ * A step begins at `startMarker`, and `decidingMarker` is the event that settles its question. A marker is `start`,
+ * `end` or the label of a scenario step. `claims` names the model checker claims that back a step's general statements.
+ * `proof` is the marker of the event that backs an explanation.
+ */
 import type { Lesson } from '../../types.ts';
 import fourVotes from './four-votes.json?raw';
 

@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
+ * `nearly`, the next election timer is about to expire. `proof` marks the event that disproves a wrong answer. `claims`
+ * lists the model checker claims that back a step's general statements.
+ */
 export const splitVote: Lesson = {
   id: 'split-vote',
   topic: 'elections',

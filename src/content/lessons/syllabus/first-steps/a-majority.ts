@@ -1,3 +1,7 @@
+/**
+ * Markers are the labels of steps in the scenario. `proof` is the marker of the event that shows why an answer is right
+ * or wrong. `claims` lists the model checker's claims that support a step's text.
+ */
 import type { Lesson } from '../../types.ts';
 import majority from './majority.json?raw';
 

@@ -1,6 +1,10 @@
 import type { Lesson } from '../../types.ts';
 import orderedLog from './ordered-log.json?raw';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
+ * `claims` lists the model checker claims that back a step's general statements.
+ */
 export const replicatedLog: Lesson = {
   id: 'an-ordered-log',
   topic: 'first-steps',

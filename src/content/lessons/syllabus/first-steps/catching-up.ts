@@ -1,6 +1,11 @@
 import type { Lesson } from '../../types.ts';
 import catchingUp from './catching-up.json?raw';
 
+/**
+ * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
+ * step relies on. `proof` is the marker of the event that proves an answer right or wrong. In ids and markers, `level`
+ * means up to date, and `refused` means that S5 rejected AppendEntries.
+ */
 export const catchingUpLesson: Lesson = {
   id: 'catching-up',
   topic: 'first-steps',

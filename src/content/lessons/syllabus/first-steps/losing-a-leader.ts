@@ -1,6 +1,10 @@
 import type { Lesson } from '../../types.ts';
 import losingALeader from './losing-a-leader.json?raw';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
+ * general statements. At `whole-again`, the partition has healed.
+ */
 export const unreachableLeader: Lesson = {
   id: 'losing-a-leader',
   topic: 'first-steps',

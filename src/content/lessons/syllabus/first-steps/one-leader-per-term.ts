@@ -1,6 +1,10 @@
 import type { Lesson } from '../../types.ts';
 import oneVoteEach from './one-vote-each.json?raw';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
+ * `claims` lists the model checker claims that back a step's general statements.
+ */
 export const oneLeaderPerTerm: Lesson = {
   id: 'one-leader-per-term',
   topic: 'first-steps',

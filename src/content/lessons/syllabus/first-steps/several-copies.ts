@@ -2,6 +2,10 @@ import type { Lesson } from '../../types.ts';
 import oneServer from './one-server.json?raw';
 import threeCopies from './three-copies.json?raw';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
+ * `claims` lists the model checker claims that back a step's general statements.
+ */
 export const whyReplicate: Lesson = {
   id: 'several-copies',
   topic: 'first-steps',

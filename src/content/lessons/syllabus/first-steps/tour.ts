@@ -20,6 +20,7 @@ export const tour: Lesson = {
       startMarker: 'start',
       task: {
         instruction: 'Press Play, and watch until a leader is elected.',
+        // `server: 0` matches any server.
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'The Play button is below the cluster. You can also press the space bar.',
         because:
@@ -65,6 +66,7 @@ export const tour: Lesson = {
       text: 'Clients send their writes to the leader. The leader replicates each write to the followers, and responds to the client once a majority of the servers has stored the write.',
       task: {
         instruction: 'Choose Write, send x=1, and watch the leader replicate it.',
+        // `clientHears` is the condition that a client receives a response.
         completedWhen: { condition: 'clientHears', args: { outcome: 'done' } },
         hint: 'You can also press W to start a write. If the simulation is paused, press Play.',
         because:

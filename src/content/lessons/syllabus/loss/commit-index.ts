@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
+ * `claims` lists the model checker claims that back a step's general statements. The topic `loss` is persistence and
+ * cluster size.
+ */
 export const commitIndexAndRestarts: Lesson = {
   id: 'commit-index',
   topic: 'loss',

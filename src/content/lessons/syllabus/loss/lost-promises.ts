@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
+ * step relies on. `proof` is the marker of the event that proves an answer right or wrong. The “promises” in the
+ * lesson's id are a server's vote and its acknowledgments.
+ */
 export const persistentState: Lesson = {
   id: 'lost-promises',
   topic: 'loss',

@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
+ * step relies on. The scenario `added-behind` skips the catch-up phase, and the marker `four` is where the cluster has
+ * four voters.
+ */
 export const addingAServer: Lesson = {
   id: 'a-new-server',
   topic: 'membership',

@@ -1,5 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
+ * general statements. At the marker `both`, the leader has appended C_old,new.
+ */
 export const jointConsensus: Lesson = {
   id: 'both-must-agree',
   topic: 'membership',

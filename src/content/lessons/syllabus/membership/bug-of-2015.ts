@@ -1,3 +1,7 @@
+/**
+ * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `claims` lists the ids of the model
+ * checker claims that back a step's general statements.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const bugOf2015: Lesson = {

@@ -56,6 +56,7 @@ export const membershipOverview: Lesson = {
       jumpsToMarker: true,
       text: 'The leader can crash in the middle of a membership change. In this run, S1 crashed before it had replicated C_old,new to any other server. The new leader, S2, never received that entry, so it still uses the old configuration {S1, S2, S3}.',
       highlight: [{ kind: 'server', server: 2 }],
+      // This step is only about the run shown, so it makes no general claim for the model checker to verify.
       claims: [],
     },
     {

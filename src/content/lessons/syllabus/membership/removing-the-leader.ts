@@ -1,5 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
+ * general statements. At `restless`, the removed server keeps starting elections.
+ */
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
   topic: 'membership',

@@ -58,6 +58,7 @@ export const disjointMajorities: Lesson = {
         because:
           'A server uses the latest configuration in its own log (§6, MC-2). S2 still uses {S1, S2, S3}, so two votes are a majority.',
       },
+      // `claims` lists the model checker claims that support a step's general statements. This step makes none.
       claims: [],
     },
     {
@@ -118,6 +119,7 @@ export const disjointMajorities: Lesson = {
       id: 'with-the-rule',
       startMarker: 'two-leaders',
       jumpsToMarker: true,
+      // Shows the run next to a replay in which the disabled rule is turned on.
       compareWithEnabled: 'rule',
       text: 'The two runs shown side by side are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
     },

@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
+ * `s1-takes` and `s3-takes`, that leader has appended a client's write. `claims` lists the model checker claims that
+ * back a step's general statements.
+ */
 export const minorityPartition: Lesson = {
   id: 'minority-partition',
   topic: 'partitions',

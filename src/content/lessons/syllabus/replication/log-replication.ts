@@ -42,6 +42,7 @@ export const logReplication: Lesson = {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
               because: 'If S1 had the only copy of x=1, the write could be lost when S1 crashed.',
+              // `proof` is the label of the scenario step that disproves this answer.
               proof: 'two-copies',
             },
             {
@@ -78,6 +79,7 @@ export const logReplication: Lesson = {
       },
       speakerNotes:
         'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. If only two servers have x=1, the entry could be lost when S1 crashes.',
+      // The model checker claims that support the step's general statements. An empty list means that it makes none.
       claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {

@@ -1,5 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Markers are the labels of steps in a scenario file. `claims` lists the model checker claims that support a step's
+ * general statements, and is empty if the step describes only this run.
+ */
 export const slowFollower: Lesson = {
   id: 'slow-follower',
   topic: 'replication',

@@ -1,5 +1,10 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. The
+ * letters in markers such as `a-repaired` refer to logs (a) to (f) of the figure. `claims` lists the model checker
+ * claims that back a step's general statements.
+ */
 export const figure7: Lesson = {
   id: 'figure-7',
   topic: 'safety',

@@ -1,5 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
+/**
+ * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
+ * step relies on. The steps `a` to `d` are the panels of the figure.
+ */
 export const figure8: Lesson = {
   id: 'figure-8',
   topic: 'safety',

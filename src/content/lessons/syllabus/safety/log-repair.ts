@@ -1,3 +1,7 @@
+/**
+ * Markers are the labels of steps in the scenario. Those such as `a-repaired` use the letters of Figure 7, whose
+ * followers (a) to (f) are S2 to S7. `claims` lists the model checker's claims that support a step's text.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const logRepair: Lesson = {

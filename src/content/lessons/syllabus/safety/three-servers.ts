@@ -81,6 +81,7 @@ export const figure8WithThreeServers: Lesson = {
         because:
           'S2’s log ends in term 3 and S3’s log ends in term 2, so the election restriction lets S3 vote for S2 (§5.4.1, RV-3).',
       },
+      // The model checker claims that support the step's general statements. An empty list means that it makes none.
       claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {

@@ -1,3 +1,7 @@
+/**
+ * Markers are the labels of steps in the scenario. At `on-its-way` the snapshot is in flight, and at `left-aside` S3
+ * has ignored the old snapshot.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const snapshotAndFollowerLog: Lesson = {

@@ -1,5 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
+/** A marker is the label of a step in the lesson's scenario. */
 export const takingASnapshot: Lesson = {
   id: 'what-may-go',
   topic: 'snapshots',

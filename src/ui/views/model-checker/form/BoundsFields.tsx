@@ -11,6 +11,7 @@ const COMMON_BOUNDS: readonly BoundId[] = ['steps', 'crashes', 'term', 'writes']
 const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter(
   (id) => id !== 'messagesInFlight' && !COMMON_BOUNDS.includes(id),
 );
+// With 'single', no message stays in flight between steps. With 'overlap', messages can be delayed past later steps.
 const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
   value,
   label: queryFormText.deliveryModes[value],

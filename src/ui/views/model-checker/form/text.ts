@@ -34,6 +34,7 @@ export const queryFormText = {
   invalidNumber: (label: string, min: string, max: string, mayBeEmpty: boolean) =>
     `${label}: enter a whole number from ${min} to ${max}${mayBeEmpty ? ', or leave the field empty for no limit' : ''}.`,
   delivery: 'Message delivery',
+  // With `single`, no message stays in flight between steps. With `overlap`, several messages can be in flight.
   deliveryModes: { single: 'One message at a time', overlap: 'Delayed messages' },
   deliveryNotes: {
     single:

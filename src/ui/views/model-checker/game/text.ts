@@ -1,4 +1,4 @@
-/** The text of the "Break it" game. */
+/** The text of the "Break it" game. As in golf, "par" is the target: the number of steps in the shortest solution. */
 import { boundsText } from '../../../../model-checker/bounds.ts';
 import { checkName, pluralize } from '../../../../narration/index.ts';
 import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';

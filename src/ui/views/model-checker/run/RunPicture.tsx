@@ -16,8 +16,8 @@ interface RunPictureProps {
   /** Whether more steps may follow, in which case no step is marked as the key step yet. */
   readonly isUnfinished?: boolean;
   /**
-   * In the game, reserves a fixed number of slots on one line, so that the layout doesn't shift when a step is added. `par`
-   * is the number of steps in the shortest solution.
+   * For the "Break it" game, in which the user picks the steps. Reserves a fixed number of slots on one line, so that
+   * the layout doesn't shift when a step is added. `par` is the number of steps in the shortest solution.
    */
   readonly gameLayout?: { readonly slotCount: number; readonly par: number };
 }
@@ -85,6 +85,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
       ref={box}
       className={styles.run}
       style={{ '--rows': serverCount, '--places': slotsPerLine } as CSSProperties}
+      // A finished run that fits on one line is drawn taller.
       data-roomy={(slotsPerLine === slotCount && !gameLayout && !isUnfinished) || undefined}
       role="group"
       aria-label={runPictureText.steps}

@@ -36,6 +36,9 @@ export function ReadModePicker({
   );
 }
 
-/** Sets the read mode for all clients. Resolves to an error message, or to '' on success. */
+/**
+ * Sets the read mode for all clients. Resolves to an error message, or to '' on success. The `way` argument is the read
+ * mode.
+ */
 export const setReadMode = async (readMode: ReadModeId): Promise<string> =>
   useStore.getState().network.defaultReadMode === readMode ? '' : actions.command('setReads', { way: readMode });

@@ -3,6 +3,7 @@ import type { EventOutcome } from '../../../../history/describe/outcome.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { groupRepeatedEvents } from './EventList.tsx';
 
+// The grouping is tested only with the id, the server and the outcome. The other fields are placeholders.
 const row = (id: number, server: number, outcome: EventOutcome): EventRow => ({
   ...{ id, server, at: id, kind: 'timeout', cause: 0, previousEventAtServer: 0, message: 0, marks: 0, firedRules: [] },
   outcomes: [outcome],

@@ -34,8 +34,8 @@ const labels = {
   committed: 'This entry is committed, so every future leader must have it.',
   everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
   majority: 'This entry is stored on a majority, but it is not committed yet.',
-  open: 'This entry is not committed yet.',
-  doomed: 'This entry is not committed and will be overwritten.',
+  uncommitted: 'This entry is not committed yet.',
+  willBeOverwritten: 'This entry is not committed and will be overwritten.',
   /** For an entry from the starting logs, which may have been committed before the run began. */
   safety: {
     safe: 'This entry is safe: no future leader can overwrite it.',
@@ -67,8 +67,11 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const diagnosis = useNotCommittedDiagnosis(index, term, isFromInitialLogs || holders.length === serverCount);
   const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
+  // The servers whose commitIndex covers the entry.
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
-  const serversPastCommit = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  const informedServers = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  // Asks why the leader cannot send this entry, which it has compacted, to followers that are missing it.
+  const whyCannotBeSent = { about: 'unsent', server, index } as const;
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   return (
     <>
@@ -82,10 +85,10 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
                 entry.committed
                   ? 'committed'
                   : entry.willBeOverwritten
-                    ? 'doomed'
+                    ? 'willBeOverwritten'
                     : entry.isOnMajority
                       ? replicationStatus
-                      : 'open'
+                      : 'uncommitted'
               ]
         }
       />
@@ -100,17 +103,15 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         </FieldRow>
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
         <FieldRow
-          name={
-            entry.committed || serversPastCommit.length === 0 ? labels.withinCommitIndex : labels.treatedAsCommitted
-          }
+          name={entry.committed || informedServers.length === 0 ? labels.withinCommitIndex : labels.treatedAsCommitted}
         >
-          {sidePanelText.servers(serversPastCommit)}
+          {sidePanelText.servers(informedServers)}
         </FieldRow>
       </FieldList>
       <div className={styles.commands}>
         <Button onClick={() => actions.setPanelTab('why')}>
           {compactedOn.includes(server) && server === leader
-            ? plainText(whyQuestionText({ about: 'unsent', server, index }))
+            ? plainText(whyQuestionText(whyCannotBeSent))
             : entry.committed
               ? labels.whyHere(index)
               : (isFromInitialLogs ? labels.isSafe : labels.whyNot)(index)}

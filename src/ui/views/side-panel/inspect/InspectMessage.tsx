@@ -11,6 +11,7 @@ import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
   title: (id: number) => `Message m${id}`,
+  // The keys are message kinds: 'stored' is a success, and 'mismatch' and 'oldTerm' are rejections.
   rpcName: {
     voteRequest: 'RequestVote',
     voteGranted: 'RequestVote reply',

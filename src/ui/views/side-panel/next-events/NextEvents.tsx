@@ -35,6 +35,7 @@ export function NextEvents() {
     setExpanded(!isOpen);
     savePreference('choicesOpen', String(!isOpen));
   };
+  // The query has no arguments, so 'now' is only a placeholder. Null skips the query.
   const choices = useWorkerQuery(actions.fetchNextEventChoices, isOpen && !playing ? 'now' : null);
   return (
     <section

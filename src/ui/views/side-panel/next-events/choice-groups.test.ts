@@ -9,6 +9,7 @@ const choice = (subject: NextEventChoice['subject']): NextEventChoice => ({
   preview: {} as NextEventChoice['preview'],
   dueAt: Infinity,
 });
+// `name` is the command that expires the timer. The `silence` timer measures the time since the last leader contact.
 const timer = (
   server: number,
   timer: TimerKind = 'election',

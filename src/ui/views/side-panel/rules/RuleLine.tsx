@@ -59,15 +59,11 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
       ? 'acted'
       : undefined;
   const { acted: allowedCount = 0, refused: rejectedCount = 0 } = count ?? {};
-  const switchableRules = waysToDisableRule(id);
-  const disabledSwitchableRules = switchableRules.filter((mutant) => disabledRules.includes(mutant.id));
+  // A mutant is one way to turn this rule off.
+  const mutants = waysToDisableRule(id);
+  const activeMutants = mutants.filter((mutant) => disabledRules.includes(mutant.id));
   return (
-    <li
-      className={styles.rule}
-      data-lit={verdict}
-      data-rule={id}
-      data-off={disabledSwitchableRules.length > 0 || undefined}
-    >
+    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={activeMutants.length > 0 || undefined}>
       <TextButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
           <span className={styles.name}>
@@ -82,17 +78,15 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
           )}
         </span>
         <span className={styles.count}>
-          {disabledSwitchableRules.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          {activeMutants.length > 0 && <b className={styles.off}>{labels.off}</b>}
           <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
           <span className="visually-hidden">
             {byConstruction ? labels.notCounted : labels.spokenCount(allowedCount, rejectedCount)}
           </span>
         </span>
       </TextButton>
-      {switchableRules.length > 0 && (
-        <RuleSwitch rule={id} switchableRules={switchableRules} disabledRules={disabledRules} />
-      )}
-      {switchableRules.map(({ id: mutant, requirementName: shortName }) => (
+      {mutants.length > 0 && <RuleSwitch rule={id} mutants={mutants} disabledRules={disabledRules} />}
+      {mutants.map(({ id: mutant, requirementName: shortName }) => (
         <TextButton
           key={mutant}
           className={styles.needed}
@@ -102,7 +96,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
           <SubscriptText text={labels.isRuleNeeded(shortName)} />
         </TextButton>
       ))}
-      {disabledSwitchableRules.map(({ id: mutant, requirementName: shortName, help }) => (
+      {activeMutants.map(({ id: mutant, requirementName: shortName, help }) => (
         <p key={mutant} className={styles.live}>
           <b>
             <SubscriptText text={labels.disabledRuleNotice(shortName)} />
@@ -127,13 +121,13 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
 
 interface SwitchProps {
   readonly rule: RuleRow['id'];
-  readonly switchableRules: readonly DisabledRuleText[];
+  readonly mutants: readonly DisabledRuleText[];
   /** All rules that are turned off. */
   readonly disabledRules: readonly MutantId[];
 }
 
-/** A menu that turns each of a rule's conditions off or on. */
-function RuleSwitch({ rule, switchableRules, disabledRules }: SwitchProps) {
+/** A menu with one item for each way to turn a rule off, or back on. */
+function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
   const { runCommand, rejection } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isOff = (id: string) => disabledRules.some((disabledId) => disabledId === id);
@@ -155,7 +149,7 @@ function RuleSwitch({ rule, switchableRules, disabledRules }: SwitchProps) {
       {menuPosition && (
         <LazyMenu
           label={ruleLabel(rule)}
-          items={switchableRules.map(({ id, requirementName: shortName }) => {
+          items={mutants.map(({ id, requirementName: shortName }) => {
             const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
@@ -163,7 +157,7 @@ function RuleSwitch({ rule, switchableRules, disabledRules }: SwitchProps) {
           onChoose={(id) => {
             setMenuPosition(null);
             void runCommand('setRule', {
-              rule: switchableRules.find((mutant) => mutant.id === id)!.id,
+              rule: mutants.find((mutant) => mutant.id === id)!.id,
               state: isOff(id) ? 'on' : 'off',
             });
           }}

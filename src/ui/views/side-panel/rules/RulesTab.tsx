@@ -27,6 +27,7 @@ const FIGURE_2_BOXES = ruleGroups();
  * The Rules tab: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
  */
 export function RulesTab() {
+  // The queries in this file have no arguments, so 'run' and 'present' are only placeholders. Null skips a query.
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
   const highlightedEvent = useHighlightedEvent();
   const openRuleId = useStore((state) => state.selectedRule);
@@ -90,6 +91,7 @@ function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
   useEffect(() => {
     if (row === null || hasScrolled.current) return;
     hasScrolled.current = true;
+    // `data-lit` marks a highlighted rule.
     if (!hasOtherTarget) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
   }, [row, hasOtherTarget]);
   return panel;

@@ -28,9 +28,10 @@ const labels = {
 /** Shows whether the client history up to the current time is linearizable. */
 export function LinearizabilitySection() {
   const verdict = useStore((state) => state.clientVerdict);
-  const standaloneLogs = useLogsPlacement();
+  // Null if the logs are next to the timeline.
+  const separateLogsPlacement = useLogsPlacement();
   // When the logs are next to the timeline, the legend is already shown below them.
-  const hasLegend = useStore((state) => state.historyView === 'timeline') && !standaloneLogs;
+  const hasLegend = useStore((state) => state.historyView === 'timeline') && !separateLogsPlacement;
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
@@ -74,19 +75,20 @@ function LinearizationOrder() {
         <SelectionTitle title={labels.linearizable} subtitle={labels.linearizableNote} />
       )}
       <ol className={styles.order} aria-label={labels.order}>
-        {latestOperations.map((bar, i) => (
-          <li key={bar.id}>
-            <TextButton onClick={() => explainOperation(bar)}>
-              <span>{formatCount(operationCount - latestOperations.length + i + 1)}.</span> {operationSentence(bar)}
+        {latestOperations.map((operation, i) => (
+          <li key={operation.id}>
+            <TextButton onClick={() => explainOperation(operation)}>
+              <span>{formatCount(operationCount - latestOperations.length + i + 1)}.</span>{' '}
+              {operationSentence(operation)}
             </TextButton>
           </li>
         ))}
       </ol>
       <ul className={styles.order} aria-label={labels.pendingOperations}>
-        {pendingOperations.map((bar) => (
-          <li key={bar.id}>
-            <TextButton onClick={() => explainOperation(bar)}>
-              <span aria-hidden="true">…</span> {operationSentence(bar)}
+        {pendingOperations.map((operation) => (
+          <li key={operation.id}>
+            <TextButton onClick={() => explainOperation(operation)}>
+              <span aria-hidden="true">…</span> {operationSentence(operation)}
             </TextButton>
           </li>
         ))}

@@ -89,7 +89,8 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 }
 
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
-  // The rule, option or read mode that the replay turns on. Passing `true` with it also compares the runs.
+  // The rule, option or read mode that the replay turns on. The second argument of `startWhatIfReplay` says whether
+  // to compare the replay with the original run.
   const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.actions}>

@@ -69,6 +69,7 @@ export function SafetyTab() {
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
           const violationCount = violations.filter(({ check }) => check === id).length;
+          // An early check is stricter than Figure 3, so it is listed only once it has failed.
           if (violationCount === 0 && isEarlyCheck(id)) return null;
           return (
             <li key={id}>

@@ -29,7 +29,10 @@ interface ExtraAction {
 }
 const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 
-/** A button for each command. If a command needs a number or a second server, its button opens a small form. */
+/**
+ * A button for each command. If a command needs a number or a second server, its button opens a small form. A variant
+ * that breaks an assumption of Raft, such as a restart that loses the disk, gets its own button.
+ */
 export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_ACTIONS }: Props) {
   const { runCommand, rejection } = useCommand();
   const size = useStore((state) => state.serverCount);
@@ -125,7 +128,7 @@ export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
 
 const focusField = (element: HTMLElement | null) => element?.querySelector('input')?.focus();
 
-/** A form for the amount of a fault. On completion, the focus returns to the button that opened it. */
+/** A form for the severity of a fault, such as a loss rate. When it is done, the focus returns to its button. */
 export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
   const [opener] = useState(() => document.activeElement as HTMLElement | null);
   const handleDone = () => {

@@ -3,7 +3,7 @@ import { MS } from '../../../../sim/util/time.ts';
 import { sampleSettings } from '../../../testing/scene.ts';
 import { settingEffectNotes } from './SettingRow.tsx';
 
-describe('settingVerdicts', () => {
+describe('the notes on the effect of each setting', () => {
   const fastNetwork = { ...sampleSettings, latency: 5 * MS, jitter: 5 * MS };
   test('compares the round-trip time with the election timeout', () => {
     expect(settingEffectNotes(fastNetwork).jitter).toBe(
@@ -34,6 +34,7 @@ describe('settingVerdicts', () => {
     expect(settingEffectNotes({ ...equalTimeouts, timerJitter: MS }).electionTimeoutMax).toBeUndefined();
   });
   test('reports loss as a percentage, with a special message for total loss', () => {
+    // `loss` is in parts per thousand.
     expect(settingEffectNotes({ ...fastNetwork, loss: 125 }).loss).toBe('About 12.5% of all messages are lost.');
     expect(settingEffectNotes({ ...fastNetwork, loss: 1000 }).loss).toMatch(
       /no server can receive another server’s vote/,

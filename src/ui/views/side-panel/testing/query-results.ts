@@ -13,6 +13,7 @@ import type {
 } from '../../../store/index.ts';
 import { sampleState, makeServer } from '../../../testing/scene.ts';
 
+// `at` is in milliseconds, and a `server` of 0 means that the event happened at no server.
 export const makeEventRow = (
   id: number,
   at: number,
@@ -110,6 +111,7 @@ export const notCommittedExplanation: Explanation = {
       leader: 1,
       leaderTerm: 3,
       obstacle: 'cannotReachMajority',
+      // The leader's current-term entry that must be committed first, or 0 for none.
       ownTermIndex: 0,
     },
     missing: [
@@ -125,6 +127,7 @@ export const noLeaderExplanation: Explanation = {
   decision: null,
   quorumConflicts: [],
   diagnosis: {
+    // `at` is when the next election timer expires, and `manual` says whether the clock is manual.
     ...{ kind: 'noLeader', needed: 3, nextToTimeOut: 5, at: 1300 * MS, manual: false },
     ...{
       leader: 0,

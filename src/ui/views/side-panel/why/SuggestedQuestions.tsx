@@ -21,7 +21,7 @@ function selectUnsentEntry({ servers }: State): string {
   return '';
 }
 
-const selectIsChanging = ({ membership }: State) => membership.change !== null || membership.step !== null;
+const selectIsMembershipChanging = ({ membership }: State) => membership.change !== null || membership.step !== null;
 
 /** Returns the selected server if it is a learner or not a member, and 0 otherwise. */
 const selectNonVoter = ({ selection, servers }: State) =>
@@ -59,12 +59,14 @@ interface Props {
 export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const isLeaderless = useStore(selectIsLeaderless);
   const unsentEntry = useStore(selectUnsentEntry);
-  const isMembershipChanging = useStore(selectIsChanging);
+  const isMembershipChanging = useStore(selectIsMembershipChanging);
   const nonVoter = useStore(selectNonVoter);
   const outOfSyncServer = useStore(selectOutOfSyncServer);
   const waitingClient = useStore(selectWaitingClient);
   const questions = useMemo(() => {
     const [server, index] = unsentEntry.split(' ').map(Number);
+    // `about` selects the question. 'unsent' asks why a leader cannot send an entry, 'change' what a membership change
+    // is waiting for, 'voter' why a server does not count, and 'members' why its configuration differs.
     const queries: ExplanationQuery[] = [];
     if (isLeaderless) queries.push({ about: 'leader' });
     if (unsentEntry !== '') queries.push({ about: 'unsent', server: server!, index: index! });

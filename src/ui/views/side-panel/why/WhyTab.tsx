@@ -149,6 +149,7 @@ interface DiagnosisProps {
 /** Explains why something hasn't happened, and which servers it is waiting for. */
 function Diagnosis({ diagnosis, now }: DiagnosisProps) {
   const { reasons, serverNotes } = diagnosisText(diagnosis, now);
+  // A diagnosis with `safety` says whether an entry from the starting logs is safe, so it is not a "Why not?".
   const title =
     diagnosis.kind === 'operationPending' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
   return (

@@ -34,7 +34,9 @@ export function ContextMenu({ target, context, at, chosenAction, onClose, showEr
     runStageAction(target, effect, showError);
   };
   if (prompt && findMissingParameter(prompt.command, prompt.args)?.type === 'server') {
-    return <OtherServers {...prompt} at={at} size={context.serverCount} onClose={onClose} showError={showError} />;
+    return (
+      <OtherServers {...prompt} at={at} serverCount={context.serverCount} onClose={onClose} showError={showError} />
+    );
   }
   return prompt ? (
     <LazyPopup label={name} position={at} onClose={onClose}>
@@ -56,13 +58,13 @@ export function ContextMenu({ target, context, at, chosenAction, onClose, showEr
 interface OtherServersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'showError'> {
   readonly command: CatalogCommand;
   readonly args: CommandArgs;
-  readonly size: number;
+  readonly serverCount: number;
 }
 
 /** A menu for choosing the second server of a command that involves two. */
-function OtherServers({ command, args, size, at, onClose, showError }: OtherServersProps) {
+function OtherServers({ command, args, serverCount, at, onClose, showError }: OtherServersProps) {
   const { name } = findMissingParameter(command, args)!;
-  const otherServers = range(1, size + 1).filter((id) => !Object.values(args).includes(id));
+  const otherServers = range(1, serverCount + 1).filter((id) => !Object.values(args).includes(id));
   return (
     <LazyMenu
       label={stageText.targetMenuTitle(command.label)}

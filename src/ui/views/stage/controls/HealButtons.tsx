@@ -42,6 +42,7 @@ function HealButton({
   return (
     <Button
       variant="danger"
+      // Marks a control, which the cluster view's pointer handling and image export both skip.
       data-control=""
       className={styles.heal}
       style={{

@@ -49,6 +49,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const focusedButton = event.target as HTMLElement;
+    // `data-thing` holds the key of the button's target.
     const target = targetFromKey(focusedButton.dataset['thing']);
     if (!target || event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = arrows[event.key];

@@ -70,7 +70,7 @@ export function SelectionActions(props: SelectionActionsProps) {
   );
 }
 
-/** Returns the selection's button in `KeyboardTargets`. */
+/** Returns the selection's button in `KeyboardTargets`, which gives each selectable object a `data-thing` button. */
 const selectedTarget = () => document.querySelector<HTMLElement>('[data-thing][data-selected]');
 
 const NO_BUTTONS: readonly ActionButtonSize[] = [];
@@ -84,6 +84,7 @@ function ActionButtons(
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NO_BUTTONS);
   const { messagesInFlight } = context;
+  // The paused time is NaN during playback.
   const pausedMessages = Number.isNaN(useStore(selectPausedTime)) ? null : messagesInFlight;
   const [focusedId, setFocusedId] = useState('');
   /** The index of the last button pressed, and the ids of all buttons at that time. */

@@ -40,9 +40,9 @@ describe('the selection’s action buttons', () => {
       const { positions, ring, occupiedBoxes, partitionBand, frame, links, clients } = stageLayout;
       expect(boxContains(frame, placement)).toBe(true);
       // The anchor 'foot' means that the buttons form a single row next to the main toolbar.
-      const isToolbar = (text: Box) =>
-        placement.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
-      expect(occupiedBoxes.filter((text) => !isToolbar(text) && boxesOverlap(text, placement))).toEqual([]);
+      const isToolbar = (box: Box) =>
+        placement.anchor === 'foot' && box.left === 20 && box.bottom === frame.bottom - 14;
+      expect(occupiedBoxes.filter((box) => !isToolbar(box) && boxesOverlap(box, placement))).toEqual([]);
       expect(partitionBand && segmentIntersectsBox(partitionBand.a, partitionBand.b, placement)).toBeFalsy();
       expect(clients).toEqual([]);
       expect(links.filter(({ a, b }) => segmentIntersectsBox(a, b, placement, 15))).toEqual([]);

@@ -110,6 +110,7 @@ function placeAtTarget(target: StageTarget, buttons: readonly Size[], placement:
     placement.pausedMessages && !serverPosition
       ? placement.pausedMessages.flatMap((message) => lineOfMessage(message, stageLayout) ?? [])
       : [...links, ...clients.flatMap(({ nameBox }) => serverPositions.map((b) => ({ a: boxCenter(nameBox), b })))];
+  // A stop sign marks a cut link that doesn't cross the partition band.
   const stopSigns = links.flatMap(({ stopSign }) => stopSign ?? []);
   const otherServerBoxes = serverPosition ? boxesOfOtherServers(target, stageLayout) : [];
   const placementInputFor = (ownerBox: Box) => ({
@@ -174,11 +175,11 @@ function anchorBoxesOf(target: StageTarget, { positions, labelSlots, ring }: Sta
   const slot = labelSlots[target.server];
   const { x, y } = positions[target.server]!;
   const reach = ring.serverRadius * SERVER_CLEARANCE_RADII;
-  const token: AnchorBox = {
+  const iconAnchor: AnchorBox = {
     ownerBox: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
     anchor: 'middle',
   };
-  return slot && slot.lineCount > 0 ? [{ ownerBox: slot, anchor: slot.anchor }, token] : [token];
+  return slot && slot.lineCount > 0 ? [{ ownerBox: slot, anchor: slot.anchor }, iconAnchor] : [iconAnchor];
 }
 
 function lineOf(target: StageTarget, { stageLayout, message }: PlacementContext): [Point, Point] | null {

@@ -1,6 +1,8 @@
 /**
  * Groups network faults, so that each group gets one Heal button. A partition is one group, as are a client's cut
  * links. Every other faulty link is its own group.
+ *
+ * A stop sign is the mark on a cut link, and the partition band is the strip that separates a partition's sides.
  */
 import { greatest, groups, range } from 'd3';
 import { STOP_SIGN_RADIUS } from '../../../geometry/stage/partition.ts';

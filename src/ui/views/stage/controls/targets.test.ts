@@ -46,6 +46,7 @@ describe('the menu of a server', () => {
       .map(({ effect }) => 'args' in effect && effect.args);
     expect(restartArgs).toEqual([
       { server: 2 },
+      // The data that the disk loses: the vote, the term, the end of the log, or everything.
       ...['vote', 'term', 'logtail', 'all'].map((lose) => ({ server: 2, lose })),
     ]);
     expect(idsOf({ kind: 'server', server: 2 }).filter((id) => id.startsWith('Restart'))).toEqual([]);

@@ -15,6 +15,7 @@ test('moves the glyph along a curved route, with the trail ending at the glyph',
   const animator = createStageAnimator();
   const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), curve: { height: 40, span: 400 } };
   const fakeElements = elements();
+  // `live` is the mutable playback state that the animation loop reads.
   const { playhead } = live;
   live.playhead = 50;
   animator.addMessage(

@@ -37,7 +37,7 @@ interface MessageElements {
   /** The label, which follows the glyph but stops short of covering a server. */
   readonly label: SVGGElement | null;
 }
-/** A timer ring has two arcs: the remaining time, and a thicker arc for the last fifth. */
+/** A timer ring has two arcs: 'rest' for the remaining time, and the thicker 'last' for the final fifth. */
 type Arc = 'rest' | 'last';
 /** `lastDrawnValue` is the last distance along the route that was drawn: -1 if hidden, and NaN to force a redraw. */
 interface MessageEntry {

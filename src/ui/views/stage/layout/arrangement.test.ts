@@ -49,7 +49,7 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
       if (name !== 'a phone' || size <= 5) expect(client).toBeDefined();
       if (!client) continue;
       expect(boxContains(frame, client) && boxContains(client, client.nameBox)).toBe(true);
-      expect(occupiedBoxes.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
+      expect(occupiedBoxes.filter((box) => box !== client && boxesOverlap(box, client))).toEqual([]);
       expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(
         ring.serverRadius * 1.6,
       );
@@ -99,7 +99,7 @@ describe.each(Object.entries({ ...stages, 'a projector': { width: 1010, height: 
             expect(clients.map(({ id }) => id)).toEqual(range(1, count + 1));
             for (const client of clients) {
               expect(boxContains(frame, client) && boxContains(client, client.nameBox)).toBe(true);
-              expect(occupiedBoxes.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
+              expect(occupiedBoxes.filter((box) => box !== client && boxesOverlap(box, client))).toEqual([]);
               expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(
                 ring.serverRadius * 1.6,
               );
@@ -149,8 +149,10 @@ describe.each(Object.entries({ ...stages, ...shortStages }))('the caption of a p
 });
 
 test('on a laptop, both sides get a caption, and a caption that is not on its own side is flagged', () => {
-  const cuts = range(1, 6).map((id) => [[id], range(1, 6).filter((other) => other !== id)]);
-  const arrangements = cuts.map((sides) => layOutStage({ ...stages['a small laptop'], ...HEALTHY, size: 5, sides }));
+  const partitions = range(1, 6).map((id) => [[id], range(1, 6).filter((other) => other !== id)]);
+  const arrangements = partitions.map((sides) =>
+    layOutStage({ ...stages['a small laptop'], ...HEALTHY, size: 5, sides }),
+  );
   expect(arrangements.flatMap(({ sideCaptions }) => sideCaptions)).not.toContain(null);
   expect(arrangements.flatMap(({ captionIsOffSide }) => captionIsOffSide)).toContain(true);
 });

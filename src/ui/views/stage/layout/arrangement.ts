@@ -250,9 +250,10 @@ function layOutAroundClients(
   const findClientSpot = () => placeClient({ ring, serverPositions, frame, occupiedBoxes, partitionBand, compact });
   const client = input.clientCount === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
   const clients = client ? [client] : listedClients;
-  const texts = client ? [...occupiedBoxes, client] : occupiedBoxes;
-  const toolbarSpace = !compact && !isPresentation ? freeToolbarSpace(frame, texts) : null;
-  const links = size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, texts, partitionBand, serverRadius);
+  const allOccupiedBoxes = client ? [...occupiedBoxes, client] : occupiedBoxes;
+  const toolbarSpace = !compact && !isPresentation ? freeToolbarSpace(frame, allOccupiedBoxes) : null;
+  const links =
+    size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, allOccupiedBoxes, partitionBand, serverRadius);
   const sideLetters = positions.map((_, id) => {
     const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
     return side < 0 ? '' : sideLetter(side);
@@ -269,7 +270,7 @@ function layOutAroundClients(
     wideRingServers: [],
     labelSlots,
     clients,
-    occupiedBoxes: texts,
+    occupiedBoxes: allOccupiedBoxes,
     toolbarSpace,
     partitionButton,
     partitionBand,
@@ -305,18 +306,18 @@ function placeButton(
   );
 }
 
-/** Returns the free part of the toolbar row, from the last tool to the next text. */
-function freeToolbarSpace({ right, bottom }: Box, texts: readonly Box[]): Box {
+/** Returns the free part of the toolbar row, from the last tool to the next occupied box. */
+function freeToolbarSpace({ right, bottom }: Box, allOccupiedBoxes: readonly Box[]): Box {
   const row = { left: TOOLS_END, top: bottom - MARGIN - TOOL_HEIGHT, right: right - MARGIN, bottom: bottom - MARGIN };
-  const nextTextEdges = texts
-    .filter((text) => text.left > TOOLS_END && boxesOverlap(text, row))
+  const obstacleEdges = allOccupiedBoxes
+    .filter((box) => box.left > TOOLS_END && boxesOverlap(box, row))
     .map(({ left }) => left);
-  return { ...row, right: Math.min(row.right, ...nextTextEdges) };
+  return { ...row, right: Math.min(row.right, ...obstacleEdges) };
 }
 
 /** Caches the result of `defaultClientPlacement`, which is needed again for every cut and every step of a drag. */
-let defaultClientCache: { readonly stage: string; readonly client: ClientPlacement | null } = {
-  stage: '',
+let defaultClientCache: { readonly key: string; readonly client: ClientPlacement | null } = {
+  key: '',
   client: null,
 };
 
@@ -328,8 +329,8 @@ function defaultClientPlacement(input: StageLayoutInput): ClientPlacement | null
   const { width, height, size, cuts, draggedPositions, labeledServers, chipCount, isPresentation, hasPartitionButton } =
     input;
   if (cuts.length + draggedPositions.size + labeledServers.length === 0) return null;
-  const stage = [width, height, size, chipCount, isPresentation, hasPartitionButton].join();
-  if (defaultClientCache.stage !== stage) {
+  const key = [width, height, size, chipCount, isPresentation, hasPartitionButton].join();
+  if (defaultClientCache.key !== key) {
     const undisturbedInput = {
       ...input,
       cuts: [],
@@ -340,7 +341,7 @@ function defaultClientPlacement(input: StageLayoutInput): ClientPlacement | null
       clientCount: 1,
       isDrawing: false,
     };
-    defaultClientCache = { stage, client: layOutAroundClients(undisturbedInput, null).clients[0] ?? null };
+    defaultClientCache = { key, client: layOutAroundClients(undisturbedInput, null).clients[0] ?? null };
   }
   return defaultClientCache.client;
 }

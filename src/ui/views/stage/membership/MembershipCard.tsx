@@ -58,6 +58,8 @@ function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConf
 
 /**
  * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
+ * Without the toolbar (`data-bare`), a status line that reports no problem (`data-waits`) is hidden to save space.
+ * `data-control` marks controls in the cluster view, which its gestures and image export ignore.
  */
 export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);

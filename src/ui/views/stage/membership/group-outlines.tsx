@@ -11,6 +11,7 @@ import { stageText } from '../text.ts';
 
 /** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
 const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
+/** The minimum distance from an outline to a server outside its group, in server radii. */
 const CLEARANCE = 1.2;
 /** Lifts the label above any message pile, which may be at the center of the ring. */
 const CENTER_LABEL_OFFSET = 40;
@@ -67,7 +68,7 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
   return (
     <>
       {groups.flatMap(({ kind, servers }, i) => {
-        const segment = outlines.find((hull) => hull.kind === kind)?.centerline[0];
+        const segment = outlines.find((outline) => outline.kind === kind)?.centerline[0];
         const places = segment
           ? [pointBetween(segment.a, segment.b, 0.5)]
           : servers.flatMap((id) => positions[id] ?? []).map(upperLeftOf);
@@ -97,6 +98,7 @@ export function GroupCaptions({ stageLayout, cluster }: { stageLayout: StageLayo
   return jointQuorumProgress(cluster).map(({ group, members, agreeingServers, quorumSize }, i) => {
     const box = groupCaptions[i];
     if (!box || group === 'all') return null;
+    // `data-spoiler` below hides the caption while it could reveal the answer to a lesson question.
     const isEnough = agreeingServers.length >= quorumSize;
     return (
       <div

@@ -109,7 +109,7 @@ function StatusLines({
   readonly lines: readonly (readonly string[])[];
 }) {
   const { nameBox, right, bottom } = placement;
-  // Only clients in a list have a `messageAnchor`.
+  // Several clients are stacked in a list. Only those have a `messageAnchor`, the point where their messages start.
   const isBesideName = placement.messageAnchor !== undefined;
   const left = isBesideName ? nameBox.right + GAP : placement.left;
   const top = isBesideName

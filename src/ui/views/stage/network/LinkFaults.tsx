@@ -7,7 +7,7 @@ import type { StageLayout } from '../layout/arrangement.ts';
 import { type LinkFaultArrow, LINK_FAULT_FONT_SIZE, linkFaultArrows } from './link-fault-arrows.ts';
 import styles from './network.module.css';
 
-/** Places the link faults, and returns an arrangement in which their labels are marked as occupied. */
+/** Places the link faults, and returns a layout in which their labels are marked as occupied. */
 export function useLinkFaults(
   network: NetworkState,
   baseLayout: StageLayout,

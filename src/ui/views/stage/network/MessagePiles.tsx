@@ -17,12 +17,13 @@ import { stageText } from '../text.ts';
 const NONE: readonly never[] = [];
 
 /**
- * Collapses old messages into piles. Returns the remaining messages, the piles, and an arrangement that reserves their
+ * Collapses old messages into piles. Returns the remaining messages, the piles, and a layout that reserves their
  * space. An opened pile stays open until the next scenario step.
  */
 export function useMessagePiles(inFlight: readonly MessageInFlight[], stageLayout: StageLayout, selection: Selection) {
   // Messages that were sent up to this time count as old.
   const cutoffTime = useStore(selectOldMessageCutoff);
+  // `acts` are the scenario's own commands.
   const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
   const [openedPiles, setOpenedPiles] = useState<{ readonly cutoffTime: number; readonly linkKeys: readonly string[] }>(
     {

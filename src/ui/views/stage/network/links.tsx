@@ -47,6 +47,7 @@ export const NetworkLinks = memo(function NetworkLinks({ stageLayout, selected, 
       linksToCut.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
   );
+  // An `open` link works, and a `crossing` link is one that the partition's band cuts.
   return (
     <g fill="none">
       {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}

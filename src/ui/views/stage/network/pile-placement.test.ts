@@ -7,6 +7,8 @@ import { isOldMessage, placePiles } from './pile-placement.ts';
 const heldMessage = (id: number, from: number, to: number, sentAt = 10) =>
   makeMessage(id, { from, to, sentAt, deliverAt: Infinity });
 
+// Old messages on a link are drawn as one pile with a count. `isOldMessage` takes a message, the time of the scenario's
+// previous step, and the commands that are still to come.
 describe('a message is old', () => {
   test('if it has been waiting since before the previous step', () => {
     expect(isOldMessage(heldMessage(1, 1, 2), 20, [])).toBe(true);

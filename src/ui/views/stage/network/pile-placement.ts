@@ -95,7 +95,7 @@ export function placePiles(
       COVER_COST *
         positions
           .slice(1)
-          .filter((token) => distance(token, at) < ring.serverRadius * SERVER_CLEARANCE_RADII + HALF_SIZE.y).length +
+          .filter((server) => distance(server, at) < ring.serverRadius * SERVER_CLEARANCE_RADII + HALF_SIZE.y).length +
       COVER_COST * occupiedBoxes.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
       sum(occupiedPoints, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));
     const at = least(spots, costOf)!;

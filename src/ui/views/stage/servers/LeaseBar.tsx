@@ -18,6 +18,7 @@ export function LeaseBar({ endsAt: expiresAt, duration, term, at, radius }: Leas
     <g
       className={styles.lease}
       data-term={termColorSlot(term)}
+      // Hides the bar during a lesson's question, because it could reveal the answer.
       data-spoiler=""
       transform={`translate(${at.x - 0.72 * radius} ${at.y + 0.56 * radius})`}
     >

@@ -18,7 +18,8 @@ interface Props {
 }
 
 /**
- * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
+ * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer:
+ * the animator treats them as the timer's main arc, which it calls `rest`.
  */
 export const QuorumRing = memo(function QuorumRing({
   id,

@@ -32,6 +32,9 @@ export function ServerLabels({
   hintedLeader,
 }: Props) {
   const { labelSlots, fontScale } = stageLayout;
+  // `viewAs` is the server whose perspective is shown, or 0. `diffLabels` describes how servers differ in the compared
+  // branch or the planned configuration. Each list of variants has alternative texts, of which the first that fits is
+  // shown.
   const { viewAs, beliefs, diffLabels } = perspective;
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 

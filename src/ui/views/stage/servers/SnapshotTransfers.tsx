@@ -18,7 +18,7 @@ import {
 import { type StageCluster, snapshotInFlightTo } from './status-lines.ts';
 import { stageText } from '../text.ts';
 
-/** Places the labels of snapshot transfers, and returns an arrangement that reserves their space. */
+/** Places the labels of snapshot transfers, and returns a layout that reserves their space. */
 export function useSnapshotLabels(stageLayout: StageLayout, cluster: StageCluster, selection: Selection) {
   const transfersKey = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
@@ -63,6 +63,7 @@ interface SnapshotProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, term, isDimmed }: SnapshotProps) {
   const { box, lastIncludedIndex, totalChunks, isBrief } = label;
+  // `thenX` is the x of the word "then", which stands between the chunks and the later entries.
   const { thenX, laterEntries } = isBrief ? NO_LATER_ENTRIES : layOutChunkRow(label);
   const { height } = CHUNK_BOX;
   const baselineY = height - 4;

@@ -95,7 +95,7 @@ interface NoReplyLabel {
 const DOT_RADIUS = 6.5;
 const FONT_SIZE = 13.5;
 
-/** Places a dot for each ignored request and one shared label. The returned arrangement reserves their space. */
+/** Places a dot for each ignored request and one shared label. The returned layout reserves their space. */
 export function placeUnanswered(requests: readonly TimelineMessage[], stageLayout: StageLayout): UnansweredLayout {
   if (requests.length === 0 || stageLayout.ring.mode === 'grid') return { marks: NO_MARKS, label: null, stageLayout };
   const marks = requests.flatMap(({ from, to, kind, term }): IgnoredRequestMark[] => {
@@ -127,7 +127,7 @@ const NO_MARKS: readonly IgnoredRequestMark[] = [];
 
 function placeLabel(
   { x, y }: Point,
-  notes: readonly IgnoredRequestMark[],
+  marks: readonly IgnoredRequestMark[],
   stageLayout: StageLayout,
 ): NoReplyLabel | null {
   const { compact, frame, positions, ring, occupiedBoxes, links } = stageLayout;
@@ -146,9 +146,9 @@ function placeLabel(
     const box = { left: at.x - halfWidth, right: at.x + halfWidth, top: at.y - FONT_SIZE, bottom: at.y + 3 };
     const isFree =
       boxContains(frame, box) &&
-      occupiedBoxes.every((text) => !boxesOverlap(text, box)) &&
-      positions.slice(1).every((token) => distanceToBox(token, box) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
-      notes.every(
+      occupiedBoxes.every((other) => !boxesOverlap(other, box)) &&
+      positions.slice(1).every((server) => distanceToBox(server, box) >= ring.serverRadius * SERVER_CLEARANCE_RADII) &&
+      marks.every(
         ({ start, dot }) => distanceToBox(dot, box) >= DOT_RADIUS && !(start && segmentIntersectsBox(start, dot, box)),
       ) &&
       links.every(({ a, b }) => !segmentIntersectsBox(a, b, box));

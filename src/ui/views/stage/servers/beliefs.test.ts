@@ -7,6 +7,7 @@ const knowledge: ServerKnowledge = {
   server: 3,
   others: [
     { ...lastContact, server: 1, role: 'leader' },
+    // An `event` of -1 means that S3 has never heard from this server.
     { ...lastContact, server: 2, event: -1, role: 'unknown' },
     { ...lastContact, server: 4, role: 'candidate', term: 4 },
   ],

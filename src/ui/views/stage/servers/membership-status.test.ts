@@ -33,6 +33,7 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
   const catchUp = { servers: [5], round: 2, targetIndex: 7 };
   // `waitsFor` is the rule that blocks the change: catch-up (MC-7).
   const change = { leader: 1, requestedConfigurations, catchUp, waitsFor: 'MC-7' } as const;
+  // The status 'none' means that the server is not a member.
   const nonMember = makeServer(5, { nonVoterStatus: 'none' });
   expect(labelsOf(nonMember, { current: configuration, change })).toEqual([
     'New server',
@@ -49,6 +50,7 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
 });
 
 test('shows which configurations each server is in during joint consensus', () => {
+  // `voters` is C_new and `outgoing` is C_old. The status 'outgoing' means that a server is only in C_old.
   const configuration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
   expect(labelsOf(makeServer(2, { nonVoterStatus: 'outgoing' }), { current: configuration })[1]).toBe('only in C_old');
   expect(labelsOf(makeServer(3), { current: configuration })[1]).toBe('in C_old and C_new');

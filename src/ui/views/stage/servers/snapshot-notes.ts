@@ -65,7 +65,7 @@ const parseTransfer = (line: string): StageSnapshotTransfer => {
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
 export function placeSnapshotLabels(snapshots: string, stageLayout: StageLayout): readonly SnapshotLabel[] {
   const { frame, ring, positions, occupiedBoxes, links } = stageLayout;
-  const notes: SnapshotLabel[] = [];
+  const labels: SnapshotLabel[] = [];
   const stage = {
     frame,
     links,
@@ -75,7 +75,7 @@ export function placeSnapshotLabels(snapshots: string, stageLayout: StageLayout)
   };
   for (const snapshot of snapshots.split('\n').filter(Boolean).map(parseTransfer)) {
     const endpoints = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
-    const obstacles = [...occupiedBoxes, ...notes.map(({ box }) => box)];
+    const obstacles = [...occupiedBoxes, ...labels.map(({ box }) => box)];
     for (const isBrief of [false, true]) {
       const box = placeLinkLabel({
         ...stage,
@@ -85,11 +85,11 @@ export function placeSnapshotLabels(snapshots: string, stageLayout: StageLayout)
         occupiedBoxes: obstacles,
       });
       if (!box) continue;
-      notes.push({ ...snapshot, box, isBrief });
+      labels.push({ ...snapshot, box, isBrief });
       break;
     }
   }
-  return notes;
+  return labels;
 }
 
 export const TITLE_FONT_SIZE = 15;

@@ -3,6 +3,7 @@ import { sampleState, makeServer, sampleServers } from '../../../testing/scene.t
 import type { ServerState } from '../../../store/index.ts';
 import { serverStatusLines, snapshotInFlightTo, type StageCluster, partitionSideLine } from './status-lines.ts';
 
+// In `sampleState`, a partition separates S1, the leader of term 3, and S2 from the rest. S4 is a candidate in term 4.
 const { network, logs } = sampleState;
 const cluster = (changes: Partial<StageCluster> = {}): StageCluster => ({ ...sampleState, ...changes });
 const withCuts = (cuts: StageCluster['network']['cuts']): StageCluster['network'] => ({ ...network, cuts });

@@ -38,7 +38,7 @@ interface ServerIconProps extends ServerShapeProps {
 }
 
 /** Draws a server. The shape shows its role, and the bullet shows its term. */
-export const ServerIcon = memo(function ServerToken(props: ServerIconProps) {
+export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
   const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membershipStyle, isDimmed } = props;
   const isDown = status === 'down';
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
@@ -114,7 +114,7 @@ interface ServerBackdropProps extends ServerShapeProps {
  * Draws what is under a server: a circle that hides the links, the highlight and the election timer. Timers animate on
  * every frame, so they are in a separate layer to avoid repainting the text.
  */
-export const ServerBackdrop = memo(function TokenBackdrop(props: ServerBackdropProps) {
+export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdropProps) {
   const {
     id,
     x,
@@ -158,6 +158,7 @@ export const ServerBackdrop = memo(function TokenBackdrop(props: ServerBackdropP
   );
 });
 
+/** `rest` is the main arc, which shows all of the remaining time. `last` is the thicker arc for the final 20%. */
 const ARCS = [
   { arc: 'rest', length: 100, thickness: 1 },
   { arc: 'last', length: 20, thickness: 2 },
@@ -232,7 +233,7 @@ export function useThrottledRoles(servers: readonly ServerState[], playing: bool
   );
 }
 
-/** Returns the arrangement with wide timer rings for candidates, and for leaders that have a timer. */
+/** Returns the layout with wide timer rings for candidates, and for leaders that have a timer. */
 export function useTimerRingLayout(
   stageLayout: StageLayout,
   servers: readonly ServerState[],

@@ -1,0 +1,107 @@
+import type { Page } from 'playwright/test';
+
+/**
+ * Describes each visible text that is clipped, overflows its button, overlaps other text or is smaller than 13 px. Text
+ * that the user can scroll into view doesn't count as clipped. An element that scrolls by script, such as the
+ * timeline, says so with `data-scrolls`.
+ */
+export const findTextProblems = (page: Page): Promise<string[]> => page.evaluate(inspectText);
+
+/** Runs in the page, so it can't use anything outside itself. */
+export async function inspectText(): Promise<string[]> {
+  interface Box {
+    readonly left: number;
+    readonly right: number;
+    readonly top: number;
+    readonly bottom: number;
+  }
+  const TOLERANCE = 1.5;
+  const MIN_FONT_SIZE = 13;
+  /** These are opaque and cover other content on purpose. */
+  const OVERLAYS = '[role=menu], [role=tooltip], [role=dialog], dialog, [popover]';
+
+  await document.fonts.ready;
+  // After a resize, a view is measured in one frame and laid out in the next.
+  for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+  for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
+
+  const problems = new Set<string>();
+  const exceedsWidth = (box: Box, limit: Box) =>
+    box.left < limit.left - TOLERANCE || box.right > limit.right + TOLERANCE;
+  const exceedsHeight = (box: Box, limit: Box) =>
+    box.top < limit.top - TOLERANCE || box.bottom > limit.bottom + TOLERANCE;
+  const intersect = (a: Box, b: Box): Box => ({
+    left: Math.max(a.left, b.left),
+    right: Math.min(a.right, b.right),
+    top: Math.max(a.top, b.top),
+    bottom: Math.min(a.bottom, b.bottom),
+  });
+  const isEmpty = ({ left, right, top, bottom }: Box) => right - left <= TOLERANCE || bottom - top <= TOLERANCE;
+
+  /** Returns the part of a line that its ancestors leave visible, and the overlay or sticky element that holds it. */
+  function clip(line: Box, element: Element, name: string): { box: Box; layer: Element | null } {
+    let box = line;
+    let layer: Element | null = null;
+    let [scrollsX, scrollsY] = [false, false];
+    const clipTo = (limit: Box, overflowX: string, overflowY: string) => {
+      scrollsX ||= /auto|scroll/.test(overflowX);
+      scrollsY ||= /auto|scroll/.test(overflowY);
+      const [clipsX, clipsY] = [overflowX !== 'visible', overflowY !== 'visible'];
+      if ((clipsX && !scrollsX && exceedsWidth(box, limit)) || (clipsY && !scrollsY && exceedsHeight(box, limit)))
+        problems.add(`${name} is clipped`);
+      const { left, right } = clipsX ? intersect(box, limit) : box;
+      const { top, bottom } = clipsY ? intersect(box, limit) : box;
+      box = { left, right, top, bottom };
+    };
+    if (element.closest('[data-scrolls]')) [scrollsX, scrollsY] = [true, true];
+    for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement) {
+      const { overflowX, overflowY, position, display } = getComputedStyle(ancestor);
+      if (position === 'sticky' || ancestor.matches(OVERLAYS)) layer ??= ancestor;
+      if (display !== 'contents' && display !== 'inline')
+        clipTo(ancestor.getBoundingClientRect(), overflowX, overflowY);
+      if (position === 'fixed') break;
+    }
+    clipTo({ left: 0, right: innerWidth, top: 0, bottom: innerHeight }, 'hidden', 'hidden');
+    return { box, layer };
+  }
+
+  /** Whether the element is hidden, or exists only for screen readers. */
+  function isHidden(element: Element): boolean {
+    let rendered = element;
+    while (getComputedStyle(rendered).display === 'contents') rendered = rendered.parentElement!;
+    if (!rendered.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return true;
+    for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement)
+      if (getComputedStyle(ancestor).clipPath === 'inset(50%)') return true;
+    return false;
+  }
+
+  const lines: { name: string; node: Node; box: Box; layer: Element | null }[] = [];
+  const root = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
+  const textNodes = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node = textNodes.nextNode(); node; node = textNodes.nextNode()) {
+    const element = node.parentElement!;
+    if (node.textContent!.trim() === '' || element.closest('option, textarea') || isHidden(element)) continue;
+    const name = `"${element.textContent.trim().slice(0, 50)}"`;
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    for (const { left, right, top, bottom, width, height } of range.getClientRects()) {
+      if (width <= TOLERANCE || height === 0) continue;
+      // A line's box is taller than its letters.
+      const line = { left, right, top: top + height * 0.22, bottom: bottom - height * 0.22 };
+      const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM()! : { a: 1, b: 0 };
+      const fontSize = parseFloat(getComputedStyle(element).fontSize) * Math.hypot(scale.a, scale.b);
+      if (fontSize < MIN_FONT_SIZE - 0.1) problems.add(`${name} is ${fontSize.toFixed(1)} px`);
+      const button = element.closest('button')?.getBoundingClientRect();
+      if (button && (exceedsWidth(line, button) || exceedsHeight(line, button)))
+        problems.add(`${name} overflows its button`);
+      const { box, layer } = clip(line, element, name);
+      if (!isEmpty(box)) lines.push({ name, node, box, layer });
+    }
+  }
+  lines.forEach((line, i) => {
+    for (const other of lines.slice(i + 1))
+      if (line.node !== other.node && line.layer === other.layer && !isEmpty(intersect(line.box, other.box)))
+        problems.add(`${line.name} overlaps ${other.name}`);
+  });
+  return [...problems];
+}
