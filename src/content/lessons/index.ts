@@ -5,7 +5,7 @@ import { availability } from './syllabus/availability/index.ts';
 import { clients } from './syllabus/clients/index.ts';
 import { elections } from './syllabus/elections/index.ts';
 import { firstSteps, tour } from './syllabus/first-steps/index.ts';
-import { persistenceAndClusterSize } from './syllabus/loss/index.ts';
+import { persistenceAndClusterSize } from './syllabus/persistence/index.ts';
 import { membership } from './syllabus/membership/index.ts';
 import { partitions } from './syllabus/partitions/index.ts';
 import { replication } from './syllabus/replication/index.ts';

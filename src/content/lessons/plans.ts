@@ -8,6 +8,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'one-class',
     title: 'Class 1: Core Raft',
+    summary: 'Elections, replication and safety',
     goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
     minutes: 50,
     lessonIds: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
@@ -15,6 +16,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'two-classes',
     title: 'Core Raft in two classes',
+    summary: 'Adds Figures 7 and 8, and persistence',
     goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
     minutes: 100,
     lessonIds: [
@@ -25,6 +27,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'second-class',
     title: 'Class 2: Availability and snapshots',
+    summary: 'PreVote, CheckQuorum and log compaction',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     minutes: 50,
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
@@ -32,6 +35,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'third-class',
     title: 'Class 3: Membership changes',
+    summary: 'Joint consensus and single-server changes',
     goal: 'This class covers joint consensus, the single-server change bug found in 2015, and how to add, replace and remove servers.',
     minutes: 50,
     lessonIds: [
@@ -42,6 +46,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'fourth-class',
     title: 'Class 4: Client interaction',
+    summary: 'ReadIndex, sessions and leases',
     goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
     minutes: 50,
     lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
@@ -49,6 +54,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'two-minutes',
     title: 'Membership changes in two minutes',
+    summary: 'A short demo',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     minutes: 2,
     lessonIds: ['members-in-two-minutes'],
@@ -60,6 +66,7 @@ export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPl
   {
     id: 'self-study',
     title: 'Self-study course',
+    summary: 'Every lesson, in order',
     goal: 'This plan includes every lesson in order, from the introduction to client interaction.',
     minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
     lessonIds: lessons.map(({ id }) => id),

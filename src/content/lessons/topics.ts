@@ -4,7 +4,7 @@ import type { SyllabusTopic } from './types.ts';
 export const SYLLABUS_TOPICS: readonly SyllabusTopic[] = [
   {
     id: 'first-steps',
-    title: 'Introduction to Raft',
+    title: 'Basics',
     goal: 'Learn how a cluster of servers uses a replicated log to keep data safe and recover from failures.',
   },
   {
@@ -28,18 +28,18 @@ export const SYLLABUS_TOPICS: readonly SyllabusTopic[] = [
     goal: 'Learn what the servers on each side of a network partition can and cannot do.',
   },
   {
-    id: 'loss',
+    id: 'persistence',
     title: 'Persistence and cluster size',
     goal: 'Learn which state must survive a crash, and how many failures a cluster of a given size can tolerate.',
   },
   {
     id: 'availability',
-    title: 'Availability',
+    title: 'PreVote and CheckQuorum',
     goal: 'Learn how PreVote, CheckQuorum, leader stickiness and leadership transfer reduce downtime.',
   },
   {
     id: 'snapshots',
-    title: 'Snapshots and log compaction',
+    title: 'Snapshots',
     goal: 'Learn how a server compacts its log with a snapshot, and how InstallSnapshot brings a lagging follower up to date.',
   },
   {
@@ -49,7 +49,7 @@ export const SYLLABUS_TOPICS: readonly SyllabusTopic[] = [
   },
   {
     id: 'clients',
-    title: 'Client interaction',
+    title: 'Client reads and sessions',
     goal: 'Learn how Raft provides linearizable reads and safe retries, and why lease reads depend on clocks.',
   },
 ];

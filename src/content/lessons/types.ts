@@ -11,14 +11,14 @@ import type { CommandArgs, OptionId, Run, SettingId } from '../../sim/index.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { MessageRef } from '../../formats/scenario/index.ts';
 
-/** The topics of the syllabus, in teaching order. */
+/** The topics of the syllabus, in teaching order. The ids appear in links, so they must never change. */
 export type SyllabusTopicId =
   | 'first-steps'
   | 'elections'
   | 'replication'
   | 'safety'
   | 'partitions'
-  | 'loss'
+  | 'persistence'
   | 'availability'
   | 'snapshots'
   | 'membership'
@@ -187,6 +187,8 @@ export type LessonAnswer =
 export interface LessonPlan {
   readonly id: string;
   readonly title: string;
+  /** The subjects that the plan covers, in a few words. */
+  readonly summary: string;
   readonly goal: string;
   readonly minutes: number;
   readonly lessonIds: readonly string[];

@@ -7,7 +7,7 @@ import type { Lesson } from '../../types.ts';
  */
 export const commitIndexAndRestarts: Lesson = {
   id: 'commit-index',
-  topic: 'loss',
+  topic: 'persistence',
   title: 'commitIndex and restarts',
   goal: 'Explain why commitIndex never decreases while a server is running, and why a restart can safely reset it to 0.',
   misconception: 'commitIndex must be stored on disk, or committed entries could be lost.',

@@ -7,7 +7,7 @@ import type { Lesson } from '../../types.ts';
  */
 export const figure7: Lesson = {
   id: 'figure-7',
-  topic: 'safety',
+  topic: 'replication',
   title: 'Figure 7: repairing inconsistent logs',
   goal: 'Predict which servers can vote for a candidate, and explain how a new leader makes the followers’ logs match its own.',
   misconception: 'a follower can lag behind the leader, but can never have more entries than the leader.',

@@ -6,7 +6,7 @@ import type { Lesson } from '../../types.ts';
 
 export const logRepair: Lesson = {
   id: 'log-repair',
-  topic: 'safety',
+  topic: 'replication',
   title: 'Fast log backtracking',
   goal: 'Predict a follower’s log after the leader repairs it, and identify the RPC that removes extra entries.',
   misconception: 'there is no faster way to find where two logs match than to back up one entry per RPC.',

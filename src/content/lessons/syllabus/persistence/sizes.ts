@@ -6,7 +6,7 @@ import type { Lesson } from '../../types.ts';
  */
 export const clusterSizes: Lesson = {
   id: 'sizes',
-  topic: 'loss',
+  topic: 'persistence',
   title: 'Cluster size and fault tolerance',
   goal: 'Work out how many server failures a cluster of two, three, four or five servers can tolerate.',
   misconception: 'each additional server lets the cluster tolerate one more failure.',

@@ -7,7 +7,7 @@ import type { Lesson } from '../../types.ts';
  */
 export const persistentState: Lesson = {
   id: 'lost-promises',
-  topic: 'loss',
+  topic: 'persistence',
   title: 'Persistent state',
   goal: 'Explain what goes wrong when a server forgets its vote or an entry that it has acknowledged.',
   misconception: 'a server that has lost only its vote, or only its last entry, can safely rejoin the cluster.',
