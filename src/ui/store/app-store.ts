@@ -111,6 +111,8 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const player = createPlayer({ store, environment, live, view, session, frames, policy });
   const search = createTimeSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search });
+  // A message is in flight only briefly, so the run stops while the user reads it.
+  view.onMessageSelect(playback.pause);
   const seek = createSeek({ store, notices, player, search });
   const pages = createPages({ store, player });
 

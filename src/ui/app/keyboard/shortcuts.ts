@@ -102,7 +102,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       chords: ['Enter'],
       action: 'inspectSelection',
       requiredSelection: 'selection',
-      run: () => actions.openPanel('inspect'),
+      run: () => actions.openPanel('details'),
     },
     {
       chords: ['.', 'Shift+F10', 'ContextMenu'],
@@ -183,7 +183,7 @@ const explicitShortcuts: readonly Shortcut[] = [
     { chords: ['Shift+Q'], action: 'modelChecker', run: () => actions.openModelChecker() },
     { chords: ['Y'], action: 'why', run: () => actions.openPanel('why') },
     { chords: ['U'], action: 'rules', run: () => actions.openPanel('rules') },
-    { chords: ['I'], action: 'inspect', run: () => actions.openPanel('inspect') },
+    { chords: ['I'], action: 'inspect', run: () => actions.openPanel('details') },
     { chords: ['V'], action: 'safety', run: () => actions.openPanel('safety') },
     { chords: ['O'], action: 'network', run: () => actions.openPanel('network') },
     { chords: ['Shift+W'], action: 'clientSettings', run: actions.openClientSettings },

@@ -68,8 +68,8 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   function compareWithBranch(branch: BranchId): void {
     const comparedBranch = branch === getState().branch ? 0 : branch;
-    // The Inspect panel shows the differences.
-    setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'inspect', panelOpen: true });
+    // The Details tab shows the differences.
+    setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'details', panelOpen: true });
   }
 
   /** Shows the rejection, if there is one, and returns whether there was. */

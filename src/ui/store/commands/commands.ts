@@ -64,15 +64,16 @@ export function createCommands({
     eventList.refresh();
     // Deselect the previously latest event, so that Why? explains the command instead.
     if (isLatestEventSelected) setState({ selection: { kind: 'none' } });
-    if (MULTI_STEP_COMMANDS.has(name) && typeof args.server === 'number') inspectServer(args.server);
+    if (MULTI_STEP_COMMANDS.has(name) && typeof args.server === 'number') showMembershipProgress(args.server);
     return '';
   }
 
-  /** Opens the Inspect panel, which shows the progress of the membership change. */
-  function inspectServer(server: number): void {
-    if (getState().panelTab === 'inspect') return;
+  /** Shows the progress of the membership change, unless the overview of the cluster already does. */
+  function showMembershipProgress(server: number): void {
+    const { panelTab, panelOpen, selection } = getState();
+    if (panelOpen && panelTab === 'details' && selection.kind === 'none') return;
     view.actions.select({ kind: 'server', server });
-    view.actions.setPanelTab('inspect');
+    view.actions.openPanel('details');
   }
 
   return {

@@ -112,8 +112,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
     update({ rows, matchCount, totalCount, pendingRowCount: Math.max(0, matchCount - shownMatchCount) });
   }
 
-  const isShown = ({ panelOpen, panelTab, phoneView }: State) =>
-    (panelOpen && panelTab === 'events') || phoneView === 'events';
+  const isShown = ({ panelOpen, panelTab }: State) => panelOpen && panelTab === 'events';
   const refresh = () => void fetchNewest(isFrozen ? 0 : Infinity);
   subscribe((state, previousState) => {
     const hasJustPaused = previousState.playing && !state.playing;

@@ -193,7 +193,7 @@ describe('a crashed worker', () => {
 describe('the event list', () => {
   test('grows by at most four rows a second during playback, and counts the waiting rows', async () => {
     const { state, actions, environment } = await startTestStore();
-    actions.setPanelTab('events');
+    actions.openPanel('events');
     actions.setEventFilter('all', 0);
     await flushPromises();
     actions.setSpeed(1);
@@ -212,7 +212,7 @@ describe('the event list', () => {
 
   test('does not change while frozen, until the user asks for the waiting rows', async () => {
     const { state, actions, environment, advanceUntil } = await startTestStore();
-    actions.setPanelTab('events');
+    actions.openPanel('events');
     await advanceUntil(({ eventList }) => eventList.rows.length > 2);
     actions.freezeEventList(true);
     const { rows } = state().eventList;

@@ -41,6 +41,7 @@ const LINKED_FIELDS = [
   'historyView',
   'phoneView',
   'panelTab',
+  'settingsSection',
   'selection',
   'viewAsServer',
   'selectedRule',

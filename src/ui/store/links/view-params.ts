@@ -1,14 +1,20 @@
 /** Converts between the view state and a link's view parameters. Default values are left out of the link. */
 import type { LinkViewState } from '../../../formats/link/index.ts';
 import type { RunState } from '../run/state.ts';
-import type { PanelTab, Selection, ViewState } from '../view/state.ts';
+import { PANEL_DESTINATIONS } from '../view/panel-destinations.ts';
+import type { PanelDestination, Selection, ViewState } from '../view/state.ts';
 
-const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
+/**
+ * The values of `tab`. Any other value, such as the former `inspect`, opens Details. The notes editor is never shared,
+ * because the recipient may have to answer a question first.
+ */
+const TABS: readonly PanelDestination[] = ['why', 'events', 'safety', 'settings', 'network', 'options', 'rules'];
 
 export function toViewParams({
   historyView,
   phoneView,
   panelTab,
+  settingsSection,
   selection,
   viewAsServer,
   selectedRule,
@@ -17,8 +23,7 @@ export function toViewParams({
   const selectionParam = selectionText(selection);
   return {
     ...(view && { view }),
-    // The notes editor is never shared, because the recipient may have to answer a question first.
-    ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
+    ...(panelTab !== 'details' && { tab: panelTab === 'settings' ? settingsSection : panelTab }),
     ...(selectionParam && { selection: selectionParam }),
     ...(viewAsServer !== 0 && { viewAsServer }),
     ...(selectedRule !== '' && { rule: selectedRule }),
@@ -31,7 +36,7 @@ export function fromViewParams(params: LinkViewState, state: RunState): Partial<
   return {
     historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
     phoneView: view === 'logs' ? 'logs' : 'stage',
-    panelTab: TABS.find((candidateTab) => candidateTab === tab) ?? 'why',
+    ...PANEL_DESTINATIONS[TABS.find((candidateTab) => candidateTab === tab) ?? 'details'],
     selection: readSelection(selection, state) ?? { kind: 'none' },
     viewAsServer: viewAs <= state.serverCount ? viewAs : 0,
     selectedRule: rule,

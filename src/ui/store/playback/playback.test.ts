@@ -89,7 +89,7 @@ describe('seeking', () => {
 
   test('removes future events from the event list, even while the list is frozen', async () => {
     const { state, actions } = await startPaused();
-    actions.setPanelTab('events');
+    actions.openPanel('events');
     // Server 0 stands for all servers.
     actions.setEventFilter('all', 0);
     await flushPromises();

@@ -1,46 +1,29 @@
 /** Opens the side panel at a setting or option, for buttons and search results elsewhere on the page. */
 import type { SettingId } from '../../../sim/settings/settings.ts';
-import { catalog } from '../catalog.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from './state.ts';
 import type { ViewActions } from './view.ts';
 
 export interface SettingsNavigationActions {
-  setOptionsExpanded(expanded: boolean): void;
-  /** Opens the Rules panel with the run's options expanded. */
+  /** Opens Settings > Protocol options. */
   openOptions(): void;
-  /** Opens the Inspect panel with a client selected, where all client settings are. */
+  /** Opens Settings > Network at the client settings. */
   openClientSettings(): void;
-  /** Opens the panel that contains the setting, which then focuses it and calls `clearRequestedSetting`. */
+  /** Opens Settings > Network, which then focuses the setting and calls `clearRequestedSetting`. */
   openSetting(setting: SettingId): void;
   clearRequestedSetting(): void;
 }
 
 export function createSettingsNavigation(
-  { getState, setState }: SliceStore<ViewState>,
-  { select, openPanel }: Pick<ViewActions, 'select' | 'openPanel'>,
+  { setState }: SliceStore<ViewState>,
+  { openPanel }: Pick<ViewActions, 'openPanel'>,
 ): SettingsNavigationActions {
-  function setOptionsExpanded(optionsExpanded: boolean): void {
-    setState({ optionsExpanded, showOptionsRequestCount: getState().showOptionsRequestCount + 1 });
-  }
-
-  function openClientSettings(): void {
-    if (getState().selection.kind !== 'client') select({ kind: 'client', client: 1 });
-    openPanel('inspect');
-  }
-
   return {
-    setOptionsExpanded,
-    openOptions() {
-      setOptionsExpanded(true);
-      openPanel('rules');
-    },
-    openClientSettings,
+    openOptions: () => openPanel('options'),
+    openClientSettings: () => openPanel('clients'),
     openSetting(requestedSetting) {
       setState({ requestedSetting });
-      // Only the settings that belong to clients have a `scope`.
-      if (catalog.settings.find(({ id }) => id === requestedSetting)?.scope) openClientSettings();
-      else openPanel('network');
+      openPanel('network');
     },
     clearRequestedSetting: () => setState({ requestedSetting: null }),
   };

@@ -48,15 +48,17 @@ export interface ViewState {
   readonly pinnedClient: { readonly client: number; readonly conflictEvent: number };
   readonly panelTab: PanelTab;
   readonly panelOpen: boolean;
-  /** The rule that the Rules panel has open; '' = none. */
+  /** The section that the Settings tab shows. */
+  readonly settingsSection: SettingsSection;
+  /** Whether the Details tab shows the editor for the run's notes and questions. */
+  readonly isNotesEditorOpen: boolean;
+  /** A part of the open tab that the side panel should scroll to. */
+  readonly requestedPanelAnchor: PanelAnchor | null;
+  /** The rule that is expanded in the list of rules; '' for none. */
   readonly selectedRule: RuleId | '';
-  /** Whether the Rules panel shows the run's options. */
-  readonly optionsExpanded: boolean;
-  /** Increases with each request to show the options, so that the panel scrolls to them even if they are expanded. */
-  readonly showOptionsRequestCount: number;
   /** A setting that its panel should scroll to and focus. */
   readonly requestedSetting: SettingId | null;
-  /** An explicit question for the Why? panel, such as "Why is there no leader?"; null to explain the selection. */
+  /** An explicit question for the Why? section, such as "Why is there no leader?"; null to explain the selection. */
   readonly explanationQuery: ExplanationQuery | null;
   /** Phones show one view at a time. */
   readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
@@ -104,7 +106,12 @@ export type Selection =
 
 /** The active pointer tool in the cluster view. */
 export type StageTool = 'select' | 'partition' | 'cut' | 'members';
-export type PanelTab = 'why' | 'events' | 'rules' | 'inspect' | 'safety' | 'network' | 'notes';
+export type PanelTab = 'details' | 'events' | 'safety' | 'settings';
+export type SettingsSection = 'network' | 'options' | 'rules';
+/** A part of a tab that may be out of view: Why? in Details, or the client settings in Settings > Network. */
+export type PanelAnchor = 'why' | 'clients';
+/** A place in the side panel. `notes` is the notes editor in the Details tab. */
+export type PanelDestination = PanelTab | SettingsSection | PanelAnchor | 'notes';
 
 export const initialViewState: ViewState = {
   page: 'run',
@@ -121,11 +128,12 @@ export const initialViewState: ViewState = {
   isTimelineExpanded: false,
   firstServerRow: 0,
   pinnedClient: { client: 0, conflictEvent: -1 },
-  panelTab: 'why',
+  panelTab: 'details',
   panelOpen: true,
   selectedRule: '',
-  optionsExpanded: false,
-  showOptionsRequestCount: 0,
+  settingsSection: 'network',
+  isNotesEditorOpen: false,
+  requestedPanelAnchor: null,
   requestedSetting: null,
   explanationQuery: null,
   phoneView: 'stage',

@@ -4,15 +4,20 @@ import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { FrameViewport } from '../../../workers/simulation/frame/types.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
-import type { PanelTab, Selection, StageTool, ViewState } from './state.ts';
+import { PANEL_DESTINATIONS } from './panel-destinations.ts';
+import type { PanelDestination, Selection, StageTool, ViewState } from './state.ts';
 
 export interface ViewActions {
   setLogEditorSize(servers: number): void;
+  /** Selects something and switches the side panel to its details. Selecting a message also pauses the run. */
   select(selection: Selection): void;
+  /** Like `select`, but keeps the open tab. For lists in the side panel, which would otherwise disappear. */
+  selectWithinPanel(selection: Selection): void;
   setPointerTool(tool: StageTool): void;
-  setPanelTab(tab: PanelTab): void;
-  /** Like `setPanelTab`, but also switches a phone to the view that contains the panel. */
-  openPanel(tab: PanelTab): void;
+  /** Shows the side panel at a tab, or at a part of a tab. */
+  openPanel(destination: PanelDestination): void;
+  clearRequestedPanelAnchor(): void;
+  closeNotesEditor(): void;
   setPanelOpen(open: boolean): void;
   setHistoryView(view: ViewState['historyView']): void;
   setTimelineExpanded(isExpanded: boolean): void;
@@ -23,7 +28,7 @@ export interface ViewActions {
    */
   pinClient(client: number, conflictEvent: number): void;
   setViewAsServer(server: ServerId): void;
-  /** Opens the Rules panel at this rule; '' closes the rule. */
+  /** Opens the list of rules at this rule; '' closes the rule. */
   openRule(rule: RuleId | ''): void;
   /** Opens Why? with this question; null returns to the selection. */
   askWhy(question: ExplanationQuery | null): void;
@@ -43,6 +48,7 @@ export interface ViewSlice {
   getViewport(clusterSize: number): FrameViewport;
   /** The user scrolled the logs or selected a server, so the last frame may lack data that is now on screen. */
   onViewportChange(listener: () => void): void;
+  onMessageSelect(listener: () => void): void;
 }
 
 const LOG_COLUMNS = 40;
@@ -52,6 +58,7 @@ const LARGE_CLUSTER_SIZE = 26;
 
 export function createView({ getState, setState }: SliceStore<ViewState>): ViewSlice {
   const viewportChange = createSliceEvent();
+  const messageSelect = createSliceEvent();
   let logEnd = 0;
 
   function getViewport(clusterSize: number): FrameViewport {
@@ -67,18 +74,28 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     };
   }
 
+  function selectWithinPanel(selection: Selection): void {
+    // A new selection clears the explicit question, so that Why? explains the selection.
+    setState({ selection, explanationQuery: null });
+    if (selection.kind === 'server') viewportChange.emit();
+    if (selection.kind === 'message') messageSelect.emit();
+  }
+
+  function openPanel(destination: PanelDestination): void {
+    setState({ panelOpen: true, requestedPanelAnchor: null, ...PANEL_DESTINATIONS[destination] });
+  }
+
   const actions: ViewActions = {
     setLogEditorSize: (logEditorSize) => setState({ logEditorSize }),
-    // A new selection clears the explicit question, so that Why? explains the selection.
     select(selection) {
-      setState({ selection, explanationQuery: null });
-      if (selection.kind === 'server') viewportChange.emit();
+      selectWithinPanel(selection);
+      if (selection.kind !== 'none') setState({ panelTab: 'details' });
     },
+    selectWithinPanel,
     setPointerTool: (pointerTool) => setState({ pointerTool }),
-    setPanelTab: (panelTab) => setState({ panelTab, panelOpen: true }),
-    // On a phone, the `more` view holds every tab of the side panel except Events.
-    openPanel: (panelTab) =>
-      setState({ panelTab, panelOpen: true, phoneView: panelTab === 'events' ? 'events' : 'more' }),
+    openPanel,
+    clearRequestedPanelAnchor: () => setState({ requestedPanelAnchor: null }),
+    closeNotesEditor: () => setState({ isNotesEditorOpen: false }),
     setPanelOpen: (panelOpen) => setState({ panelOpen }),
     setHistoryView: (historyView) => setState({ historyView }),
     setTimelineExpanded: (isTimelineExpanded) => setState({ isTimelineExpanded }),
@@ -86,18 +103,14 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       setState({ firstServerRow: Math.max(0, Math.min(hiddenRowCount, getState().firstServerRow + rowDelta)) }),
     pinClient: (client, conflictEvent) => setState({ pinnedClient: { client, conflictEvent } }),
     setViewAsServer: (viewAsServer) => setState({ viewAsServer }),
-    openRule: (selectedRule) =>
-      setState(
-        selectedRule === ''
-          ? { selectedRule }
-          : { selectedRule, panelTab: 'rules', panelOpen: true, phoneView: 'more' },
-      ),
-    askWhy: (explanationQuery) =>
-      setState(
-        explanationQuery === null
-          ? { explanationQuery }
-          : { explanationQuery, panelTab: 'why', panelOpen: true, phoneView: 'more' },
-      ),
+    openRule(selectedRule) {
+      setState({ selectedRule });
+      if (selectedRule !== '') openPanel('rules');
+    },
+    askWhy(explanationQuery) {
+      setState({ explanationQuery });
+      if (explanationQuery !== null) openPanel('why');
+    },
     setPhoneView: (phoneView) => setState({ phoneView }),
     setTheme: (theme) => setState({ theme }),
     setReducedMotion: (reducedMotion) => setState({ reducedMotion }),
@@ -110,5 +123,5 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     },
   };
 
-  return { actions, getViewport, onViewportChange: viewportChange.subscribe };
+  return { actions, getViewport, onViewportChange: viewportChange.subscribe, onMessageSelect: messageSelect.subscribe };
 }

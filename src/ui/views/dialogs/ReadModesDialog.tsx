@@ -4,7 +4,7 @@ import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import type { OperationBar, ReadModeComparison, ReadModeOutcome } from '../../../history/client-verdict.ts';
 import { actions, catalog } from '../../store/index.ts';
-import { LINEARIZABILITY_STATUS, CheckMark } from '../side-panel/safety/SafetyStrip.tsx';
+import { LINEARIZABILITY_STATUS, CheckMark } from '../side-panel/safety/CheckMark.tsx';
 import { dialogText } from './text.ts';
 import styles from './ReadModesDialog.module.css';
 

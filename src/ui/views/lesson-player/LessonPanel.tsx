@@ -8,7 +8,7 @@ import { answerText, correctAnswerText, feedbackText } from '../../components/qu
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText } from '../../components/question/text.ts';
 import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
-import { BranchComparison } from '../side-panel/inspect/BranchComparison.tsx';
+import { BranchComparison } from '../side-panel/details/BranchComparison.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';

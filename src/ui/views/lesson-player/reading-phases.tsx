@@ -8,7 +8,7 @@ import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { SettingRow, settingEffectNotes } from '../side-panel/shared/SettingRow.tsx';
 import { loadExplanation, LATEST_KEY_EVENT } from '../side-panel/why/explanation.ts';
-import { ExplanationView } from '../side-panel/why/WhyTab.tsx';
+import { ExplanationView } from '../side-panel/why/ExplanationView.tsx';
 import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';

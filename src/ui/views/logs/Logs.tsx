@@ -32,7 +32,7 @@ const selectInspectedLeader = (state: State): number => {
   if (viewAsServer !== 0) return servers[viewAsServer]?.role === 'leader' ? viewAsServer : 0;
   const selectedServer = selection.kind === 'server' ? servers[selection.server] : undefined;
   if (selectedServer?.role === 'leader' && selectedServer.status !== 'down') return selectedServer.id;
-  const isInspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
+  const isInspecting = state.panelTab === 'details' && state.panelOpen && selection.kind === 'none';
   return isInspecting ? (leaderOf(state)?.id ?? 0) : 0;
 };
 

@@ -47,7 +47,7 @@ export function SelectionSheet() {
           <Button className={styles.why} onClick={openWhy}>
             {phoneText.why}
           </Button>
-          <DeferredActiveTab tab="inspect" />
+          <DeferredActiveTab tab="details" />
         </>
       )}
     </section>

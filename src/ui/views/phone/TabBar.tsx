@@ -28,6 +28,6 @@ export function TabBar() {
 /** The Events and More views both show the side panel, so they also select one of its tabs. */
 function openView(view: View): void {
   actions.setPhoneView(view);
-  if (view === 'events') actions.setPanelTab('events');
-  if (view === 'more') actions.setPanelTab('inspect');
+  if (view === 'events') actions.openPanel('events');
+  if (view === 'more') actions.openPanel('details');
 }

@@ -27,7 +27,7 @@ export async function openExampleRun({ item }: DueQuizItem, view: QuizViewState)
   // If the run failed to open, the quiz stays open and the action has already reported the error.
   if (useStore.getState().page !== 'run') return;
   actions.setPhoneView('stage');
-  actions.setPanelTab('why');
+  actions.openPanel('details');
   const run = () => {
     savedView = view;
     actions.setPage('quiz');

@@ -1,24 +1,24 @@
-import type { PanelTab } from '../../store/index.ts';
+import { type PanelTab, useStore } from '../../store/index.ts';
+import { DetailsTab } from './details/DetailsTab.tsx';
 import { EventsTab } from './events/EventsTab.tsx';
-import { InspectTab } from './inspect/InspectTab.tsx';
-import { NetworkTab } from './network/NetworkTab.tsx';
 import { NotesTab } from './notes/NotesTab.tsx';
-import { RulesTab } from './rules/RulesTab.tsx';
 import { SafetyTab } from './safety/SafetyTab.tsx';
-import { WhyTab } from './why/WhyTab.tsx';
+import { SettingsTab } from './settings/SettingsTab.tsx';
 
-const PANELS = {
-  why: WhyTab,
+function DetailsWithNotes() {
+  const isNotesEditorOpen = useStore((state) => state.isNotesEditorOpen);
+  return <DetailsTab>{isNotesEditorOpen && <NotesTab />}</DetailsTab>;
+}
+
+const TAB_CONTENTS = {
+  details: DetailsWithNotes,
   events: EventsTab,
-  rules: RulesTab,
-  inspect: InspectTab,
   safety: SafetyTab,
-  network: NetworkTab,
-  notes: NotesTab,
+  settings: SettingsTab,
 } as const;
 
 /** Renders the contents of the selected tab. */
 export function ActiveTab({ tab }: { readonly tab: PanelTab }) {
-  const Panel = PANELS[tab];
-  return <Panel />;
+  const Contents = TAB_CONTENTS[tab];
+  return <Contents />;
 }

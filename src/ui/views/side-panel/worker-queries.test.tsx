@@ -6,12 +6,12 @@ import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { BranchInfo, State } from '../../store/index.ts';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView, textOf } from '../../testing/render-view.ts';
-import { BranchDifferences } from './inspect/BranchComparison.tsx';
-import { serverChangesOf } from './inspect/BeforeAfter.tsx';
-import { EventCard } from './inspect/InspectEvent.tsx';
-import { KnowledgeList } from './inspect/server-knowledge.tsx';
+import { BranchDifferences } from './details/BranchComparison.tsx';
+import { serverChangesOf } from './details/BeforeAfter.tsx';
+import { EventCard } from './details/EventDetails.tsx';
+import { KnowledgeList } from './details/server-knowledge.tsx';
 import { NextEventChoices } from './next-events/NextEvents.tsx';
-import { RuleBoxes } from './rules/RulesTab.tsx';
+import { RuleBoxes } from './rules/RuleList.tsx';
 import {
   sampleChoices,
   sampleComparison,
@@ -26,7 +26,7 @@ import {
 } from './testing/query-results.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
 import { previousCause, firstEffect } from './why/explanation.ts';
-import { ExplanationView } from './why/WhyTab.tsx';
+import { ExplanationView } from './why/ExplanationView.tsx';
 
 const text = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 const noop = () => undefined;

@@ -131,7 +131,7 @@ export function moreMenuItems(state: State, narrow: boolean): readonly ActionIte
 /** Also selects the Events tab, which lists the possible next events. */
 function switchToManualClock(): void {
   void actions.command('setClock', { clock: 'manual' });
-  actions.setPanelTab('events');
+  actions.openPanel('events');
 }
 
 function menuItem(id: keyof typeof transportText.menuItems, key: string, onSelect: () => void): ActionItem {

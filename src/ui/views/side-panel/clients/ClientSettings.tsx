@@ -1,15 +1,20 @@
 import { useState } from 'react';
-import { ToggleGroup } from '../../../kit/controls/index.ts';
-import type { SettingDefinition } from '../../../../sim/index.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import type { ReadModeId, SettingDefinition } from '../../../../sim/index.ts';
 import { catalog, useStore } from '../../../store/index.ts';
 import { SettingRow } from '../shared/SettingRow.tsx';
-import { PanelSection } from '../shared/parts.tsx';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { PanelSection, RejectionMessage } from '../shared/parts.tsx';
+import { usePanelAnchor } from '../shared/use-panel-anchor.ts';
 import { OptionSwitches } from '../shared/OptionSwitches.tsx';
 import styles from './clients.module.css';
+import { IdSelect } from './form-fields.tsx';
+import { ReadModePicker } from './ReadModePicker.tsx';
 import { settingNotes, leaseWarning } from './warnings.ts';
 
 const labels = {
-  workload: 'Automatic workload',
+  clients: 'Clients',
+  use: 'Use this read mode for all clients',
   scope: 'Apply settings to',
   all: 'All clients',
   only: (id: number) => `Only C${id}`,
@@ -22,14 +27,15 @@ const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(
 );
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
-/** The client settings and options. Some settings can be overridden for the given client. */
-export function ClientSettings({ client }: { readonly client: number }) {
+/** The read mode, workload and options of the clients. Some settings can be overridden for one client. */
+export function ClientSettings() {
   const network = useStore((state) => state.network);
   const disabledRules = useStore((state) => state.disabledRules);
-  const [scope, setScope] = useState<'all' | 'only'>('all');
-  const hasSeveralClients = network.clients.length > 1;
+  const anchor = usePanelAnchor('clients');
   // 0 stands for all clients.
-  const targetClient = hasSeveralClients && scope === 'only' ? client : 0;
+  const [chosenClient, setChosenClient] = useState(0);
+  const hasSeveralClients = network.clients.length > 1;
+  const targetClient = hasSeveralClients && chosenClient <= network.clients.length ? chosenClient : 0;
   // A client's own values override the shared ones.
   const values = { ...network.settings, ...network.clients[targetClient - 1]?.settings };
   const notes = settingNotes(network);
@@ -42,25 +48,23 @@ export function ClientSettings({ client }: { readonly client: number }) {
       effectNote={notes[setting.id] ?? ''}
     />
   );
-  const choices = [
-    { value: 'all', label: labels.all },
-    { value: 'only', label: labels.only(client) },
-  ] as const;
   return (
-    <>
-      <PanelSection title={labels.workload}>
+    <div ref={anchor} className={styles.settings}>
+      <PanelSection title={labels.clients}>
         {renderRow(CLIENT_COUNT_SETTING!)}
         {hasSeveralClients && (
-          <ToggleGroup
-            className={styles.below}
-            label={labels.scope}
-            choices={choices}
-            value={scope}
-            onChange={setScope}
-          />
+          <div className={styles.below}>
+            <IdSelect
+              label={labels.scope}
+              choices={[[0, labels.all], ...network.clients.map((_, i) => [i + 1, labels.only(i + 1)] as const)]}
+              value={targetClient}
+              onChange={setChosenClient}
+            />
+          </div>
         )}
         {PER_CLIENT_SETTINGS.map(renderRow)}
       </PanelSection>
+      <ReadModeForm />
       <PanelSection title={labels.guarantees}>
         <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
@@ -68,6 +72,28 @@ export function ClientSettings({ client }: { readonly client: number }) {
         </p>
         {SHARED_SETTINGS.map(renderRow)}
       </PanelSection>
-    </>
+    </div>
+  );
+}
+
+function ReadModeForm() {
+  const currentMode = useStore(({ network }) => network.defaultReadMode);
+  const [pendingMode, setPendingMode] = useState<ReadModeId | null>(null);
+  const { runCommand, rejection } = useCommand();
+  const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? currentMode))!;
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        // `way` is the command's name for the read mode.
+        void runCommand('setReads', { way: readMode.id }).then(() => setPendingMode(null));
+      }}
+    >
+      <ReadModePicker value={readMode.id} onChange={setPendingMode} />
+      <Button type="submit" className={styles.below} {...(readMode.id !== currentMode && { variant: 'primary' })}>
+        {labels.use}
+      </Button>
+      <RejectionMessage text={rejection} />
+    </form>
   );
 }

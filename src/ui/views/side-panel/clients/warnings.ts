@@ -10,7 +10,7 @@ const labels = {
   overridden: (clients: readonly string[]) => `This setting is overridden for ${clients.join(', ')}.`,
   noLeases: 'Leader leases are off, so lease reads fall back to ReadIndex.',
   noStickiness:
-    'Leader stickiness is off, so lease reads fall back to ReadIndex. You can turn it on under Options in the Rules tab.',
+    'Leader stickiness is off, so lease reads fall back to ReadIndex. You can turn it on under Protocol options.',
   staleLeaseReads:
     'Reads can be stale: leader stickiness is off. Leases normally require leader stickiness, but that rule (LL-2) is turned off too.',
 } as const;

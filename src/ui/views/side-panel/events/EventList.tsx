@@ -164,7 +164,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
 
 /** Selects the event first, so that the Rules tab highlights the rules that it fired. */
 function openRule(event: EventId, rule: RuleId): void {
-  actions.select({ kind: 'event', event });
+  actions.selectWithinPanel({ kind: 'event', event });
   actions.openRule(rule);
 }
 

@@ -9,7 +9,7 @@ import { IdSelect } from '../clients/form-fields.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { TextButton, RejectionMessage, PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-import styles from './NetworkTab.module.css';
+import styles from './network.module.css';
 
 const labels = {
   allLinksWorking: 'All links are working.',
@@ -24,7 +24,7 @@ const labels = {
   cutFrom: (servers: string) => `disconnected from ${servers}`,
   firstServer: 'First server',
   secondServer: 'Second server',
-  inspect: 'Edit link…',
+  edit: 'Edit link…',
 } as const;
 
 const MAX_LISTED = 12;
@@ -109,10 +109,6 @@ function describeCut(cuts: Cuts, a: number, b: number): string {
 export function LinkPicker({ size }: { readonly size: number }) {
   const [[from, to], setEnds] = useState<readonly [number, number]>([1, 2]);
   const servers = range(1, size + 1).map((id) => [id, sidePanelText.server(id)] as const);
-  const inspect = () => {
-    actions.select({ kind: 'link', from, to });
-    actions.openPanel('inspect');
-  };
   return (
     <div className={styles.choice}>
       <IdSelect
@@ -127,7 +123,7 @@ export function LinkPicker({ size }: { readonly size: number }) {
         choices={servers}
         onChange={(id) => setEnds([id === from ? to : from, id])}
       />
-      <Button onClick={inspect}>{labels.inspect}</Button>
+      <Button onClick={() => actions.select({ kind: 'link', from, to })}>{labels.edit}</Button>
     </div>
   );
 }

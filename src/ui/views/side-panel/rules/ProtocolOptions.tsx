@@ -2,7 +2,7 @@ import type { OptionDefinition, PresetId } from '../../../../sim/index.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { ToggleGroup } from '../../../kit/controls/index.ts';
 import { catalog, needsCheckQuorum, presetOf, useStore } from '../../../store/index.ts';
-import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
+import { ClientSettingsLink } from '../clients/ClientSettingsLink.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
 import styles from './ProtocolOptions.module.css';

@@ -7,7 +7,7 @@ import { ruleSentence, formatClock, plainText, type RuleRow } from '../../../../
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
 import { EventButton, PanelNote } from '../shared/parts.tsx';
-import styles from './RulesTab.module.css';
+import styles from './RuleList.module.css';
 
 const labels = {
   source: (section: string) => `Source: ${section}`,

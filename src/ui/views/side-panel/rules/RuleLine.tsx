@@ -13,7 +13,7 @@ import { useCommand } from '../shared/CommandButtons.tsx';
 import { TextButton, RejectionMessage } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { RuleFirings } from './RuleFirings.tsx';
-import styles from './RulesTab.module.css';
+import styles from './RuleList.module.css';
 
 const labels = {
   count: (allowedCount: number, rejectedCount: number) =>

@@ -28,7 +28,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
     groups.map((row, groupIndex): QuorumGridRow => {
       const isMajority = row.agreeingServers.length >= row.quorumSize;
-      const linkProps = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
+      const linkProps = { onOpen: () => actions.selectWithinPanel({ kind: 'event', event: decision.event }) };
       return {
         name: groupIndex === 0 && <Name number={i + 1} name={name} />,
         note: labels.group(row),

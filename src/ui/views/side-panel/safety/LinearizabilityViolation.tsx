@@ -75,7 +75,7 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
   const goToCause = () => {
     actions.seekEvent(cause.event);
     actions.askWhy(null);
-    actions.setPanelTab('why');
+    actions.openPanel('why');
   };
   return (
     <button type="button" className={styles.card} data-cause="" title={labels.goThere} onClick={goToCause}>

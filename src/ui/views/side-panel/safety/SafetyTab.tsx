@@ -20,7 +20,7 @@ import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInf
 import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
 import { ConflictingDecisions } from './ConflictingDecisions.tsx';
 import { LinearizabilitySection } from './LinearizabilitySection.tsx';
-import { LINEARIZABILITY_STATUS, CheckMark } from './SafetyStrip.tsx';
+import { LINEARIZABILITY_STATUS, CheckMark } from './CheckMark.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
@@ -164,7 +164,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
       type="button"
       className={styles.card}
       aria-pressed={isSelected}
-      onClick={() => actions.select({ kind: 'event', event })}
+      onClick={() => actions.selectWithinPanel({ kind: 'event', event })}
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>

@@ -1,16 +1,22 @@
 /** Small components that the side panel's tabs share. */
-import type { ComponentProps, ReactNode } from 'react';
+import type { ComponentProps, CSSProperties, ReactNode } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { cx } from '../../../kit/controls/index.ts';
-import type { SentenceMark } from '../../../../narration/index.ts';
-import type { Selection } from '../../../store/index.ts';
+import { formatClock, type SentenceMark } from '../../../../narration/index.ts';
+import { type Selection, useStore } from '../../../store/index.ts';
 import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
 
+/** The width of one character of a timestamp, in pixels. */
+const CLOCK_CHARACTER_WIDTH = 8.2;
+
 /** The scrolling container of a tab. */
-export const TabScrollArea = ({ className, ...props }: ComponentProps<'div'>) => (
-  <div className={cx(styles.scroll, className)} {...props} />
-);
+export function TabScrollArea({ className, ...props }: ComponentProps<'div'>) {
+  // The column of timestamps grows as the run gets longer.
+  const clockLength = useStore((state) => formatClock(state.recordedEnd.now).length);
+  const style = { '--clock': `${Math.ceil(clockLength * CLOCK_CHARACTER_WIDTH)}px` } as CSSProperties;
+  return <div className={cx(styles.scroll, className)} style={style} {...props} />;
+}
 
 const withSubscripts = (node: ReactNode): ReactNode =>
   typeof node === 'string' ? <SubscriptText text={node} /> : node;

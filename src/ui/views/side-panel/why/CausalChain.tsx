@@ -12,7 +12,7 @@ import type { EventId, Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type Explanation, type CausalLink } from '../../../store/index.ts';
 import { TextButton, EventButton, PanelSection } from '../shared/parts.tsx';
-import styles from './WhyTab.module.css';
+import styles from './why.module.css';
 
 const labels = {
   chain: 'Causes',

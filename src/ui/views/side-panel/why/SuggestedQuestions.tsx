@@ -3,7 +3,7 @@ import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { Button } from '../../../kit/controls/index.ts';
 import { hasWorkingLeader, whyQuestionText } from '../../../../narration/index.ts';
 import { actions, useStore, type Explanation, type ExplanationQuery, type State } from '../../../store/index.ts';
-import styles from './WhyTab.module.css';
+import styles from './why.module.css';
 
 /** Whether the cluster lacks a leader that can reach a majority. */
 const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);

@@ -91,6 +91,6 @@ export function runStageAction(
   if (effect.kind === 'command') return void actions.command(effect.name, effect.args).then(showError);
   if (effect.kind === 'modelCheck') return actions.openModelChecker(effect.preset);
   actions.select(target);
-  if (effect.kind === 'inspect') actions.openPanel('inspect');
+  if (effect.kind === 'inspect') actions.openPanel('details');
   else actions.openDialog(effect.kind);
 }

@@ -49,7 +49,7 @@ export function StageToolbar({ note }: StageToolbarProps) {
             type="button"
             className={styles.networkSummary}
             aria-label={stageText.networkName(delay, lossText)}
-            onClick={() => actions.setPanelTab('network')}
+            onClick={() => actions.openPanel('network')}
           >
             {isManualClock ? stageText.manualLoss : stageText.network(delay, lossText)}
           </button>

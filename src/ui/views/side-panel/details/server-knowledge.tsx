@@ -4,7 +4,7 @@ import { Button } from '../../../kit/controls/index.ts';
 import { lastHeardText } from '../../../../narration/index.ts';
 import { actions, useStore, type ServerKnowledge } from '../../../store/index.ts';
 import { TextButton, PanelSection } from '../shared/parts.tsx';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   viewAs: (id: number) => `View as S${id}`,

@@ -1,7 +1,7 @@
 import type { ServerState } from '../../../store/index.ts';
 import { PanelNote, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   follower: 'Server',

@@ -21,7 +21,6 @@ import {
   type State,
   useStore,
 } from '../../../store/index.ts';
-import { ManualOperations } from '../clients/ManualOperations.tsx';
 import { ReadStateFields, SessionTable } from '../clients/server-fields.tsx';
 import { CommandButtons, useCommand } from '../shared/CommandButtons.tsx';
 import { ServerConfiguration } from '../membership/ServerConfiguration.tsx';
@@ -33,7 +32,7 @@ import { sidePanelText } from '../shared/text.ts';
 import { ViewAsButton } from './server-knowledge.tsx';
 import { IncomingSnapshotSection, StoredSnapshotSection, OutgoingSnapshotsSection } from './snapshot-sections.tsx';
 import { LeaderStateTable, StateMachineTable, type ServerWithPrevious } from './server-tables.tsx';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
@@ -100,7 +99,7 @@ interface VoteCount {
   readonly needed: number;
 }
 
-export function InspectServer({ id }: { id: number }) {
+export function ServerDetails({ id }: { id: number }) {
   const select = useMemo(() => (state: State) => state.servers[id], [id]);
   const server = useStore(select);
   return server === undefined ? null : <Server server={server} />;
@@ -140,7 +139,6 @@ function Server({ server }: { server: ServerState }) {
         <StateMachineTable server={server} previousServer={before} />
       </PanelSection>
       <SessionTable server={server} />
-      <ManualOperations />
     </>
   );
 }

@@ -1,26 +1,21 @@
 import { range } from 'd3';
-import { useState } from 'react';
 import { clientStatusLine, selectLatestOperation } from '../../../components/clients/client-status.ts';
 import { toggleClientLinkArgs } from '../../../components/clients/client-settings.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import type { ReadModeId } from '../../../../sim/index.ts';
-import { actions, catalog, useStore } from '../../../store/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { MissingSelection, RejectionMessage, PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './clients.module.css';
-import { OperationForm } from './OperationForm.tsx';
 import { OperationList } from './OperationList.tsx';
-import { ClientSettings } from './ClientSettings.tsx';
-import { ReadModePicker } from './ReadModePicker.tsx';
+import { ClientSettingsLink } from './ClientSettingsLink.tsx';
 
 const labels = {
   title: (id: number) => `Client C${id}`,
   idle: 'no recent requests',
   clients: 'Clients',
   add: 'Add a client',
-  use: 'Use this read mode for all clients',
   links: (id: number) => `Cut C${id}’s links to`,
   linksNote: 'Partitioning the servers doesn’t affect client links.',
 } as const;
@@ -31,17 +26,15 @@ const inspectClient = (client: number) => actions.select({ kind: 'client', clien
  * Inspects one client and shows the client settings. Content that changes during playback comes last, so that the
  * controls don't move.
  */
-export function InspectClient({ id }: { readonly id: number }) {
+export function ClientDetails({ id }: { readonly id: number }) {
   const exists = useStore(({ network }) => id <= network.clients.length);
   if (!exists) return <MissingSelection kind="client" />;
   return (
     <>
       <SelectionTitle title={labels.title(id)} subtitle={<ClientStatus id={id} />} />
       <ClientPicker id={id} />
-      <OperationForm key={id} />
-      <ReadModeForm />
       <ClientLinks id={id} />
-      <ClientSettings client={id} />
+      <ClientSettingsLink />
       <OperationList />
     </>
   );
@@ -70,28 +63,6 @@ function ClientPicker({ id }: { readonly id: number }) {
       ))}
       <RejectionMessage text={rejection} />
     </div>
-  );
-}
-
-function ReadModeForm() {
-  const currentMode = useStore(({ network }) => network.defaultReadMode);
-  const [pendingMode, setPendingMode] = useState<ReadModeId | null>(null);
-  const { runCommand, rejection } = useCommand();
-  const readMode = catalog.readModes.find(({ id }) => id === (pendingMode ?? currentMode))!;
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        // `way` is the command's name for the read mode.
-        void runCommand('setReads', { way: readMode.id }).then(() => setPendingMode(null));
-      }}
-    >
-      <ReadModePicker value={readMode.id} onChange={setPendingMode} />
-      <Button type="submit" className={styles.below} {...(readMode.id !== currentMode && { variant: 'primary' })}>
-        {labels.use}
-      </Button>
-      <RejectionMessage text={rejection} />
-    </form>
   );
 }
 

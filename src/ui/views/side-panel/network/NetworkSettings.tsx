@@ -1,41 +1,34 @@
 import { range } from 'd3';
 import { useState } from 'react';
 import { Button, ToggleGroup } from '../../../kit/controls/index.ts';
-import { actions, catalog, useStore, type State } from '../../../store/index.ts';
-import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
+import { catalog, useStore, type State } from '../../../store/index.ts';
+import { ClientSettings } from '../clients/ClientSettings.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
-import { RejectionMessage, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import { RejectionMessage, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { SettingRow, settingEffectNotes } from '../shared/SettingRow.tsx';
 import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
-import styles from './NetworkTab.module.css';
+import styles from './network.module.css';
 
 const labels = {
-  settings: 'Settings',
+  settings: 'Delay, loss and timing',
   links: 'Links',
   partition: 'Partition',
   partitionNote: 'Choose a side for each server.',
   sideOf: (id: number) => `Side for S${id}`,
   applyPartition: 'Apply partition',
   needsTwoSides: 'A partition needs at least two sides. Move a server to another side.',
-  run: 'Run',
-  size: 'Servers',
-  sizeNote: 'Changing the number of servers here starts a new run.',
-  startRunWithSize: (size: number) => `Start a new run with ${size} ${size === 1 ? 'server' : 'servers'}`,
-  seed: 'Seed',
-  sameSeed: 'Rerun with the same seed',
-  newSeed: 'New seed',
 } as const;
 const selectSeed = (state: State) => state.run?.seed ?? 0;
 
-/** The Network tab: network and timing settings, link faults, partitions, and controls for starting a new run. */
-export function NetworkTab() {
+/** Settings > Network: delay, loss and timing, link faults, partitions and the client settings. */
+export function NetworkSettings() {
   const settings = useStore((state) => state.network.settings);
   const size = useStore((state) => state.serverCount);
   const seed = useStore(selectSeed);
   const notes = settingEffectNotes(settings);
   return (
-    <TabScrollArea className={styles.panel}>
+    <div className={styles.panel}>
       <PanelSection title={labels.settings}>
         {catalog.settings
           // Settings with a scope are client settings.
@@ -48,7 +41,6 @@ export function NetworkTab() {
               effectNote={notes[setting.id] ?? ''}
             />
           ))}
-        <ClientSettingsLink />
       </PanelSection>
       <PanelSection title={labels.links}>
         <FaultyLinks />
@@ -59,10 +51,8 @@ export function NetworkTab() {
           <PartitionForm key={`${seed}-${size}`} size={size} />
         </PanelSection>
       )}
-      <PanelSection title={labels.run} note={labels.sizeNote}>
-        <RunForm key={size} size={size} />
-      </PanelSection>
-    </TabScrollArea>
+      <ClientSettings />
+    </div>
   );
 }
 
@@ -110,29 +100,4 @@ const ids = (size: number) => range(1, size + 1);
 function letterOf(sides: State['network']['sides'], id: number): string {
   const side = sides.findIndex((ids) => ids.includes(id));
   return LETTERS[Math.max(0, side)] ?? LETTERS.at(-1)!;
-}
-
-const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
-
-/** Starts a new run with a different size or seed. Resizing a running cluster takes a membership change instead. */
-function RunForm({ size }: { size: number }) {
-  const seed = useStore(selectSeed);
-  const [selectedSize, setSelectedSize] = useState(String(size));
-  return (
-    <div className={styles.run}>
-      <ToggleGroup label={labels.size} choices={SIZES} value={selectedSize} onChange={setSelectedSize} />
-      {selectedSize !== String(size) && (
-        <Button variant="primary" onClick={() => actions.newRun({ servers: Number(selectedSize) })}>
-          {labels.startRunWithSize(Number(selectedSize))}
-        </Button>
-      )}
-      <p>
-        {labels.seed} <code>{seed}</code>
-      </p>
-      <div className={styles.row}>
-        <Button onClick={actions.restartWithSameSeed}>{labels.sameSeed}</Button>
-        <Button onClick={actions.restartWithNewSeed}>{labels.newSeed}</Button>
-      </div>
-    </div>
-  );
 }

@@ -52,7 +52,7 @@ const labels = {
 /**
  * Inspects an entry across all logs. By Log Matching, the index and term identify it, unless a term had two leaders.
  */
-export function InspectEntry({ server, index, term }: { server: number; index: number; term: number }) {
+export function EntryDetails({ server, index, term }: { server: number; index: number; term: number }) {
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
   const serverCount = useStore((state) => state.serverCount);
@@ -109,7 +109,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         </FieldRow>
       </FieldList>
       <div className={styles.commands}>
-        <Button onClick={() => actions.setPanelTab('why')}>
+        <Button onClick={() => actions.openPanel('why')}>
           {compactedOn.includes(server) && server === leader
             ? plainText(whyQuestionText(whyCannotBeSent))
             : entry.committed

@@ -45,7 +45,7 @@ const labels = {
   clock: (clock: string) => `${clock} s`,
 } as const;
 
-export function InspectMessage({ id }: { id: number }) {
+export function MessageDetails({ id }: { id: number }) {
   const select = useMemo(() => (state: State) => state.messagesInFlight.find((message) => message.id === id), [id]);
   const message = useStore(select);
   return message === undefined ? <MissingSelection kind="message" /> : <Message message={message} />;

@@ -1,28 +1,19 @@
 import { useMemo, useState, type FocusEvent, type PointerEvent } from 'react';
 import { whyQueryFor } from '../../../components/why-query.ts';
 import { selectHasMembershipChanged } from '../../../components/quorum/configuration-names.ts';
-import { FiredRuleCards } from '../../../components/rules/FiredRuleCards.tsx';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import {
-  diagnosisText,
-  explanationTitle,
-  formatClock,
-  formatCount,
-  plainText,
-  whyQuestionText,
-} from '../../../../narration/index.ts';
-import type { EventId, Micros } from '../../../../sim/state/types.ts';
+import { whyQuestionText } from '../../../../narration/index.ts';
+import type { EventId } from '../../../../sim/state/types.ts';
 import { actions, useStore, type Explanation, type ExplanationQuery, type Selection } from '../../../store/index.ts';
-import { ModelCheckerSection, ModelCheckerButton } from '../shared/model-checker-links.tsx';
+import { ModelCheckerSection } from '../shared/model-checker-links.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { TextButton, PanelNote, TabScrollArea, PanelSection, SelectionTitle } from '../shared/parts.tsx';
-import { sidePanelText } from '../shared/text.ts';
-import { CausalChain, Consequences } from './CausalChain.tsx';
+import { PanelNote, TabScrollArea } from '../shared/parts.tsx';
+import { ExplanationView } from './ExplanationView.tsx';
 import { loadExplanation, LATEST_KEY_EVENT } from './explanation.ts';
 import { SuggestedQuestions } from './SuggestedQuestions.tsx';
-import styles from './WhyTab.module.css';
+import styles from './why.module.css';
 
 const labels = {
   latest: 'Nothing is selected, so here is the latest key event:',
@@ -37,19 +28,10 @@ const labels = {
   back: 'Back to the selection',
   pinned: 'Stepping through the explanation of:',
   unpin: 'Explain this step',
-  when: (clock: string, id: string) => `${clock} s, event ${id}`,
-  origin: 'Origin',
-  lastElection: 'The last successful election',
-  history: 'How this happened',
-  /** These titles include the time, because the run may continue while the answer is still on the screen. */
-  whyNot: (clock: string) => `Why not? At ${clock} s:`,
-  at: (clock: string) => `At ${clock} s:`,
-  noAnswer: (clock: string) => `Why is there no response yet? At ${clock} s:`,
-  stale: 'Why is this response stale?',
 } as const;
 
 /** The Why? tab. It explains the user's question, the selection or the latest key event, in that order of priority. */
-export function WhyTab() {
+export function WhySection() {
   const selection = useStore((state) => state.selection);
   const userQuestion = useStore((state) => state.explanationQuery);
   const playing = useStore((state) => state.playing);
@@ -100,88 +82,6 @@ export function WhyTab() {
       <ModelCheckerSection />
     </TabScrollArea>
   );
-}
-
-interface ExplanationViewProps {
-  /** Whether to offer a related model checker question. */
-  readonly offersModelChecker?: boolean;
-  readonly explanation: Explanation;
-  readonly currentEvent: EventId;
-  readonly onJump: (event: EventId) => void;
-}
-export function ExplanationView({
-  explanation,
-  offersModelChecker = false,
-  currentEvent,
-  onJump,
-}: ExplanationViewProps) {
-  const { now, event, causes, diagnosis } = explanation;
-  return (
-    <div className={styles.explanation} key={event?.id}>
-      <SelectionTitle
-        title={<NarrationText parts={explanationTitle(explanation)} />}
-        subtitle={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
-      />
-      {offersModelChecker && <ModelCheckerButton explanation={explanation} />}
-      {diagnosis && <Diagnosis diagnosis={diagnosis} now={now} />}
-      {event && (
-        <>
-          <CausalChain
-            causes={causes}
-            title={diagnosis ? chainTitle(explanation) : ''}
-            currentEvent={currentEvent}
-            onJump={onJump}
-          />
-          <FiredRuleCards row={event} />
-          <Consequences explanation={explanation} now={now} currentEvent={currentEvent} onJump={onJump} />
-        </>
-      )}
-    </div>
-  );
-}
-
-interface DiagnosisProps {
-  readonly diagnosis: NonNullable<Explanation['diagnosis']>;
-  /** The time at which the diagnosis was made. */
-  readonly now: Micros;
-}
-
-/** Explains why something hasn't happened, and which servers it is waiting for. */
-function Diagnosis({ diagnosis, now }: DiagnosisProps) {
-  const { reasons, serverNotes } = diagnosisText(diagnosis, now);
-  // A diagnosis with `safety` says whether an entry from the starting logs is safe, so it is not a "Why not?".
-  const title =
-    diagnosis.kind === 'operationPending' ? labels.noAnswer : 'safety' in diagnosis ? labels.at : labels.whyNot;
-  return (
-    <PanelSection title={diagnosis.kind === 'stale' ? labels.stale : title(formatClock(now))}>
-      {reasons.map((sentence, i) => (
-        <p key={i} className={styles.missing}>
-          <NarrationText parts={sentence} showsTermBullets />
-        </p>
-      ))}
-      {serverNotes.length > 0 && (
-        <ul className={styles.waits}>
-          {serverNotes.map(({ servers, text }) => (
-            <li key={plainText(text)}>
-              {servers.map((server) => (
-                <TextButton key={server} onClick={() => actions.select({ kind: 'server', server })}>
-                  <b className={styles.token}>{sidePanelText.server(server)}</b>
-                </TextButton>
-              ))}
-              <span>
-                <NarrationText parts={text} showsTermBullets />
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
-    </PanelSection>
-  );
-}
-
-function chainTitle({ query, diagnosis }: Explanation): string {
-  if (query.about === 'leader') return labels.lastElection;
-  return /compacted|stale|operationPending/.test(diagnosis?.kind ?? '') ? labels.history : labels.origin;
 }
 
 interface AsideProps {

@@ -3,7 +3,7 @@ import { formatDuration, formatEntryRange, plural } from '../../../../narration/
 import type { EventDetail, ServerState } from '../../../store/index.ts';
 import { PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const entryRange = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
 const labels = {

@@ -15,7 +15,7 @@ import { MissingSelection, EventMarker, PanelNote, PanelSection, SelectionTitle 
 import { Consequences, ShortCausalChain } from '../why/CausalChain.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { BeforeAfter, LogChange } from './BeforeAfter.tsx';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   at: (clock: string, id: string) => `${clock} s, event ${id}`,
@@ -31,7 +31,7 @@ const selectEvents = (state: State) => state.eventCount;
 const selectClock = (state: State) => state.clock;
 
 /** Inspects an event: what it changed, its causes, its consequences and the actions available after it. */
-export function InspectEvent({ id }: { id: EventId }) {
+export function EventDetails({ id }: { id: EventId }) {
   const row = useEventRow(id);
   const detail = useWorkerQuery(actions.fetchEventDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);

@@ -1,23 +1,24 @@
 import { sort } from 'd3';
+import type { ReactNode } from 'react';
 import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { MessageGlyph, RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { messageAccessibleName, plural } from '../../../../narration/index.ts';
 import { actions, useStore, type Selection } from '../../../store/index.ts';
-import { ManualOperations } from '../clients/ManualOperations.tsx';
-import { InspectClient } from '../clients/InspectClient.tsx';
+import { ClientDetails } from '../clients/ClientDetails.tsx';
 import { MembershipSection } from '../membership/MembershipSection.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { MissingSelection, TextButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
+import { WhySection } from '../why/WhySection.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
-import { InspectEntry } from './InspectEntry.tsx';
-import { InspectEvent } from './InspectEvent.tsx';
-import { InspectLink } from './InspectLink.tsx';
-import { InspectMessage } from './InspectMessage.tsx';
-import { InspectServer } from './InspectServer.tsx';
-import styles from './InspectTab.module.css';
+import { EntryDetails } from './EntryDetails.tsx';
+import { EventDetails } from './EventDetails.tsx';
+import { LinkDetails } from './LinkDetails.tsx';
+import { MessageDetails } from './MessageDetails.tsx';
+import { ServerDetails } from './ServerDetails.tsx';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   nothing: 'Select a server, message, link, log entry or event to inspect it.',
@@ -29,15 +30,17 @@ const labels = {
 } as const;
 
 /** The Inspect tab: the state and actions of the selection, below the branch comparison if one is open. */
-export function InspectTab() {
+export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const selection = useStore((state) => state.selection);
   const size = useStore((state) => state.serverCount);
   // 0 if no comparison is open.
   const comparedBranch = useStore((state) => state.comparedBranch);
   return (
     <TabScrollArea className={styles.scroll}>
+      {children}
       {comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
       {!(comparedBranch !== 0 && selection.kind === 'none') && <SelectionDetails selection={selection} size={size} />}
+      <WhySection />
     </TabScrollArea>
   );
 }
@@ -49,24 +52,24 @@ function SelectionDetails({ selection, size }: { selection: Selection; size: num
       return <ClusterOverview />;
     case 'server':
       return exists(selection.server) ? (
-        <InspectServer key={selection.server} id={selection.server} />
+        <ServerDetails key={selection.server} id={selection.server} />
       ) : (
         <MissingSelection kind="server" />
       );
     case 'client':
-      return <InspectClient id={selection.client} />;
+      return <ClientDetails id={selection.client} />;
     case 'message':
-      return <InspectMessage key={selection.message} id={selection.message} />;
+      return <MessageDetails key={selection.message} id={selection.message} />;
     case 'link':
       return exists(selection.from) && exists(selection.to) ? (
-        <InspectLink key={`${selection.from}-${selection.to}`} from={selection.from} to={selection.to} />
+        <LinkDetails key={`${selection.from}-${selection.to}`} from={selection.from} to={selection.to} />
       ) : (
         <MissingSelection kind="link" />
       );
     case 'entry':
-      return <InspectEntry {...selection} />;
+      return <EntryDetails {...selection} />;
     case 'event':
-      return <InspectEvent id={selection.event} />;
+      return <EventDetails id={selection.event} />;
   }
 }
 
@@ -95,7 +98,6 @@ function ClusterOverview() {
         </div>
       </PanelSection>
       <PanelSection title={labels.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
-      <ManualOperations />
     </>
   );
 }

@@ -12,7 +12,7 @@ import { useStore } from '../../../store/index.ts';
 import { FaultAmountForm, useCommand } from '../shared/CommandButtons.tsx';
 import { FieldRow, FieldList, RejectionMessage, PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-import styles from './InspectTab.module.css';
+import styles from './DetailsTab.module.css';
 
 const labels = {
   title: (a: number, b: number) => `Link between S${a} and S${b}`,
@@ -25,7 +25,7 @@ const labels = {
 } as const;
 
 /** Inspects the link between two servers. Each direction can be cut, flaky or slow independently. */
-export function InspectLink({ from, to }: { from: number; to: number }) {
+export function LinkDetails({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
   // Times are in microseconds.

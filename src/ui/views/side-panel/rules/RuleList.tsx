@@ -1,19 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
-import { Button, icons } from '../../../kit/controls/index.ts';
+import { Button } from '../../../kit/controls/index.ts';
 import { formatClock, ruleGroups, type RuleRow } from '../../../../narration/index.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type RuleCount } from '../../../store/index.ts';
-import { TabScrollArea } from '../shared/parts.tsx';
-import { ProtocolOptions } from './ProtocolOptions.tsx';
 import { RuleLine } from './RuleLine.tsx';
-import styles from './RulesTab.module.css';
+import styles from './RuleList.module.css';
 
 const labels = {
-  options: 'Options',
   fired: 'The numbers show how often each rule has fired in this run.',
   none: 'No rule has fired yet.',
   filterLabel: 'Filter rules',
@@ -24,29 +21,19 @@ const labels = {
 const FIGURE_2_BOXES = ruleGroups();
 
 /**
- * The Rules tab: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
+ * Settings > Rules: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
  */
-export function RulesTab() {
+export function RuleList() {
   // The queries in this file have no arguments, so 'run' and 'present' are only placeholders. Null skips a query.
   const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
   const highlightedEvent = useHighlightedEvent();
   const openRuleId = useStore((state) => state.selectedRule);
   const disabledRules = useStore((state) => state.disabledRules);
   const [onlyFired, setOnlyFired] = useState(false);
-  const areOptionsExpanded = useStore((state) => state.optionsExpanded);
-  // Increases with each request to show the options, so that the tab scrolls to them even if they are expanded.
-  const optionsRequests = useStore((state) => state.showOptionsRequestCount);
-  const panel = useScrollToHighlight(highlightedEvent, openRuleId !== '' || areOptionsExpanded);
-  useEffect(() => {
-    if (areOptionsExpanded) panel.current?.scrollTo({ top: 0 });
-  }, [panel, areOptionsExpanded, optionsRequests]);
+  const panel = useScrollToHighlight(highlightedEvent, openRuleId !== '');
   return (
-    <TabScrollArea ref={panel} className={styles.panel}>
+    <div ref={panel} className={styles.panel}>
       <div className={styles.head}>
-        <Button aria-expanded={areOptionsExpanded} onClick={() => actions.setOptionsExpanded(!areOptionsExpanded)}>
-          {labels.options}
-          <icons.ChevronDown />
-        </Button>
         <div role="group" aria-label={labels.filterLabel}>
           <Button aria-pressed={!onlyFired} onClick={() => setOnlyFired(false)}>
             {labels.all}
@@ -58,7 +45,6 @@ export function RulesTab() {
           )}
         </div>
       </div>
-      {areOptionsExpanded && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
       <RuleBoxes
         counts={counts}
@@ -67,7 +53,7 @@ export function RulesTab() {
         openRuleId={openRuleId}
         disabledRules={disabledRules}
       />
-    </TabScrollArea>
+    </div>
   );
 }
 
@@ -84,7 +70,7 @@ function useHighlightedEvent(): EventRow | null {
   return (selectedId === -1 ? latestEvent : selectedEvent) ?? null;
 }
 
-/** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule or at the options. */
+/** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule. */
 function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
