@@ -55,7 +55,6 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   headline: ['spacetime'],
   'lesson-player': ['side-panel'],
   library: ['editor'],
-  phone: ['scenario', 'side-panel'],
   projector: ['lesson-player', 'side-panel'],
   share: ['print'],
   stage: ['scenario'],

@@ -1,6 +1,13 @@
-import { useSyncExternalStore } from 'react';
-import { screenClassOf, type ScreenClass, availableTimelineHeight } from '../geometry/row-layout.ts';
-import { type State, useStore } from '../store/index.ts';
+import { useMemo, useSyncExternalStore } from 'react';
+import {
+  availableTimelineHeight,
+  type Layout,
+  layoutOf,
+  startsWithTimelineOpen,
+  type WindowSize,
+} from '../geometry/frame-layout.ts';
+import type { ScreenClass } from '../geometry/row-layout.ts';
+import { useStore } from '../store/index.ts';
 
 /**
  * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
@@ -14,46 +21,41 @@ function subscribe(onChange: () => void): () => void {
   return () => window.removeEventListener('resize', onChange);
 }
 
-const isNarrow = (): boolean => window.innerWidth < 600;
+const readWindowSize = (): WindowSize => ({ width: window.innerWidth, height: window.innerHeight });
 
-const selectIsTimelineExpanded = (state: State): boolean => state.isTimelineExpanded;
-
-/** Whether the timeline is collapsed to a strip that the user can expand. The size class 'low' is a small laptop. */
-export const isTimelineCollapsed = (): boolean =>
-  !useStore.getState().presenting &&
-  screenClassOf(window.innerWidth, window.innerHeight, selectIsTimelineExpanded(useStore.getState())) === 'low';
-/** Whether the user has expanded the timeline on a small laptop, and can therefore collapse it again. */
-export const useCanCollapseTimeline = (): boolean => {
-  const isExpanded = useStore(selectIsTimelineExpanded);
-  return useWindowValue(() => isExpanded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
-};
-
-/** Returns the window's size class, ignoring presentation mode. */
-export function useBreakpoint(): ScreenClass {
-  const isExpanded = useStore(selectIsTimelineExpanded);
-  return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, isExpanded), 'desktop');
+/** Returns the window's size. The component renders on every resize, so prefer one of the narrower hooks. */
+export function useWindowSize(): WindowSize {
+  const width = useWindowValue(() => window.innerWidth, 1440);
+  const height = useWindowValue(() => window.innerHeight, 900);
+  return useMemo(() => ({ width, height }), [width, height]);
 }
 
-/** Returns the height that is available for the timeline and the logs, in pixels. */
+/** Returns the Playground's layout for the window's size. */
+export const useLayout = (): Layout => useWindowValue(() => layoutOf(readWindowSize()), 'wide');
+
+/** Whether the timeline shows its rows. Until the user chooses, that depends on the window's height. */
+export function useIsTimelineOpen(): boolean {
+  const startsOpen = useWindowValue(() => startsWithTimelineOpen(readWindowSize()), true);
+  return useStore((state) => state.isTimelineExpanded) ?? startsOpen;
+}
+
+/** Whether the user can open the timeline's rows. Presentations always show them, and embeds never do. */
+export function isTimelineCollapsed(): boolean {
+  const { presenting, embedded, isTimelineExpanded } = useStore.getState();
+  return !presenting && !embedded && !(isTimelineExpanded ?? startsWithTimelineOpen(readWindowSize()));
+}
+
+/** Returns the height that is available for the timeline, in pixels. */
 export const useTimelineHeight = (): number =>
-  useWindowValue(() => availableTimelineHeight(window.innerHeight), Infinity);
+  useWindowValue(() => availableTimelineHeight(readWindowSize()), Infinity);
 
-/** Whether the window is so narrow that a page shows either its cards or the selected card's details, but not both. */
-export const useIsNarrowWindow = (): boolean => useWindowValue(isNarrow, false);
+/** Whether the window is as narrow as a phone in portrait orientation. */
+export const useIsNarrowWindow = (): boolean => useWindowValue(() => window.innerWidth < 600, false);
 
-/** Returns the window's size class, or 'presentation' while presenting. */
+/** Returns the form in which the timeline is drawn. */
 export function useScreenClass(): ScreenClass {
-  const screen = useBreakpoint();
-  return useStore((state) => state.presenting) ? 'presentation' : screen;
+  const isPhone = useLayout() === 'phone';
+  return useStore((state) => state.presenting) ? 'presentation' : isPhone ? 'phone' : 'desktop';
 }
 
-/**
- * Returns where the logs go if they can't be next to the timeline: on their own page on a small screen, or at the
- * bottom of the side panel on a small laptop. Otherwise returns null.
- */
-export function useLogsPlacement(): 'ownPage' | 'panelFooter' | null {
-  const screen = useScreenClass();
-  const isNarrowWindow = useIsNarrowWindow();
-  if (screen === 'presentation') return null;
-  return screen === 'low' ? 'panelFooter' : isNarrowWindow || /tablet|short/.test(screen) ? 'ownPage' : null;
-}
+export const useLogsPlacement = (): 'ownPage' | 'panelFooter' | null => 'ownPage';

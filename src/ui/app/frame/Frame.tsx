@@ -1,6 +1,6 @@
 import { type CSSProperties, type HTMLAttributes, type ReactNode, useLayoutEffect } from 'react';
 import { cx } from '../../kit/controls/index.ts';
-import { useBreakpoint, useIsNarrowWindow, useTimelineHeight } from '../../hooks/use-screen.ts';
+import { useTimelineHeight } from '../../hooks/use-screen.ts';
 import { branchListHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';
 import { useStore } from '../../store/index.ts';
 import styles from './Frame.module.css';
@@ -11,17 +11,18 @@ import { appText } from '../text.ts';
 
 /**
  * The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors.
- * `transport` holds the playback controls, and `sheet` is the bottom sheet on small screens.
+ * `transport` holds the playback controls.
  */
-type Region = 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs' | 'sheet' | 'tabs';
+type Region = 'headline' | 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
 
 /** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
-  /** Selects a special grid. The default is the grid of the normal layout. */
-  readonly kind?: 'lesson' | 'presentation' | 'embed';
-  readonly headline: ReactNode;
+  /** Selects one of the grids in this component's style sheet. Without it, `className` must define the grid. */
+  readonly kind?: 'presentation' | 'embed';
+  /** The page's banner, for layouts without the app bar. */
+  readonly headline?: ReactNode;
   readonly main: FrameRegions;
   /** Regions that are landmarks themselves. They go outside `main`, because landmarks shouldn't nest. */
   readonly outsideMain?: FrameRegions;
@@ -79,56 +80,37 @@ const renderRegions = (regions: FrameRegions) =>
   Object.entries(regions).map(
     ([region, content]) =>
       content && (
-        <div key={region} className={cx(styles.region, styles[region])} style={{ '--region': region } as CSSProperties}>
+        <div
+          key={region}
+          className={cx(styles.region, styles[region])}
+          data-region={region}
+          style={{ '--region': region } as CSSProperties}
+        >
           {content}
         </div>
       ),
   );
 
-/** `wide` has a side panel, `tablet` turns the panel into a bottom sheet, and `phone` shows one view at a time. */
-type Layout = 'wide' | 'tablet' | 'phone';
-
-/**
- * Chooses the layout. A short window has no room for a sheet, so from a width of 600 px it gets a compact `wide`
- * layout.
- */
-export function useLayout(): { readonly layout: Layout; readonly screen: ScreenClass } {
-  const screen = useBreakpoint();
-  const narrow = useIsNarrowWindow();
-  return { screen, layout: screen === 'tablet' ? 'tablet' : narrow ? 'phone' : 'wide' };
-}
-
-/**
- * Returns the CSS variables that size the timeline and the logs, which have a row per server below the branch rows.
- */
-export function useRegionHeights(screen: ScreenClass): CSSProperties {
+/** Returns the CSS variables that size the timeline, which has a row per server below the branch rows. */
+export function useTimelineSize(screen: ScreenClass): { readonly height: number; readonly style: CSSProperties } {
   // The size is 0 until the run has loaded, so assume the default of five servers.
   const serverCount = useStore((state) => state.serverCount || 5);
   const branchCount = useStore((state) => state.branches.length);
   const clientCount = useStore((state) => state.clientVerdict.clientCount);
-  const { height, overviewHeight, visibleRowCount } = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
-  const branchRowsHeight = branchListHeight(branchCount, screen);
-  return {
-    '--branches-height': `${branchRowsHeight}px`,
-    '--timeline-height': `${branchRowsHeight + height + overviewHeight}px`,
-    '--rows': visibleRowCount,
-    '--servers': serverCount,
-  } as CSSProperties;
+  const rows = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
+  const height = branchListHeight(branchCount, screen) + rows.height;
+  const style = { '--timeline-height': `${height}px`, '--rows': rows.visibleRowCount, '--servers': serverCount };
+  return { height, style: style as CSSProperties };
 }
 
-/** Faint outlines of the cluster and the timeline rows, shown until the first frame arrives. */
+/** A faint outline of the cluster, shown until the first frame arrives. */
 export function LoadingPlaceholder() {
   return (
     <div className={styles.loading}>
-      <svg viewBox="0 0 1020 520" aria-hidden="true">
-        <ellipse cx="510" cy="250" rx="290" ry="160" />
+      <svg viewBox="0 0 600 420" aria-hidden="true">
+        <ellipse cx="300" cy="200" rx="200" ry="150" />
       </svg>
       <p>{appText.loading}</p>
-      <svg viewBox="0 0 1020 248" preserveAspectRatio="none" aria-hidden="true">
-        {[0, 1, 2, 3, 4].map((row) => (
-          <path key={row} d={`M20 ${46 + row * 39}H1000`} />
-        ))}
-      </svg>
     </div>
   );
 }

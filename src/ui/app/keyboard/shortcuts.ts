@@ -235,14 +235,11 @@ function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCo
   return [];
 }
 
-/**
- * Cycles through the timeline strip, the timeline rows and the space-time diagram. Only short windows have the strip.
- */
+/** Opens the timeline if it is closed, and otherwise switches between the timeline and the space-time diagram. */
 function cycleTimeView(historyView: State['historyView']): void {
-  const isCollapsed = isTimelineCollapsed();
-  actions.setTimelineExpanded(historyView === 'timeline' && isCollapsed);
-  if (historyView === 'spaceTime' || !isCollapsed)
-    actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline');
+  if (historyView === 'timeline' && isTimelineCollapsed()) return actions.setTimelineExpanded(true);
+  actions.setTimelineExpanded(null);
+  actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline');
 }
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */

@@ -2,20 +2,16 @@ import { type CSSProperties, useEffect, useRef, useState } from 'react';
 import { cx } from '../../kit/controls/index.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { selectShowsVerdicts, selectLessonPhase, preferredViewOf } from '../../components/question/lesson-selectors.ts';
+import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
 import { useLessonKeys } from '../../views/lesson-player/use-lesson-keys.ts';
 import { lessonPlayerText } from '../../views/lesson-player/text.ts';
-import { Logs } from '../../views/logs/Logs.tsx';
-import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { StageWithScenario } from '../../views/stage/Stage.tsx';
-import { LeaderStrip, Timeline } from '../../views/timeline/Timeline.tsx';
 import { Transport } from '../../views/transport/Transport.tsx';
 import { focusPlay } from '../frame/first-control.ts';
-import { Frame, LoadingPlaceholder, useRegionHeights, useLayout } from '../frame/Frame.tsx';
+import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 import styles from './LessonLayout.module.css';
-import { LessonTransport, PhoneLessonTransport } from './LessonTransport.tsx';
+import { LessonTransport } from './LessonTransport.tsx';
 
 /** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
@@ -24,57 +20,23 @@ export function LessonLayout() {
   useEffect(() => {
     if (useStore.getState().openedRunCount > 0 && document.activeElement === document.body) focusPlay();
   }, []);
-  const { layout, screen } = useLayout();
-  const historyView = useStore((state) => state.historyView);
-  const loading = useStore((state) => state.phase === 'loading');
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
-  const mainView = historyView === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
-  const view = useStore((state) => state.phoneView);
-  const hasClientOperations = useStore((state) => state.clientVerdict.clientCount > 0);
-  const regions = {
-    desktop: {
-      main: { stage: mainView },
-      outsideMain: {
-        transport: phase === 'doingTask' ? <Transport /> : <LessonTransport />,
-        timeline: historyView === 'timeline' && <Timeline />,
-        logs: historyView === 'timeline' && <Logs />,
-      },
-    },
-    // A phone shows one view above the panel, and a thin strip of leaders instead of the timeline. The strip is hidden
-    // during a question, unless it also shows client operations.
-    phone: {
-      main: { stage: view === 'logs' ? <Logs /> : mainView },
-      outsideMain: {
-        transport: <PhoneLessonTransport />,
-        timeline: (phase !== 'asking' || hasClientOperations) && <LeaderStrip />,
-      },
-    },
-  };
-  const { main, outsideMain } = loading
-    ? { main: {}, outsideMain: {} }
-    : regions[layout === 'phone' ? 'phone' : 'desktop'];
   return (
-    <Frame
-      kind="lesson"
+    <PlaygroundFrame
       className={cx(styles.lesson, styles.spoilerFree)}
       headline={<LessonHeadline />}
-      main={main}
-      outsideMain={{ panel: <LessonPanel />, ...outsideMain }}
-      data-layout={layout}
-      data-screen={screen}
-      // For the style sheet, `data-dock` is the history view, and `data-shows` is the view that the step prefers.
-      data-dock={historyView}
-      data-shows={useStore(({ lesson }) => (lesson ? preferredViewOf(lesson) : 'timeline'))}
+      panelKind="lesson"
+      panel={<LessonPanel />}
+      transport={phase === 'doingTask' ? <Transport /> : <LessonTransport />}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // Set while a question is open, so that the style sheet hides whatever would reveal the answer.
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
-      style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
+      style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
-      {loading && <LoadingPlaceholder />}
       <OutcomeAnnouncement />
-    </Frame>
+    </PlaygroundFrame>
   );
 }
 

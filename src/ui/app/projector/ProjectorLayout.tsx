@@ -11,7 +11,7 @@ import { ProjectorCaption, ProjectorHeadline } from '../../views/projector/Proje
 import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
 import { Stage } from '../../views/stage/Stage.tsx';
 import { Timeline } from '../../views/timeline/Timeline.tsx';
-import { Frame, useRegionHeights } from '../frame/Frame.tsx';
+import { Frame, useTimelineSize } from '../frame/Frame.tsx';
 import lesson from '../lesson/LessonLayout.module.css';
 import { closeTopLayer, openNotesWindow, projectorShortcuts } from '../keyboard/projector-shortcuts.ts';
 import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from '../../views/projector/screen.ts';
@@ -60,7 +60,7 @@ export function ProjectorLayout() {
   const historyView = useStore((state) => state.historyView);
   const showsLogs = useStore(selectProjectorShowsLogs);
   const spotlight = useStore(selectSpotlight);
-  const heights = useRegionHeights('presentation');
+  const heights = useTimelineSize('presentation').style;
   return (
     <ProjectorWindow
       className={lesson.spoilerFree}

@@ -37,8 +37,8 @@ export interface ViewState {
   readonly comparedBranch: BranchId;
   /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
   readonly historyView: 'timeline' | 'spaceTime';
-  /** In a short window the timeline is a single row that shows the leaders, until the user expands it. */
-  readonly isTimelineExpanded: boolean;
+  /** Whether the user has opened or closed the timeline's rows; null to decide by the window's height. */
+  readonly isTimelineExpanded: boolean | null;
   /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
   readonly firstServerRow: number;
   /**
@@ -125,7 +125,7 @@ export const initialViewState: ViewState = {
   viewAsServer: 0,
   comparedBranch: 0,
   historyView: 'timeline',
-  isTimelineExpanded: false,
+  isTimelineExpanded: null,
   firstServerRow: 0,
   pinnedClient: { client: 0, conflictEvent: -1 },
   panelTab: 'details',

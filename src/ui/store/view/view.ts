@@ -20,7 +20,7 @@ export interface ViewActions {
   closeNotesEditor(): void;
   setPanelOpen(open: boolean): void;
   setHistoryView(view: ViewState['historyView']): void;
-  setTimelineExpanded(isExpanded: boolean): void;
+  setTimelineExpanded(isExpanded: boolean | null): void;
   scrollServerRows(rowDelta: number, hiddenRowCount: number): void;
   /**
    * Gives this client priority for a timeline row. `conflictEvent` identifies the linearizability violation at that

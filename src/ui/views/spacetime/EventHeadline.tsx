@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
+import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { useEventRow } from '../../hooks/use-event-row.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
@@ -13,7 +13,7 @@ export function EventHeadline({ event, placeholder }: { readonly event: number; 
   const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
   if (!row) return placeholder;
   return (
-    <HeadlineText
+    <StatusHeadline
       term={term}
       text={spaceTimeText.title(plainText(sentenceOf(row).headline))}
       detail={spaceTimeText.subtitle}

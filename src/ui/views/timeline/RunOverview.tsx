@@ -37,7 +37,7 @@ const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
  * elections, faults, writes, commits, violations and bookmarks, with a frame around the timeline's viewport.
  */
 export const RunOverview = memo(function RunOverview({ layout, axis }: Props) {
-  const height = layout.overviewHeight;
+  const height = 44;
   const { width } = axis;
   const timeline = useWholeRunTimeline();
   const span = useStore(selectSpan);

@@ -1,20 +1,16 @@
-import { max, range } from 'd3';
+import { range } from 'd3';
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { Button, useTooltip } from '../../kit/controls/index.ts';
-import { TermBullet } from '../../kit/glyphs/index.ts';
 import { branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { leaderSegments } from '../../geometry/timeline/role-bars.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import { clampZoomLevel, heartbeatZoomLevel, ZOOM_LEVEL_SPANS } from '../../geometry/time-axis/zoom-steps.ts';
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
 import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
-import { leaderOf } from '../../../narration/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { actions, type State, useStore } from '../../store/index.ts';
-import { Deferred } from '../../components/loading/Deferred.tsx';
-import { useCanCollapseTimeline, useScreenClass } from '../../hooks/use-screen.ts';
+import { useStore } from '../../store/index.ts';
+import { useScreenClass } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { scrollRows, useServerRows } from '../../components/timeline/server-rows.tsx';
 import {
@@ -34,7 +30,6 @@ import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
 import { useRowDrag, useTimelineWheel } from './use-timeline-pointer.ts';
 import { useTiles } from './use-tiles.ts';
-import { RunOverview } from './RunOverview.tsx';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
@@ -52,20 +47,6 @@ const DEFAULT_WIDTH = 1020;
 
 /** The timeline has a row for each server, with time running to the right and messages drawn between the rows. */
 export const Timeline = memo(function Timeline() {
-  const screen = useScreenClass();
-  // Both `short` and `low` screens lack the height for all rows, but on a `low` screen the user can unfold them.
-  if (screen !== 'low') return screen === 'short' ? <LeaderStrip /> : <FullTimeline />;
-  return (
-    <div className={styles.folded}>
-      <LeaderStrip screen="low" />
-      <Button variant="quiet" onClick={() => actions.setTimelineExpanded(true)}>
-        {timelineText.expand}
-      </Button>
-    </div>
-  );
-});
-
-function FullTimeline() {
   const screen = useScreenClass();
   const rows = useServerRows(screen);
   const { layout, ids } = rows;
@@ -105,7 +86,6 @@ function FullTimeline() {
   const dragHandlers = useRowDrag(layout.rowHeight, (steps) => scrollRows(steps, rows));
   const tiles = useTiles(axis);
   const chain = useSelectedEventChain();
-  const canCollapse = useCanCollapseTimeline();
 
   const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
   const showsBranches = useStore((state) => state.branches.length > 1) && branchListHeight(2, screen) > 0;
@@ -166,27 +146,12 @@ function FullTimeline() {
               isDisabled={zoomLevel <= 0}
               onClick={() => onZoom(-1, axis.originX)}
             />
-            {canCollapse && (
-              <ZoomButton
-                label={timelineText.collapse}
-                iconPath="M4,6l4,4l4,-4"
-                isDisabled={false}
-                onClick={() => actions.setTimelineExpanded(false)}
-              />
-            )}
           </div>
         )}
       </section>
-      {layout.overviewHeight > 0 && (
-        <div style={{ height: layout.overviewHeight }}>
-          <Deferred>
-            <RunOverview layout={layout} axis={axis} />
-          </Deferred>
-        </div>
-      )}
     </div>
   );
-}
+});
 
 const ClientRows = lazyComponent(
   async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows,
@@ -255,74 +220,4 @@ function useSelectedRing(
     if (hasClientBars && !mark && selectedEvent?.server === 0) return null;
     return selectedEvent ? { key: 'selected', row: ids.indexOf(selectedEvent.server), at: selectedEvent.at } : null;
   }, [selection, eventRows, tiles, ids, chain, hasClientBars]);
-}
-
-const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;
-const selectTerm = (state: State) =>
-  state.servers[selectLeader(state)]?.currentTerm ?? max(state.servers, (server) => server?.currentTerm) ?? 0;
-
-/** The placeholder server id for the single row that shows all leaders. */
-const LEADERS_ROW_ID = 0;
-
-/** The timeline for short screens: a single row that shows the terms and their leaders. */
-export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { readonly screen?: 'short' | 'low' }) {
-  const { layout } = useServerRows(screen);
-  const element = useRef<HTMLElement>(null);
-  const width = useWidth(element, 800);
-  const zoomLevel = useAutomaticZoomStep() - (layout.clientRowCount > 0 && width < NARROW_WIDTH ? 1 : 0);
-  const axis = useMemo(
-    () => timelineScale(zoomLevel, Math.max(120, width - layout.gutterWidth - 12)),
-    [zoomLevel, width, layout],
-  );
-  const tiles = useTiles(axis);
-  const leaderTiles = useMemo(() => tiles.map(onlyLeaders), [tiles]);
-  const leader = useStore(selectLeader);
-  const term = useStore(selectTerm);
-  const rows = useMemo(
-    () => ({ layout, ids: [LEADERS_ROW_ID], hiddenCount: 0, hiddenAboveCount: 0, pinnedCount: 0 }),
-    [layout],
-  );
-  return (
-    <section
-      ref={element}
-      className={styles.timeline}
-      style={{ height: layout.height }}
-      data-screen={screen}
-      aria-label={timelineText.timeline}
-    >
-      <div className={styles.leads} style={{ width: layout.gutterWidth, height: layout.rowHeight }}>
-        <TermBullet term={term} size={20} />
-        {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
-      </div>
-      <TimelinePlot
-        rows={rows}
-        axis={axis}
-        tiles={leaderTiles}
-        rings={NO_RINGS}
-        causalChain={null}
-        onZoom={noop}
-        onZoomToHeartbeat={noop}
-      />
-      <Clients layout={layout} axis={axis} />
-    </section>
-  );
-});
-
-const NO_RINGS: readonly never[] = [];
-/** The single-row timeline doesn't zoom. */
-const noop = () => undefined;
-
-function onlyLeaders(tile: TimelineTile): TimelineTile {
-  const segments = leaderSegments(tile.timeline.tracks);
-  return {
-    ...tile,
-    timeline: {
-      ...tile.timeline,
-      tracks: [{ server: LEADERS_ROW_ID, segments }],
-      messages: [],
-      partitions: [],
-      configurations: [],
-      marks: [],
-    },
-  };
 }

@@ -1,0 +1,118 @@
+import { type CSSProperties, type HTMLAttributes, type ReactNode, useState } from 'react';
+import {
+  COLLAPSED_SHEET_HEIGHT,
+  halfSheetHeight,
+  hasBottomSheet,
+  layoutOf,
+  logsPlacementOf,
+  STACKED_LOGS_HEIGHT,
+} from '../../geometry/frame-layout.ts';
+import { useIsTimelineOpen, useWindowSize } from '../../hooks/use-screen.ts';
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { Button, cx } from '../../kit/controls/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { actions, useStore } from '../../store/index.ts';
+import { Stage } from '../../views/stage/Stage.tsx';
+import { Logs, Timeline } from './deferred-views.ts';
+import { Frame, type FrameRegions, LoadingPlaceholder, useTimelineSize } from './Frame.tsx';
+import styles from './PlaygroundFrame.module.css';
+import { SheetHandle, type SheetSize } from './SheetHandle.tsx';
+import { frameText } from './text.ts';
+
+/** Loaded on demand, because the first screen doesn't show it. */
+const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime/SpaceTime.tsx')).SpaceTime);
+
+interface Props extends HTMLAttributes<HTMLDivElement> {
+  readonly headline: ReactNode;
+  readonly panel: ReactNode;
+  /** The playback controls. */
+  readonly transport: ReactNode;
+  /**
+   * What the panel holds. The user can close only 'tabs'. As a bottom sheet, 'lesson' is taller, and 'welcome' is as
+   * tall as its content.
+   */
+  readonly panelKind: 'tabs' | 'lesson' | 'welcome';
+}
+
+/**
+ * The grid that the Playground and the lessons share. It draws the cluster, the logs and the timeline, or the
+ * space-time diagram that replaces all three.
+ */
+export function PlaygroundFrame({ headline, panel, transport, panelKind, className, style, children, ...rest }: Props) {
+  const windowSize = useWindowSize();
+  const layout = layoutOf(windowSize);
+  const { historyView, phoneView } = useStoreFields('historyView', 'phoneView');
+  const isLoading = useStore((state) => state.phase === 'loading');
+  const isSheet = hasBottomSheet(layout);
+  const [panelSize, resizePanel] = usePanelSize(panelKind);
+  const isCovered = isSheet && panelSize === 'full';
+  const showsSpaceTime = historyView === 'spaceTime';
+  const showsTimeline = useIsTimelineOpen() && !showsSpaceTime && !isCovered;
+  const timeline = useTimelineSize(layout === 'phone' ? 'phone' : 'desktop');
+
+  const sheetHeight =
+    panelSize === 'collapsed' ? COLLAPSED_SHEET_HEIGHT : halfSheetHeight(windowSize, panelKind === 'lesson');
+  const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0);
+  const hidesLogs = showsSpaceTime || (layout === 'phone' && panelKind === 'welcome');
+  const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
+  const canSwitchView = logsPlacement === 'instead' && !isCovered;
+
+  function chooseViews(): FrameRegions {
+    if (isLoading) return {};
+    if (showsSpaceTime) return { stage: <SpaceTime /> };
+    if (logsPlacement === 'instead' && phoneView === 'logs') return { stage: <Logs /> };
+    return { stage: <Stage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
+  }
+  const playback = { transport, timeline: showsTimeline && <Timeline /> };
+  const sizes = { '--sheet-height': `${sheetHeight}px`, '--stacked-logs-height': `${STACKED_LOGS_HEIGHT}px` };
+  return (
+    <Frame
+      {...rest}
+      className={cx(styles.playground, className)}
+      main={{
+        headline: (
+          <>
+            {headline}
+            {canSwitchView && <ViewSwitch showsLogs={phoneView === 'logs'} />}
+          </>
+        ),
+        ...chooseViews(),
+      }}
+      // The tab order follows the order on the screen.
+      outsideMain={isLoading ? {} : isSheet ? { ...playback, panel } : { panel, ...playback }}
+      data-layout={layout}
+      data-logs={logsPlacement}
+      data-panel={isSheet ? 'sheet' : 'side'}
+      data-panel-size={isSheet && panelKind === 'welcome' ? 'content' : panelSize}
+      style={{ ...timeline.style, ...sizes, ...style } as CSSProperties}
+    >
+      {isLoading && <LoadingPlaceholder />}
+      {isSheet && !isLoading && panelKind !== 'welcome' && <SheetHandle size={panelSize} onResize={resizePanel} />}
+      {children}
+    </Frame>
+  );
+}
+
+/** A collapsed sheet is the same state as a closed side panel, so anything that opens a tab also opens the sheet. */
+function usePanelSize(panelKind: Props['panelKind']): readonly [SheetSize, (size: SheetSize) => void] {
+  const [isFull, setFull] = useState(false);
+  const isClosed = useStore((state) => !state.panelOpen) && panelKind === 'tabs';
+  const resize = (size: SheetSize) => {
+    setFull(size === 'full');
+    if (panelKind === 'tabs') actions.setPanelOpen(size !== 'collapsed');
+  };
+  return [isClosed ? 'collapsed' : isFull ? 'full' : 'half', resize];
+}
+
+/** Switches between the cluster and the logs in a window that has room for only one of them. */
+function ViewSwitch({ showsLogs }: { readonly showsLogs: boolean }) {
+  return (
+    <Button
+      className={styles.viewSwitch}
+      aria-label={showsLogs ? frameText.showCluster : frameText.showLogs}
+      onClick={() => actions.setPhoneView(showsLogs ? 'stage' : 'logs')}
+    >
+      {showsLogs ? frameText.cluster : frameText.logs}
+    </Button>
+  );
+}

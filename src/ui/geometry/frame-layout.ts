@@ -1,0 +1,79 @@
+/** Decides how the cluster, the logs, the timeline and the panel share the window. All lengths are in pixels. */
+
+/**
+ * 'wide' has three columns, and 'medium' has two. 'tablet' and 'phone' turn the side panel into a bottom sheet. 'short'
+ * is a window with too little height for a sheet, such as a phone in landscape.
+ */
+export type Layout = 'wide' | 'medium' | 'short' | 'tablet' | 'phone';
+
+export interface WindowSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export function layoutOf({ width, height }: WindowSize): Layout {
+  if (width >= 560 && width > height && height < (width < 900 ? 640 : 520)) return 'short';
+  if (width < 600) return 'phone';
+  if (width < 900) return 'tablet';
+  return width < 1280 ? 'medium' : 'wide';
+}
+
+export const hasBottomSheet = (layout: Layout): boolean => layout === 'tablet' || layout === 'phone';
+
+/** On a phone the timeline takes the place of the logs, so it opens only on request. */
+export const startsWithTimelineOpen = (size: WindowSize): boolean => size.height >= 800 && layoutOf(size) !== 'phone';
+
+/** The combined height of the app bar, the headline and the playback controls, and on a phone the bottom navigation. */
+const BARS_HEIGHT = 196;
+const PHONE_BARS_HEIGHT = 224;
+/** The timeline grows only after the cluster view has this height. */
+const COMFORTABLE_CLUSTER_HEIGHT = 420;
+const MIN_TIMELINE_HEIGHT = 166;
+const MAX_TIMELINE_HEIGHT = 300;
+const SHORT_TIMELINE_HEIGHT = 124;
+
+/** Returns the height that the timeline may use when it is open. */
+export function availableTimelineHeight(size: WindowSize): number {
+  const layout = layoutOf(size);
+  if (layout === 'short') return SHORT_TIMELINE_HEIGHT;
+  if (layout === 'phone') return MIN_TIMELINE_HEIGHT;
+  const otherHeight = { wide: 0, medium: STACKED_LOGS_HEIGHT, tablet: halfSheetHeight(size, false) }[layout];
+  const spareHeight = size.height - BARS_HEIGHT - COMFORTABLE_CLUSTER_HEIGHT - otherHeight;
+  return Math.max(MIN_TIMELINE_HEIGHT, Math.min(MAX_TIMELINE_HEIGHT, spareHeight));
+}
+
+/** A collapsed sheet shows only the panel's tabs. */
+export const COLLAPSED_SHEET_HEIGHT = 45;
+const PHONE_SHEET_HEIGHT = 218;
+
+/** Returns the height of the half-open bottom sheet. `isTall` makes room for a lesson's text and questions. */
+export function halfSheetHeight(size: WindowSize, isTall: boolean): number {
+  if (isTall) return Math.round(0.38 * size.height);
+  const height = Math.round(0.31 * size.height);
+  return layoutOf(size) === 'phone' ? Math.min(PHONE_SHEET_HEIGHT, height) : height;
+}
+
+/** Where the logs are, relative to the cluster. With 'instead', there is room for only one, and a button switches. */
+export type LogsPlacement = 'beside' | 'below' | 'instead';
+
+/** The least height of logs that are below the cluster. It fits five rows, the indexes and the legend. */
+export const STACKED_LOGS_HEIGHT = 196;
+const MIN_CLUSTER_HEIGHT = 280;
+const MIN_PHONE_CLUSTER_HEIGHT = 185;
+const MIN_SHORT_WIDTH_FOR_LOGS = 840;
+
+/** `occupiedHeight` is the combined height of the timeline and the bottom sheet, as far as they are showing. */
+export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsPlacement {
+  const sharedHeight = size.height - occupiedHeight - STACKED_LOGS_HEIGHT;
+  switch (layoutOf(size)) {
+    case 'wide':
+    case 'tablet':
+      return 'beside';
+    case 'medium':
+      return sharedHeight - BARS_HEIGHT >= MIN_CLUSTER_HEIGHT ? 'below' : 'beside';
+    case 'short':
+      return size.width >= MIN_SHORT_WIDTH_FOR_LOGS ? 'beside' : 'instead';
+    case 'phone':
+      return sharedHeight - PHONE_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
+  }
+}
