@@ -43,6 +43,7 @@ import { createDeviceStorage, type DeviceStorage } from './storage/device-storag
 import { createSavedScenarios, type SavedScenarioActions } from './storage/saved-scenarios.ts';
 import { createSettingsNavigation, type SettingsNavigationActions } from './view/settings-navigation.ts';
 import { createView, type ViewActions } from './view/view.ts';
+import { createWelcome, type WelcomeActions } from './welcome/welcome.ts';
 
 /** Everything that views can do. */
 export interface Actions
@@ -61,6 +62,7 @@ export interface Actions
     HintActions,
     RunActions,
     CrashRecoveryActions,
+    WelcomeActions,
     CommandActions,
     BranchActions,
     BookmarkActions,
@@ -129,6 +131,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const runs = createRuns({ store, environment, notices, session, frames, player, capture, previousRun, policy });
   const autosave = createAutosave({ store, environment, player, capture, previousRun, runs });
   const crashRecovery = createCrashRecovery({ store, live, notices, session, player, capture });
+  const welcome = createWelcome({ store, environment, view, session, player });
 
   // Commands
   const commands = createCommands({ store, notices, view, session, search, eventList, hint, policy });
@@ -189,6 +192,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
     ...hint,
     ...runs.actions,
     ...crashRecovery,
+    ...welcome.actions,
     ...commands,
     ...branchActions,
     ...bookmarks,
@@ -215,6 +219,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
       else player.resumeAfterHidden();
     });
     presentation.restore();
+    welcome.openOnFirstVisit();
     urlSync.start();
   }
 

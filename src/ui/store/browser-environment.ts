@@ -2,6 +2,10 @@
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
+/** Despite its released name, this key records that the welcome was closed. Its value is not JSON. */
+const WELCOME_CLOSED_KEY = 'raftarium.tourOffered';
+const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, 'raftarium.progress', 'raftarium.done'];
+
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
@@ -33,6 +37,20 @@ export const browserEnvironment: StoreEnvironment = {
   getFullUrl: () => window.location.href,
   // A build can set the base URL of shared links with `VITE_ADDRESS`.
   getDefaultBaseUrl: () => (import.meta.env['VITE_ADDRESS'] as string | undefined) ?? '',
+  isFirstVisit() {
+    try {
+      return RETURNING_VISITOR_KEYS.every((key) => window.localStorage.getItem(key) === null);
+    } catch {
+      return true;
+    }
+  },
+  rememberVisit() {
+    try {
+      window.localStorage.setItem(WELCOME_CLOSED_KEY, 'answered');
+    } catch {
+      // Storage is blocked or full, so the welcome appears again on the next visit.
+    }
+  },
   isEmbeddedPage: () => /[?&]embed\b/.test(window.location.search),
   copyToClipboard: copy,
 };

@@ -34,6 +34,10 @@ export interface StoreEnvironment {
   getFullUrl(): string;
   /** Returns the public URL of the site that was set at build time, or '' if none was set. */
   getDefaultBaseUrl(): string;
+  /** Whether this browser has neither closed the welcome nor stored any progress. */
+  isFirstVisit(): boolean;
+  /** Makes `isFirstVisit` false from now on. Does nothing if storage is blocked. */
+  rememberVisit(): void;
   /** Whether the app is embedded in another page. */
   isEmbeddedPage(): boolean;
   /** Copies text to the clipboard. Resolves with false if the browser blocks that. */

@@ -8,6 +8,7 @@ import { initialPresentationState, type PresentationState } from './presentation
 import { initialRunState, type RunState } from './run/state.ts';
 import { initialScenarioState, type ScenarioState } from './scenarios/state.ts';
 import { initialViewState, type ViewState } from './view/state.ts';
+import { initialWelcomeState, type WelcomeState } from './welcome/state.ts';
 
 export interface State
   extends
@@ -17,6 +18,7 @@ export interface State
     PlaybackState,
     CommentaryState,
     LifecycleState,
+    WelcomeState,
     ScenarioState,
     LessonState,
     PresentationState {}
@@ -29,6 +31,7 @@ export const initialState: State = {
   ...initialPlaybackState,
   ...initialCommentaryState,
   ...initialLifecycleState,
+  ...initialWelcomeState,
   ...initialScenarioState,
   ...initialLessonState,
   ...initialPresentationState,

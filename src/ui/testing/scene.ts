@@ -319,6 +319,7 @@ export const sampleState: State = {
   redoLabel: '',
   previousRun: null,
   firstVisitHint: 'none',
+  isWelcomeOpen: false,
   eventList: { filter: 'key', server: 0, rows: eventRows, matchCount: 2, totalCount: 141, pendingRowCount: 0 },
   page: 'run',
   scenario: null,

@@ -3,6 +3,7 @@ import type { Player } from '../playback/player.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
+import type { WelcomeState } from '../welcome/state.ts';
 import type { CommentaryState } from './state.ts';
 
 export interface HintActions {
@@ -14,7 +15,7 @@ const KEY = 'hintSeen';
 const DELAY_MS = 8000;
 
 interface Dependencies {
-  readonly store: SliceStore<RunState & CommentaryState>;
+  readonly store: SliceStore<RunState & CommentaryState & WelcomeState>;
   readonly storage: DeviceStorage;
   readonly player: Pick<Player, 'onTick'>;
 }
@@ -28,9 +29,9 @@ export function createHint({ store, storage, player }: Dependencies): HintAction
     (dismissed ??= storage.load(KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
 
   player.onTick((realTime) => {
-    const { firstVisitHint, scenario, servers } = getState();
-    // A scenario has its own notes to guide the user.
-    if (isDismissed() || firstVisitHint !== 'none' || scenario !== null) return;
+    const { firstVisitHint, scenario, servers, isWelcomeOpen } = getState();
+    // A scenario and the welcome have their own text to guide the user.
+    if (isDismissed() || firstVisitHint !== 'none' || scenario !== null || isWelcomeOpen) return;
     startedAt ??= realTime;
     const hasLeader = servers.some((server) => server?.role === 'leader' && server.status === 'up');
     if (hasLeader && realTime - startedAt >= DELAY_MS) setState({ firstVisitHint: 'crashLeader' });

@@ -1,6 +1,7 @@
 /** The run in storage. At startup it is the run from the previous page load, and the user is offered to continue it. */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
+import { withoutDemoWrites } from '../run/demo-run.ts';
 import { readStoredRun, type StoredRun } from '../run/stored-run.ts';
 import { countUserCommands } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
@@ -37,7 +38,10 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     // A scenario that the user wrote has no library name and no source text. Its `story` is its notes and questions.
     const noteCount = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
     // `acts` are the scenario's own commands.
-    const commandCount = countUserCommands(noteCount > 0 ? [] : (scenario?.acts ?? []), run.commands);
+    const commandCount = countUserCommands(
+      noteCount > 0 ? [] : (scenario?.acts ?? []),
+      withoutDemoWrites(run.commands),
+    );
     if (commandCount + noteCount > 0)
       store.setState({ previousRun: { at, commandCount, ...(noteCount > 0 && { noteCount }) } });
   }

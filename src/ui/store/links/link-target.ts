@@ -11,6 +11,7 @@ import type { StoreEnvironment } from '../environment.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
 import type { PageActions } from '../playback/pages.ts';
+import { DEFAULT_SEED } from '../run/demo-run.ts';
 import { endsOnManualClock } from '../run/position.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun, toStoredRun } from '../run/stored-run.ts';
@@ -19,9 +20,6 @@ import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { linkText } from './text.ts';
-
-/** The seed for a URL without a hash. Its first election starts early and succeeds on the first try. */
-export const DEFAULT_SEED = 1;
 
 export type LinkTarget =
   | { readonly kind: 'nothing' }

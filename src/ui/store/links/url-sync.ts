@@ -10,18 +10,20 @@ import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { NoticeState } from '../notices/state.ts';
+import { createDemoRun, DEFAULT_SEED } from '../run/demo-run.ts';
 import type { RunState } from '../run/state.ts';
 import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
+import type { WelcomeState } from '../welcome/state.ts';
 import { createBrokenLinkNotice, LINK_NOTICE_TOPIC, type BrokenLink } from './broken-link.ts';
-import { DEFAULT_SEED, type LinkResolver, type LinkTarget } from './link-target.ts';
+import type { LinkResolver, LinkTarget } from './link-target.ts';
 import { type RunHashWriter, writePageHash } from './link-writer.ts';
 import { linkText } from './text.ts';
 import { fromViewParams, toViewParams } from './view-params.ts';
 
-type State = NoticeState & ViewState & RunState & LessonState;
+type State = NoticeState & ViewState & RunState & WelcomeState & LessonState;
 
 export interface UrlSync {
   /** Call once, at startup: opens the URL's target and starts listening for hash changes. */
@@ -111,7 +113,8 @@ export function createUrlSync({
     },
   );
   /** Opens the default run and starts playback. */
-  const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
+  const openDefault = () =>
+    runs.load(getState().isWelcomeOpen ? createDemoRun() : toStoredRun(defaultRun(DEFAULT_SEED)), true);
   const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 
   let cancelPendingWrite = () => {};
@@ -159,10 +162,10 @@ export function createUrlSync({
     return state.run ? hashOf(state, await capture.fetchBranches()) : '';
   };
 
-  /** Keeps an empty hash empty while the default run is unchanged. */
+  /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
   async function hashToWrite(state: State, branches: StoredBranches | null): Promise<string> {
     const hash = await hashOf(state, branches);
-    return currentHash === '' && hash === DEFAULT_HASH ? currentHash : hash;
+    return currentHash === '' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? currentHash : hash;
   }
 
   function write(): Promise<void> {

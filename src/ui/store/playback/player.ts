@@ -12,7 +12,7 @@ import type { WritableLiveState } from '../run/live.ts';
 import { hasReached, isAtPlaybackLimit, isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
-import { getCurrentStoryStepIndex } from '../run/story.ts';
+import { findNextQuestionMoment, getCurrentStoryStepIndex } from '../run/story.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
@@ -84,6 +84,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   let manualStepMs = 0;
   let previousStoryStep = -1;
   let previousEventCount = 0;
+  let previousFrameTime: Micros = 0;
   let guidedPlayback: GuidedPlayback | null = null;
   /** The Auto speed before any slowdown for dwelling on an event. */
   let autoSpeed = 0;
@@ -105,10 +106,18 @@ export function createPlayer({ store, environment, live, view, session, frames, 
         singleEvent,
         view: getViewport(),
       } as const;
-      const guidance = guidedPlayback && { stopAt: guidedPlayback.stopAt, stopOnMarks: DWELL_MARKS };
+      const questionMoment = findQuestionToStopAt();
+      const guidance = guidedPlayback
+        ? { stopAt: guidedPlayback.stopAt, stopOnMarks: DWELL_MARKS }
+        : questionMoment && { stopAt: questionMoment };
       void session.request({ ...request, ...guidance }).then((reply) => {
         if (!reply?.ok) clock.abandonRequest();
-        else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.realTime()) === 0) pause();
+        else if (
+          live.playing &&
+          hasReachedStop(reply.value, questionMoment) &&
+          remainingDwell(environment.realTime()) === 0
+        )
+          pause();
       });
     },
     getSpeed(elapsedMs, realTime) {
@@ -142,10 +151,18 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
   });
 
-  /** Whether the frame has reached the lesson's target or its playback limit. */
-  function hasReachedStop({ events, now, heldAt }: Frame): boolean {
+  /** Playback pauses at a scenario's next question, so that the user can answer it. An embed shows no questions. */
+  function findQuestionToStopAt(): Moment | null {
+    const state = store.getState();
+    if (!live.playing || state.embedded || state.scenario === null) return null;
+    // The state lags behind the frames during playback.
+    return findNextQuestionMoment({ ...state, eventCount: previousEventCount, clock: previousFrameTime });
+  }
+
+  /** Whether the frame has reached the lesson's target, the lesson's playback limit or the scenario's question. */
+  function hasReachedStop({ events, now, heldAt }: Frame, questionMoment: Moment | null): boolean {
     // `heldAt` is the playback limit, which hides the events after an open question.
-    return [heldAt, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
+    return [heldAt, guidedPlayback?.stopAt, questionMoment].some((end) => hasReached(end, events, now));
   }
   const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
 
@@ -197,6 +214,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
         dwell.recordEvent(frame.stoppedOnMarks, decidesQuestion, store.getState().serverCount);
     }
     previousEventCount = frame.events;
+    previousFrameTime = frame.now;
     if (frame.recentEvents.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) lastKeyEventAt = environment.realTime();
   });
 

@@ -4,8 +4,9 @@
  * changes.
  */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
-import type { BranchId, BranchInfo } from '../../../history/index.ts';
+import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
 import type { RunCommand } from '../../../sim/state/types.ts';
+import { hasReached } from './position.ts';
 import type { RunState } from './state.ts';
 
 /**
@@ -118,6 +119,17 @@ export function getCurrentStoryStepIndex(state: PositionState): number {
   return scenario.story.findLastIndex(
     (step) => step.moment.events <= maxEvents && step.moment.now <= clock && isBeforeDivergence(step, divergence),
   );
+}
+
+/** Returns the moment of the first question on this branch that the position has not reached, or null if there is none. */
+export function findNextQuestionMoment(state: PositionState): Moment | null {
+  const { scenario, eventCount, clock } = state;
+  const step = scenario?.story.find(
+    ({ question, moment }) => question !== null && !hasReached(moment, eventCount, clock),
+  );
+  const isOnBranch =
+    step !== undefined && isStepOnBranch(state, step) && step.moment.events <= countEventsSharedWithScenario(state);
+  return isOnBranch ? step.moment : null;
 }
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */

@@ -23,6 +23,7 @@ export class FakeEnvironment implements StoreEnvironment {
   hash = '';
   pageUrl = 'https://example.org/raft/';
   isEmbedded = false;
+  hasVisited = true;
   canCopy = true;
   /** The last text that was copied to the clipboard. */
   clipboardText = '';
@@ -98,6 +99,8 @@ export class FakeEnvironment implements StoreEnvironment {
   getPageUrl = (): string => this.pageUrl;
   getFullUrl = (): string => `${this.pageUrl}#${this.hash}`;
   getDefaultBaseUrl = (): string => '';
+  isFirstVisit = (): boolean => !this.hasVisited;
+  rememberVisit = (): void => void (this.hasVisited = true);
   isEmbeddedPage = (): boolean => this.isEmbedded;
   copyToClipboard = (text: string): Promise<boolean> => {
     this.clipboardText = text;

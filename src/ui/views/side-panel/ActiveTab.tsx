@@ -1,4 +1,5 @@
 import { type PanelTab, useStore } from '../../store/index.ts';
+import { ScenarioPanel } from '../scenario/ScenarioPanel.tsx';
 import { DetailsTab } from './details/DetailsTab.tsx';
 import { EventsTab } from './events/EventsTab.tsx';
 import { NotesTab } from './notes/NotesTab.tsx';
@@ -7,7 +8,7 @@ import { SettingsTab } from './settings/SettingsTab.tsx';
 
 function DetailsWithNotes() {
   const isNotesEditorOpen = useStore((state) => state.isNotesEditorOpen);
-  return <DetailsTab>{isNotesEditorOpen && <NotesTab />}</DetailsTab>;
+  return <DetailsTab>{isNotesEditorOpen ? <NotesTab /> : <ScenarioPanel />}</DetailsTab>;
 }
 
 const TAB_CONTENTS = {

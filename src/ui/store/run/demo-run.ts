@@ -1,0 +1,43 @@
+/**
+ * The run that plays next to the welcome. It opens with a leader and two committed writes, and the welcome sends the
+ * other writes as it plays. No write is scheduled ahead, so the user's first command never creates a branch.
+ */
+import { defaultRun, type RunCommand } from '../../../sim/index.ts';
+import { MS } from '../../../sim/util/time.ts';
+import { type StoredRun, toStoredRun } from './stored-run.ts';
+
+/** The seed for a URL without a hash. Its first election starts early and succeeds on the first try. */
+export const DEFAULT_SEED = 1;
+
+/** The target 0 sends a write to the leader. */
+const write = (key: string, value: string) => ({ target: 0, op: 'set', key, value }) as const;
+export const DEMO_WRITES = [write('x', '1'), write('y', '2'), write('x', '3'), write('y', '4')] as const;
+
+/** The times of the writes that are already committed when the run opens. */
+const EARLY_WRITE_TIMES = [260 * MS, 340 * MS];
+const OPENING_TIME = 430 * MS;
+
+export function createDemoRun(): StoredRun {
+  const commands = EARLY_WRITE_TIMES.map((at, i) => ({ name: 'write', args: DEMO_WRITES[i]!, at, after: 0 }) as const);
+  return {
+    ...toStoredRun({ ...defaultRun(DEFAULT_SEED), commands }),
+    at: OPENING_TIME,
+    known: { events: Number.MAX_SAFE_INTEGER, now: OPENING_TIME },
+  };
+}
+
+/** Returns the commands that the user gave, without the demo's writes at the start of the list. */
+export function withoutDemoWrites(commands: readonly RunCommand[]): readonly RunCommand[] {
+  const firstUserCommand = commands.findIndex((command, i) => !isDemoWrite(command, i));
+  return firstUserCommand < 0 ? [] : commands.slice(firstUserCommand);
+}
+
+function isDemoWrite({ name, args, at }: RunCommand, position: number): boolean {
+  const demoWrite = DEMO_WRITES[position];
+  return (
+    name === 'write' &&
+    args['key'] === demoWrite?.key &&
+    args['value'] === demoWrite?.value &&
+    at === (EARLY_WRITE_TIMES[position] ?? at)
+  );
+}

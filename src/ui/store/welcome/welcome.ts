@@ -1,0 +1,91 @@
+/** Opens the welcome on a first visit, sends the demo's writes, and closes the welcome once the user does anything. */
+import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { LifecycleState } from '../lifecycle/state.ts';
+import type { Player } from '../playback/player.ts';
+import { DEMO_WRITES, withoutDemoWrites } from '../run/demo-run.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import type { ViewSlice } from '../view/view.ts';
+import type { WelcomeState } from './state.ts';
+
+export interface WelcomeActions {
+  /** Closes the welcome, which then never appears again on this device. */
+  closeWelcome(): void;
+}
+
+export interface Welcome {
+  readonly actions: WelcomeActions;
+  /** Call once, at startup, after the stored data is loaded and before the first run opens. */
+  openOnFirstVisit(): void;
+}
+
+type State = ViewState & RunState & LifecycleState & WelcomeState;
+
+/** A change to any of these fields means that the user has opened something. */
+const CLOSING_FIELDS = [
+  'page',
+  'dialog',
+  'presenting',
+  'pointerTool',
+  'panelTab',
+  'panelOpen',
+  'requestedPanelAnchor',
+  'isNotesEditorOpen',
+  'historyView',
+  'openedRunCount',
+] as const satisfies readonly (keyof State)[];
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: Pick<StoreEnvironment, 'getHash' | 'isFirstVisit' | 'rememberVisit'>;
+  readonly view: Pick<ViewSlice, 'getViewport'>;
+  readonly session: Pick<WorkerSession, 'request'>;
+  readonly player: Pick<Player, 'onTick'>;
+}
+
+export function createWelcome({ store, environment, view, session, player }: Dependencies): Welcome {
+  const { getState, setState, subscribe } = store;
+  /** The position in `DEMO_WRITES` of the last write that was sent. */
+  let lastSentWrite = -1;
+
+  function closeWelcome(): void {
+    if (!getState().isWelcomeOpen) return;
+    environment.rememberVisit();
+    setState({ isWelcomeOpen: false });
+  }
+
+  subscribe((state, previousState) => {
+    if (state.isWelcomeOpen && hasUserActed(state, previousState)) closeWelcome();
+  });
+
+  player.onTick(() => {
+    const { isWelcomeOpen, run, clientOperations, eventCount, recordedEnd, serverCount } = getState();
+    const nextWrite = run?.commands.length ?? 0;
+    const args = DEMO_WRITES[nextWrite];
+    if (!isWelcomeOpen || args === undefined || nextWrite <= lastSentWrite) return;
+    // A write in the recorded past would create a branch.
+    if (eventCount < recordedEnd.events || clientOperations.some(({ outcome }) => outcome === 'pending')) return;
+    lastSentWrite = nextWrite;
+    void session.request({ type: 'runCommand', name: 'write', args, view: view.getViewport(serverCount) });
+  });
+
+  return {
+    actions: { closeWelcome },
+    openOnFirstVisit() {
+      const { embedded, presenting, previousRun } = getState();
+      const isPlainVisit = !embedded && !presenting && previousRun === null && isEmptyHash(environment.getHash());
+      setState({ isWelcomeOpen: isPlainVisit && environment.isFirstVisit() });
+    },
+  };
+}
+
+function hasUserActed(state: State, previousState: State): boolean {
+  return (
+    state.selection.kind !== 'none' ||
+    withoutDemoWrites(state.run?.commands ?? []).length > 0 ||
+    CLOSING_FIELDS.some((field) => state[field] !== previousState[field])
+  );
+}

@@ -1,0 +1,59 @@
+import { useEffect, useState } from 'react';
+import { questionText } from '../../components/question/text.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
+import { ruleLabel } from '../../components/text/rule-label.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { actions, type LibraryCard } from '../../store/index.ts';
+import styles from './ScenarioPanel.module.css';
+import { scenarioPanelText } from './text.ts';
+
+/** The description of a library scenario. It starts folded, because it can give away the answers to the questions. */
+export function AboutScenario({ name }: { readonly name: string }) {
+  const card = useLibraryCard(name);
+  if (card === undefined) return null;
+  const { goal, misconception, correction, tasks, rules, sections } = card;
+  return (
+    <details className={styles.about}>
+      <summary>{scenarioPanelText.about}</summary>
+      <LabeledText label={scenarioPanelText.goal} text={goal && asSentence(goal)} />
+      <LabeledText label={questionText.misconception} text={misconception && asSentence(misconception)} />
+      <LabeledText label={questionText.inFact} text={misconception && correction && asSentence(correction)} />
+      {tasks.length > 0 && (
+        <div>
+          <b>{scenarioPanelText.tasks}</b>
+          <ol>
+            {tasks.map((task) => (
+              <li key={task}>
+                <SubscriptText text={task} />
+              </li>
+            ))}
+          </ol>
+        </div>
+      )}
+      <LabeledText label={scenarioPanelText.rules} text={rules.map(ruleLabel).join(', ')} />
+      <LabeledText label={scenarioPanelText.sections} text={sections.join(', ')} />
+    </details>
+  );
+}
+
+function LabeledText({ label, text }: { readonly label: string; readonly text: string }) {
+  if (text === '') return null;
+  return (
+    <p>
+      <b>{label}</b> <SubscriptText text={text} />
+    </p>
+  );
+}
+
+/** Returns undefined while the library loads, if it fails to load, and for a scenario that is not in the library. */
+function useLibraryCard(name: string): LibraryCard | undefined {
+  const [cards, setCards] = useState<readonly LibraryCard[]>([]);
+  useEffect(() => {
+    if (name !== '')
+      void actions.fetchLibrary().then(
+        (library) => setCards(library.cards),
+        () => undefined,
+      );
+  }, [name]);
+  return cards.find((card) => card.name === name);
+}

@@ -1,0 +1,87 @@
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
+import { OptionButtons } from '../../components/question/OptionCards.tsx';
+import { questionText } from '../../components/question/text.ts';
+import { TickOrCross } from '../../components/question/TickOrCross.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions } from '../../store/index.ts';
+import styles from './ScenarioPanel.module.css';
+import { scenarioPanelText } from './text.ts';
+
+/** A scenario's question. Choosing an option, or Show answer, marks and explains every option. */
+export function StepQuestion({ question }: { readonly question: ScenarioQuestion }) {
+  // Null while the answer is hidden. `chosenOption` is null if the answer was shown without a choice.
+  const [reveal, setReveal] = useState<{ readonly chosenOption: number | null } | null>(null);
+  const root = useRef<HTMLDivElement>(null);
+  const verdict = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    root.current?.scrollIntoView({ block: 'nearest' });
+    // The option that had the focus is gone once it is chosen.
+    verdict.current?.focus();
+  }, [reveal]);
+  // A question that is still being written can have empty options.
+  const options = question.answers.filter(({ text }) => text.trim() !== '');
+  const chosenOption = reveal?.chosenOption ?? null;
+
+  /** Escape hides the answer, and takes priority over the global shortcut. */
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape' || reveal === null) return;
+    event.stopPropagation();
+    setReveal(null);
+  };
+  return (
+    <div ref={root} className={styles.question} onKeyDown={onKeyDown}>
+      {question.text !== '' && (
+        <h3>
+          <SubscriptText text={question.text} />
+        </h3>
+      )}
+      {chosenOption !== null && (
+        <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={options[chosenOption]?.right}>
+          {options[chosenOption]?.right ? questionText.correct : questionText.incorrect}
+        </p>
+      )}
+      {reveal === null ? (
+        <OptionButtons options={options} onChoose={(option) => setReveal({ chosenOption: option })} />
+      ) : (
+        <ExplainedOptions options={options} chosenOption={chosenOption} />
+      )}
+      <div className={styles.buttons}>
+        {reveal !== null && (
+          <Button variant="primary" onClick={actions.play}>
+            <icons.Play />
+            {scenarioPanelText.continue}
+          </Button>
+        )}
+        <Button aria-expanded={reveal !== null} onClick={() => setReveal(reveal ? null : { chosenOption: null })}>
+          {reveal ? scenarioPanelText.hide : scenarioPanelText.show}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function ExplainedOptions(props: {
+  readonly options: ScenarioQuestion['answers'];
+  readonly chosenOption: number | null;
+}) {
+  return (
+    <ul className={styles.answers} aria-label={questionText.options}>
+      {props.options.map(({ text, right: isCorrect, because: explanation }, i) => (
+        <li key={i} data-right={isCorrect}>
+          <TickOrCross isCorrect={isCorrect} label={isCorrect ? questionText.correct : scenarioPanelText.incorrect} />
+          <div>
+            <b>
+              <SubscriptText text={text} />
+            </b>{' '}
+            {i === props.chosenOption && <small>{questionText.yourAnswer}</small>}
+            <p className={styles.quiet}>
+              <SubscriptText text={explanation} />
+            </p>
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,52 @@
+import { type ReactNode, useId } from 'react';
+import { startTour } from '../../components/tour/first-visit.ts';
+import { cx, IconButton, icons } from '../../kit/controls/index.ts';
+import { RoleGlyph } from '../../kit/glyphs/index.ts';
+import { actions } from '../../store/index.ts';
+import { welcomeText } from './text.ts';
+import styles from './Welcome.module.css';
+
+/** Tells a first-time visitor what the app is, and offers three ways to start. It replaces the side panel. */
+export function Welcome() {
+  const headingId = useId();
+  return (
+    <aside className={styles.welcome} aria-labelledby={headingId}>
+      <div className={styles.body}>
+        <h2 id={headingId} className={styles.heading}>
+          <span>{welcomeText.greeting}</span> {welcomeText.product}
+        </h2>
+        <p className={styles.introduction}>{welcomeText.introduction}</p>
+        <div className={styles.choices}>
+          <button type="button" className={cx(styles.choice, styles.primary)} onClick={startTour}>
+            <ChoiceLabel icon={<icons.Play />} {...welcomeText.tour} />
+          </button>
+          <button type="button" className={styles.choice} onClick={() => actions.setPage('lessons')}>
+            <ChoiceLabel icon={<icons.Play />} {...welcomeText.lessons} />
+          </button>
+          <button type="button" className={styles.choice} onClick={() => actions.setPage('quiz')}>
+            <ChoiceLabel icon={<icons.Play />} {...welcomeText.practice} />
+          </button>
+        </div>
+        <IconButton variant="quiet" className={styles.close} label={welcomeText.close} onClick={actions.closeWelcome}>
+          <icons.Cross />
+        </IconButton>
+      </div>
+      <p className={styles.footer}>
+        <RoleGlyph role="follower" status="up" term={1} />
+        {welcomeText.selectServer}
+      </p>
+    </aside>
+  );
+}
+
+function ChoiceLabel(props: { readonly icon: ReactNode; readonly title: string; readonly description: string }) {
+  return (
+    <>
+      {props.icon}
+      <span>
+        <b>{props.title}</b> <small>{props.description}</small>
+      </span>
+      <icons.ChevronRight />
+    </>
+  );
+}
