@@ -177,6 +177,16 @@ export const pendingMessages = (world: World): readonly Pick<Envelope, 'to' | 'b
   ...world.nodes.flatMap((node) => messagesWaiting(world, node)),
 ];
 
+/** Returns the held and scheduled messages in no particular order, including those about to be lost on a cut link. */
+export function scheduledMessages({ queue, heldMessages }: World): Envelope[] {
+  const envelopes = heldMessages.slice();
+  for (let i = 0; i < queue.size; i++) {
+    const envelope = queue.envelope[queue.heap[i]!];
+    if (envelope) envelopes.push(envelope);
+  }
+  return envelopes;
+}
+
 export function messageInFlight({ queue, heldMessages }: World, id: MessageId): Envelope | null {
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;

@@ -62,7 +62,8 @@ export type {
   NetworkState,
   ServerState,
 } from '../../workers/simulation/frame/types.ts';
-export type { EventDetail, FiringsQuery, MessageField, ScenarioPreview } from '../../workers/simulation/protocol.ts';
+export type { EventDetail, FiringsQuery, ScenarioPreview } from '../../workers/simulation/protocol.ts';
+export type * from '../../workers/simulation/queries/message-detail-types.ts';
 export type { LogCell } from '../../sim/analysis/log-cell.ts';
 export type {
   BranchId,

@@ -34,9 +34,9 @@ export const clusterView = (): HTMLElement => screen.getByLabelText('Cluster');
 export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
 export const clock = (): string => within(playbackControls()).getByText(/^\d+\.\d{3} s$/).textContent;
 
-/** The number of events so far, according to the safety strip. */
+/** The number of events so far, according to the side panel. */
 export const eventCount = (): number =>
-  Number(screen.getByText(/^[\d,]+ events? checked$/).textContent.replace(/\D/g, ''));
+  Number(document.querySelector('[data-event-count]')!.getAttribute('data-event-count'));
 
 const clusterControls = () => within(screen.getByLabelText('Servers and messages'));
 export const queryServer = (id: number): HTMLElement | null =>

@@ -34,6 +34,7 @@ import type { RunCommand, CommandArgs } from '../../sim/index.ts';
 import type { EventId, MessageId, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
+import type { MessageDetail } from './queries/message-detail-types.ts';
 
 export interface SimulationApi extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi {}
 
@@ -120,8 +121,8 @@ export interface QueryApi {
   getEventRow(params: { readonly event: EventId }): EventRow | null;
   getEventDetail(params: { readonly event: EventId }): EventDetail | null;
   getTimeline(params: { readonly query: TimelineQuery }): TimelineData;
-  /** Null if the message is no longer in flight. */
-  getMessageFields(params: { readonly message: MessageId }): readonly MessageField[] | null;
+  /** Null if the message has not been sent by the current moment. */
+  getMessageDetail(params: { readonly message: MessageId }): MessageDetail | null;
   explain(params: { readonly question: ExplanationQuery }): Explanation;
   getRuleCounts(): readonly RuleCount[];
   getRuleFirings(params: { readonly query: FiringsQuery }): readonly EventRow[];
@@ -291,6 +292,3 @@ export interface EventDetail {
   readonly logBefore: readonly Term[];
   readonly logAfter: readonly Term[];
 }
-
-/** One field of a message, with its name from Figure 2. The entries of AppendEntries are given as short strings. */
-export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];

@@ -23,7 +23,6 @@ describe('over a real channel', () => {
       { type: 'openRun', run: defaultRun(1), at: SECOND },
       { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } },
       { type: 'getTimeline', query: { from: 0, to: SECOND, maxMessages: 100, maxEvents: 100 } },
-      { type: 'getMessageFields', message: 1 },
       { type: 'undo', view: TEST_VIEWPORT },
       { type: 'step', view: TEST_VIEWPORT },
     ];
@@ -31,7 +30,7 @@ describe('over a real channel', () => {
     await Promise.all(
       requests.map(async (request) => replyOrder.push((await client.request(request)).error?.kind ?? request.type)),
     );
-    expect(replyOrder).toEqual(['openRun', 'getEvents', 'getTimeline', 'getMessageFields', 'nothingToUndo', 'step']);
+    expect(replyOrder).toEqual(['openRun', 'getEvents', 'getTimeline', 'nothingToUndo', 'step']);
   });
 
   test('a frame contains only what has changed', async () => {

@@ -36,6 +36,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       loadOnDemand,
       [
         'getEventDetail',
+        'getMessageDetail',
         'explain',
         'getRuleCounts',
         'getRuleFirings',

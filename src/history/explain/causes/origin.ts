@@ -184,7 +184,7 @@ const SERVER_ADDING_COMMANDS: ReadonlySet<CommandName> = new Set(['addServer', '
  * Returns the event that sent the message. Ids increase over time, so a binary search finds one that is no longer in
  * flight.
  */
-function originOfMessage(history: History, message: MessageId): SimEvent | null {
+export function originOfMessage(history: History, message: MessageId): SimEvent | null {
   const { world } = history;
   const inFlight = messageInFlight(world, message);
   if (inFlight !== null) return eventOf(history, inFlight.sendEventId);

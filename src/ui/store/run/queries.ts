@@ -23,10 +23,10 @@ import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type {
   EventDetail,
   FiringsQuery,
-  MessageField,
   SimulationApi,
   SimulationParams,
 } from '../../../workers/simulation/protocol.ts';
+import type { MessageDetail } from '../../../workers/simulation/queries/message-detail-types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
@@ -37,8 +37,8 @@ export interface QueryActions {
   fetchEvent(event: EventId): Promise<EventRow | null>;
   /** Returns the newest key event up to the current moment. */
   fetchLatestKeyEvent(): Promise<EventRow | null>;
-  /** Returns the fields of a message in flight. */
-  fetchMessage(message: MessageId): Promise<readonly MessageField[] | null>;
+  /** Returns a message's fields, what has become of it, and the other half of its RPC. */
+  fetchMessage(message: MessageId): Promise<MessageDetail | null>;
   fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
   fetchEventDetail(event: EventId): Promise<EventDetail | null>;
   fetchRuleCounts(): Promise<readonly RuleCount[] | null>;
@@ -104,7 +104,7 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
       const latestKeyEventQuery = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
       return (await query({ type: 'getEvents', query: latestKeyEventQuery }))?.rows[0] ?? null;
     },
-    fetchMessage: (message) => query({ type: 'getMessageFields', message }),
+    fetchMessage: (message) => query({ type: 'getMessageDetail', message }),
     fetchExplanation: (question) => query({ type: 'explain', question }),
     fetchEventDetail: (event) => query({ type: 'getEventDetail', event }),
     fetchRuleCounts: () => query({ type: 'getRuleCounts' }),

@@ -25,11 +25,15 @@ afterEach(() => client.close());
 test('frames show a read while it is in flight, while it waits for heartbeats, and when it is done', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
   expect(messages.at(-1)).toMatchObject({ client: 2, requestKind: 'read' });
-  expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
-    value: [
-      ['command', 'get x'],
-      ['readMode', 'ReadIndex'],
-    ],
+  expect(await client.request({ type: 'getMessageDetail', message: messages.at(-1)!.id })).toMatchObject({
+    value: {
+      message: {
+        fields: [
+          ['command', 'get x'],
+          ['readMode', 'ReadIndex'],
+        ],
+      },
+    },
   });
   const waitingFrame = await advanceToMs(506);
   // The read waits for a round of heartbeats.

@@ -8,12 +8,10 @@ import {
   serializeBranches,
 } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
-import { messageInFlight } from '../../../sim/network/network.ts';
 import { parseRun } from '../../../sim/run-parser.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { Frame, FrameViewport } from '../frame/types.ts';
 import type { OpenRunOptions, SimulationApi } from '../protocol.ts';
-import { messageFields } from '../queries/message-fields.ts';
 import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { changeBranch, redoCommand, runCommand, undoCommand } from '../session/commands.ts';
 import { findEvent, runSearchSlice } from '../session/event-search.ts';
@@ -98,10 +96,6 @@ export function createCoreMethods(context: MethodContext) {
       return event === undefined ? null : describeRecordedEvent(history(), event);
     },
     getTimeline: ({ query }) => queryBoundedTimeline(history(), query),
-    getMessageFields({ message }) {
-      const envelope = messageInFlight(history().world, message);
-      return envelope === null ? null : messageFields(envelope);
-    },
     exportBranches() {
       const { hold, branches } = requireSession(context);
       return serializeBranches(hold?.completeBranches ?? branches);

@@ -24,6 +24,7 @@ import { isOptionId } from '../../../sim/settings/options.ts';
 import { traceSlice } from '../../../formats/trace/writer.ts';
 import { runCommand, TOO_MANY_BRANCHES } from '../session/commands.ts';
 import { eventDetail } from '../queries/event-detail.ts';
+import { messageDetail } from '../queries/message-detail.ts';
 import { runUntilEvent, runSearchSlice } from '../session/event-search.ts';
 import { setHold } from '../session/hold.ts';
 import { setConditionWatch } from '../session/condition-watch.ts';
@@ -63,6 +64,7 @@ export function createOnDemandMethods(context: MethodContext) {
     watchCondition: moveMethod(context, (session, { condition }) => setConditionWatch(session, condition)),
 
     getEventDetail: ({ event }) => eventDetail(history(), event),
+    getMessageDetail: ({ message }) => messageDetail(history(), message),
     explain: ({ question }) => explain(history(), question),
     getRuleCounts: () => countRuleFirings(history()),
     getRuleFirings: ({ query }) =>

@@ -1,11 +1,11 @@
 /**
- * Lists the fields of a message in flight. They are requested when the user selects the message, to keep frames small.
+ * Lists the fields of a message. They are requested when the user selects the message, to keep frames small.
  */
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
 import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
-import type { MessageField } from '../protocol.ts';
+import type { MessageField } from './message-detail-types.ts';
 
 /** The number of entries to list from an AppendEntries request. The rest are only counted. */
 const MAX_ENTRIES = 12;

@@ -78,7 +78,7 @@ function Message({ message }: { message: MessageInFlight }) {
 
 /** The message's fields, with the names from Figures 2 and 13 of the paper. */
 function Payload({ id }: { id: number }) {
-  return useWorkerQuery(actions.fetchMessage, id)?.map(([name, value]) => (
+  return useWorkerQuery(actions.fetchMessage, id)?.message.fields.map(([name, value]) => (
     <FieldRow key={name} name={name}>
       {fieldText(name, value)}
     </FieldRow>

@@ -1,0 +1,134 @@
+/** Follows a message to its delivery or loss, and pairs requests with replies. Nothing after the present is used. */
+import { processNextEventDueBy } from '../../../sim/event-loop.ts';
+import { endsMessage } from '../../../sim/network/message-end.ts';
+import { messageInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
+import type { Envelope } from '../../../sim/state/envelope.ts';
+import { type EventId, EventMark, type LossReason, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
+import { nodeOf } from '../../../sim/state/world.ts';
+import type { History } from '../../record/history.ts';
+import { eventsFrom, worldAt } from '../../record/replay.ts';
+import { lastEventAtServer } from './events.ts';
+
+/** `queued` means that the message has arrived at a paused server, which has not handled it yet. */
+export type MessageStatus = 'inFlight' | 'held' | 'willBeLost' | 'queued' | 'delivered' | LossReason;
+
+export interface TrackedMessage {
+  readonly envelope: Envelope;
+  readonly status: MessageStatus;
+  /** The event in which the message was handled, queued or lost; null if there is none yet. */
+  readonly endEvent: SimEvent | null;
+}
+
+type Body = Envelope['body'];
+
+const REPLY_TYPES: Readonly<Partial<Record<Body['type'], Body['type']>>> = {
+  RequestVoteRequest: 'RequestVoteResponse',
+  PreVoteRequest: 'PreVoteResponse',
+  AppendEntriesRequest: 'AppendEntriesResponse',
+  InstallSnapshotRequest: 'InstallSnapshotResponse',
+  ReadIndexRequest: 'ReadIndexResponse',
+  ClientRequest: 'ClientAnswer',
+};
+
+export const isReply = ({ body }: Envelope): boolean => Object.values(REPLY_TYPES).includes(body.type);
+
+/** The number of events that are searched for the end of a message, or for a reply. */
+const MAX_LOOKAHEAD = 20_000;
+/** The number of earlier requests that are tried as the request of a reply. Each one takes a replay. */
+const MAX_REQUEST_CANDIDATES = 8;
+
+const STATUS_BY_FATE = { arrive: 'inFlight', held: 'held', lose: 'willBeLost' } as const;
+
+/** Returns what has become of a message that was sent in `sendEventId`; null if its end is too far away to find. */
+export function trackMessage(history: History, id: MessageId, sendEventId: EventId): TrackedMessage | null {
+  const { world } = history;
+  const inFlight = messageInFlight(world, id);
+  if (inFlight !== null) return { envelope: inFlight, status: STATUS_BY_FATE[inFlight.fate], endEvent: null };
+  let queuedEvent: SimEvent | null = null;
+  for (const event of eventsFrom(history, sendEventId + 1)) {
+    if (event.id >= world.events) break;
+    if (event.id > sendEventId + MAX_LOOKAHEAD) return queuedEvent && stillQueued(history, queuedEvent);
+    if (event.envelope?.id !== id || !endsMessage(event)) continue;
+    if (isQueued(event)) queuedEvent = event;
+    else return { envelope: event.envelope, status: event.lossReason ?? 'delivered', endEvent: event };
+  }
+  // A crash empties the inbox of a paused server without an event for each message.
+  if (queuedEvent !== null)
+    return (
+      stillQueued(history, queuedEvent) ?? { envelope: queuedEvent.envelope!, status: 'down', endEvent: queuedEvent }
+    );
+  // The loss on a cut link is a separate event, which may be the next one.
+  const blocked = scheduledMessages(world).find((envelope) => envelope.id === id);
+  return blocked ? { envelope: blocked, status: 'cut', endEvent: null } : null;
+}
+
+const isQueued = ({ marks }: SimEvent): boolean => (marks & EventMark.queuedWhilePaused) !== 0;
+
+function stillQueued({ world }: History, event: SimEvent): TrackedMessage | null {
+  const envelope = event.envelope!;
+  const isWaiting = messagesWaiting(world, nodeOf(world, envelope.to)).some(({ id }) => id === envelope.id);
+  return isWaiting ? { envelope, status: 'queued', endEvent: event } : null;
+}
+
+/** Whether `body` has the type of a reply to `request` and, if requests of that type have ids, the same id. */
+function canAnswer(request: Envelope, to: number, body: Body): boolean {
+  if (to !== request.from || body.type !== REPLY_TYPES[request.body.type]) return false;
+  return !('request' in request.body) || ('request' in body && body.request === request.body.request);
+}
+
+/**
+ * Returns the reply to the request that a server handled in `handling`, as it was when sent. The result is
+ * 'awaitingDisk' while the reply waits for a disk write, and null if there is no reply.
+ *
+ * Most replies don't name their request, and a slow disk can hold several at once. The run is therefore replayed from
+ * the request, which allows following the reply by its identity.
+ */
+export function findReply(history: History, handling: SimEvent): Envelope | 'awaitingDisk' | null {
+  const request = handling.envelope!;
+  if (REPLY_TYPES[request.body.type] === undefined) return null;
+  const world = worldAt(history, { events: handling.id, now: 0 });
+  const heldBodies = (): Body[] =>
+    nodeOf(world, request.to).sendsAwaitingDisk.flatMap(({ to, message, response }) => {
+      const body = message ?? response!;
+      return canAnswer(request, to, body) ? [body] : [];
+    });
+  const earlierBodies = new Set<Body>(heldBodies());
+  let heldReply: Body | undefined;
+  const lastEventId = Math.min(history.world.events, handling.id + MAX_LOOKAHEAD);
+  while (world.events < lastEventId && processNextEventDueBy(world, Infinity)) {
+    const { server, id: eventId } = world.currentEvent;
+    if (server !== request.to) continue;
+    const reply = scheduledMessages(world).find(
+      ({ sendEventId, duplicateOf, to, body }) =>
+        sendEventId === eventId &&
+        duplicateOf === 0 &&
+        (heldReply ? body === heldReply : canAnswer(request, to, body) && !earlierBodies.has(body)),
+    );
+    if (reply) return reply;
+    // A crash discards the replies that were waiting for the disk.
+    if (heldReply && !heldBodies().includes(heldReply)) return null;
+    heldReply ??= heldBodies().find((body) => !earlierBodies.has(body));
+    // Only a request with an id, such as a client's, can be answered in a later event.
+    if (!heldReply && !('request' in request.body)) return null;
+  }
+  return heldReply && world.events === history.world.events ? 'awaitingDisk' : null;
+}
+
+/** Returns the event in which the sender of `reply` handled the request; null if it can't be found. */
+export function findRequestEvent(history: History, reply: Envelope): SimEvent | null {
+  const isCandidate = (event: SimEvent) =>
+    event.envelope !== null &&
+    endsMessage(event) &&
+    !isQueued(event) &&
+    event.lossReason === null &&
+    canAnswer(event.envelope, reply.to, reply.body);
+  let from = reply.sendEventId;
+  for (let tried = 0; tried < MAX_REQUEST_CANDIDATES; tried++) {
+    const candidate = lastEventAtServer(history, from, isCandidate);
+    if (candidate === null) return null;
+    const candidateReply = findReply(history, candidate);
+    if (typeof candidateReply === 'object' && candidateReply?.id === reply.id) return candidate;
+    from = candidate.previousAtServer;
+  }
+  return null;
+}

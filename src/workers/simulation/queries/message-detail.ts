@@ -1,0 +1,67 @@
+/** Describes a message for the side panel: its fields, what has become of it, and the other half of its RPC. */
+import { originOfMessage } from '../../../history/explain/causes/origin.ts';
+import {
+  findReply,
+  findRequestEvent,
+  isReply,
+  type TrackedMessage,
+  trackMessage,
+} from '../../../history/explain/lookup/messages.ts';
+import type { History } from '../../../history/record/history.ts';
+import { messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
+import type { Envelope } from '../../../sim/state/envelope.ts';
+import { type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
+import type { MessageDetail, MessageRecord } from './message-detail-types.ts';
+import { messageFields } from './message-fields.ts';
+
+/** Returns null if the message has not been sent by the present moment. */
+export function messageDetail(history: History, id: MessageId): MessageDetail | null {
+  const tracked = trackById(history, id);
+  if (tracked === null) return null;
+  const { envelope, status, endEvent } = tracked;
+  const message = toRecord(history, tracked);
+  if (isReply(envelope)) {
+    const requestEvent = findRequestEvent(history, originalOf(history, envelope));
+    const request =
+      requestEvent &&
+      toRecord(history, { envelope: requestEvent.envelope!, status: 'delivered', endEvent: requestEvent });
+    return { message, request, reply: message, isReplyAwaitingDisk: false };
+  }
+  const reply = status === 'delivered' ? findReply(history, endEvent!) : null;
+  const trackedReply =
+    reply === null || reply === 'awaitingDisk' ? null : trackMessage(history, reply.id, reply.sendEventId);
+  return {
+    message,
+    request: message,
+    reply: trackedReply && toRecord(history, trackedReply),
+    isReplyAwaitingDisk: reply === 'awaitingDisk',
+  };
+}
+
+function trackById(history: History, id: MessageId): TrackedMessage | null {
+  const sendEvent = id < history.world.nextMessageId ? originOfMessage(history, id) : null;
+  return sendEvent && trackMessage(history, id, sendEvent.id);
+}
+
+/** Returns the message that the server itself sent, if this one is a copy. */
+function originalOf(history: History, envelope: Envelope): Envelope {
+  const original = envelope.duplicateOf === 0 ? null : trackById(history, envelope.duplicateOf);
+  return original === null ? envelope : originalOf(history, original.envelope);
+}
+
+function toRecord({ world }: History, { envelope, status, endEvent }: TrackedMessage): MessageRecord {
+  const { id, body, sentAt, deliverAt, duplicateOf } = envelope;
+  return {
+    ...summarizeMessage(envelope),
+    id,
+    type: body.type,
+    term: messageTerm(envelope),
+    entryCount: body.type === 'AppendEntriesRequest' ? body.entries.length : 0,
+    isDuplicate: duplicateOf !== 0,
+    fields: messageFields(envelope),
+    status,
+    sentAt,
+    endAt: endEvent?.at ?? (status === 'cut' ? world.now : deliverAt),
+    endEventId: endEvent?.id ?? NO_EVENT,
+  };
+}
