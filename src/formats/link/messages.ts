@@ -37,7 +37,7 @@ export const linkMessages = {
   unrecognized: (text: string) =>
     `${CANNOT_OPEN} “${text}” is not a run or a scenario name. Valid links look like #figure-8 or #cluster?seed=7&servers=5.`,
   badLesson: (text: string) =>
-    `${CANNOT_OPEN} “${text}” is not a valid lesson link. Valid links look like #lesson/losing-a-leader or #lesson/losing-a-leader/start. To see all lessons, open #lessons.`,
+    `${CANNOT_OPEN} “${text}” is not a valid lesson link. Valid links look like #lesson/losing-a-leader or #lesson/losing-a-leader/start. To see all lessons, open #learn.`,
   unknownParameter: (part: string, allowed: readonly string[]) =>
     `${CANNOT_OPEN} “${part}” is not a valid parameter. The valid parameters are ${formatList(allowed, 'and')}.`,
   duplicateParameter: (name: string) => `${CANNOT_OPEN} the parameter “${name}” appears twice.`,

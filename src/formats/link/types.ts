@@ -3,6 +3,7 @@ import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
+import type { LinkedPage } from './readable/page-paths.ts';
 
 export type ParsedLink =
   | { readonly kind: 'none' }
@@ -20,15 +21,31 @@ export type ParsedLink =
    * stopped.
    */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly step: string }
-  /** `#lessons`: the lesson catalog. */
-  | { readonly kind: 'lessons' }
-  /** `#experiment`: the election timeout experiment. */
-  | { readonly kind: 'experiment' }
-  /** `#break-it`: the Break it game. */
-  | { readonly kind: 'game' }
+  | PageLinkTarget
   /** `#cluster?seed=7&servers=9&options=etcd`: a new cluster. */
   | { readonly kind: 'cluster'; readonly seed?: number; readonly servers?: number; readonly preset?: PresetId }
   | UnreadableLink;
+
+/** `#practice` or `#help/glossary`: a page of the app. */
+export interface PageLinkTarget {
+  readonly kind: 'page';
+  readonly page: LinkedPage;
+  /** The part of the page to show, or '' for its start. */
+  readonly section: string;
+}
+
+/** The contents of the log puzzle page, as the user typed them. */
+export interface LogPuzzle {
+  /** The index of the first entry in each log. */
+  readonly firstIndex: number;
+  /** One item for each server, starting with S1. */
+  readonly servers: readonly {
+    readonly text: string;
+    /** The server's currentTerm, or null for the default. */
+    readonly term: number | null;
+    readonly isDown: boolean;
+  }[];
+}
 
 export interface UnreadableLink {
   readonly kind: 'unreadable';

@@ -1,16 +1,23 @@
 import { Activity, Component, type ReactNode, useEffect, useRef } from 'react';
 import { afterFirstPaint } from '../components/loading/first-paint.ts';
+import { pageText } from '../components/page/text.ts';
+import { useDocumentTitle } from '../hooks/use-document-title.ts';
+import { useIsNarrowWindow } from '../hooks/use-screen.ts';
 import { Button, trackLastFocus, trackPassiveFocus } from '../kit/controls/index.ts';
 import { TermPatterns } from '../kit/glyphs/index.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { useStore, type State } from '../store/index.ts';
+import { AppBar } from '../views/app-bar/AppBar.tsx';
+import { BottomNavigation } from '../views/app-bar/BottomNavigation.tsx';
 import { watchFileDrops } from '../views/editor/file-import.tsx';
 import styles from './App.module.css';
 import { findFirstControl, focusPlay } from './frame/first-control.ts';
 import { Frame, LoadingPlaceholder } from './frame/Frame.tsx';
 import { LiveRegions } from './frame/Notices.tsx';
+import { OpenPage } from './pages/OpenPage.tsx';
 import { RunLayout } from './run/RunLayout.tsx';
 import { appText } from './text.ts';
+import { useAppearance } from './use-appearance.ts';
 
 /** Preloaded right after the first paint, because a user who opens a dialog may start typing immediately. */
 const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
@@ -23,36 +30,23 @@ const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout
 /** The full-screen layout for presenting to a class. */
 const ProjectorLayout = lazyComponent(async () => (await import('./projector/ProjectorLayout.tsx')).ProjectorLayout);
 
-/** Pages that cover the run. */
-const pages = {
-  library: lazyComponent(async () => (await import('../views/library/ScenarioLibrary.tsx')).ScenarioLibrary),
-  lessons: lazyComponent(async () => (await import('../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
-  quiz: lazyComponent(async () => (await import('../views/quiz/Quiz.tsx')).Quiz),
-  experiment: lazyComponent(async () => (await import('../views/experiment/Experiment.tsx')).Experiment),
-  logEditor: lazyComponent(async () => (await import('../views/log-editor/LogEditor.tsx')).LogEditor),
-  modelChecker: lazyComponent(
-    async () => (await import('../views/model-checker/ModelCheckerPage.tsx')).ModelCheckerPage,
-  ),
-  game: lazyComponent(async () => (await import('../views/model-checker/game/Game.tsx')).Game),
-  editor: lazyComponent(async () => (await import('../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
-};
-
 /** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);
 
 export function App() {
+  useAppearance();
   // Tracks whether each element got the focus from a click or from keyboard navigation, which affects shortcuts.
   useEffect(trackPassiveFocus, []);
   return (
     <>
       <TermPatterns />
-      {useStore((state) => state.embedded) ? <EmbedLayout /> : <Page />}
+      {useStore((state) => state.embedded) ? <EmbedLayout /> : <FullApp />}
       <LiveRegions />
     </>
   );
 }
 
-function Page() {
+function FullApp() {
   useEffect(watchFileDrops, []);
   useEffect(() => void afterFirstPaint().then(Dialogs.preload), []);
   const presenting = useStore((state) => state.presenting);
@@ -69,29 +63,43 @@ function Page() {
   );
 }
 
+/** The app bar and the open page. */
 function Workspace() {
   useFirstFocus();
   const page = useStore((state) => state.page);
-  const OpenPage = page === 'run' ? null : pages[page];
+  const isPhone = useIsNarrowWindow();
   return (
-    <>
-      <a href="#transport" className={styles.skip} onClick={skipToPlaybackControls}>
-        {appText.skip}
-      </a>
-      {useStore(selectShowsLesson) ? (
-        // Don't fall back to the normal layout, because its headline and panel could reveal the answer to a question.
-        <LessonLayout
-          fallback={
-            <Frame headline={null} main={{}}>
-              <LoadingPlaceholder />
-            </Frame>
-          }
-        />
-      ) : (
-        <RunLayout />
+    <div className={styles.workspace}>
+      {page === 'run' && (
+        <a href="#transport" className={styles.skip} onClick={skipToPlaybackControls}>
+          {appText.skip}
+        </a>
       )}
-      {OpenPage && <OpenPage />}
-    </>
+      <AppBar showsNavigation={!isPhone} />
+      <div className={styles.content}>
+        {/* The Playground keeps its state, such as scroll positions, while another page is open. */}
+        <Activity mode={page === 'run' ? 'visible' : 'hidden'}>
+          <RunOrLesson />
+        </Activity>
+        {page !== 'run' && <OpenPage page={page} />}
+      </div>
+      {isPhone && <BottomNavigation />}
+    </div>
+  );
+}
+
+function RunOrLesson() {
+  useDocumentTitle(useStore(({ lesson, scenario }) => lesson?.lesson.title || scenario?.title || pageText.names.run));
+  if (!useStore(selectShowsLesson)) return <RunLayout />;
+  // Don't fall back to the normal layout, because its headline and panel could reveal the answer to a question.
+  return (
+    <LessonLayout
+      fallback={
+        <Frame headline={null} main={{}}>
+          <LoadingPlaceholder />
+        </Frame>
+      }
+    />
   );
 }
 
@@ -108,15 +116,17 @@ function useFirstFocus(): void {
   useEffect(() => {
     if (isPausedAtStart && document.activeElement === document.body) focusPlay();
   }, [isPausedAtStart]);
-  // After a run opens, focus Play so that Space controls playback instead of the button that opened the run.
+  // After a run opens or a page closes, focus Play so that Space controls playback instead of the last control used.
   const runsOpened = useStore((state) => state.openedRunCount);
-  const isRunVisible = useStore((state) => state.page === 'run' && state.dialog === 'none');
-  const lastRunsOpened = useRef(0);
+  const isPageOpen = useStore((state) => state.page !== 'run');
+  const isDialogOpen = useStore((state) => state.dialog !== 'none');
+  const lastRunsOpened = useRef<number | null>(0);
   useEffect(() => {
-    if (!isRunVisible || lastRunsOpened.current === runsOpened) return;
+    if (isPageOpen) lastRunsOpened.current = null;
+    if (isPageOpen || isDialogOpen || lastRunsOpened.current === runsOpened) return;
     lastRunsOpened.current = runsOpened;
     focusPlay();
-  }, [runsOpened, isRunVisible]);
+  }, [runsOpened, isPageOpen, isDialogOpen]);
 }
 
 /** Shows a Reload button instead of a blank page when a view throws. The run is safe in the store and in storage. */

@@ -160,9 +160,9 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const syllabusActions = createSyllabus({ store, notices, progress });
 
   // Links, sharing and presentation
-  const resolveLink = createLinkResolver({ store, environment, pages, previousRun, scenarios, lessons });
+  const resolveLink = createLinkResolver({ store, environment, previousRun, scenarios, lessons });
   const writeRunHash = createRunHashWriter({ queries, scenarios });
-  const urlSync = createUrlSync({ store, environment, notices, capture, runs, resolveLink, writeRunHash });
+  const urlSync = createUrlSync({ store, environment, notices, pages, capture, runs, resolveLink, writeRunHash });
   const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });
   const presentation = createPresentation({
     store,

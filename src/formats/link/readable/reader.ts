@@ -9,10 +9,18 @@ import { parsePosition } from './position.ts';
 import { VIEW_STATE_READERS } from '../view-state-reader.ts';
 import type { ParsedLink } from '../types.ts';
 import { linkMessages } from '../messages.ts';
-import { CLUSTER_PATH, EXPERIMENT_PATH, GAME_PATH, LESSONS_PATH } from './writer.ts';
+import { type LinkedPage, PAGE_PATHS } from './page-paths.ts';
+import { CLUSTER_PATH } from './writer.ts';
 
 /** Captures the lesson id and the optional step id. */
 const LESSON_PATH_PATTERN = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
+/** Captures the page's path and the optional section, which has one or two parts. */
+const PAGE_PATH_PATTERN = /^([a-z-]+)(?:\/([a-z0-9-]{1,64}(?:\/[a-z0-9-]{1,64})?))?$/;
+const PAGES_BY_PATH = new Map<string, LinkedPage>([
+  ...Object.entries(PAGE_PATHS).map(([page, path]) => [path, page as LinkedPage] as const),
+  // Earlier releases used this path for the list of lessons.
+  ['lessons', 'learn'],
+]);
 const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
 
 const CLUSTER_PARAMETERS = [...Object.keys(CLUSTER_PARAMETER_RANGES), 'options'];
@@ -34,9 +42,9 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   const [path = '', ...query] = text.split(/[?&]/);
   const name = path.replace(/\/$/, '').toLowerCase();
   const parts = query.filter((part) => part !== '' && !isThirdPartyParameter(part));
-  if (name === LESSONS_PATH) return { kind: 'lessons' };
-  if (name === GAME_PATH) return { kind: 'game' };
-  if (name === EXPERIMENT_PATH) return { kind: 'experiment' };
+  const [, pagePath = '', section = ''] = PAGE_PATH_PATTERN.exec(name) ?? [];
+  const page = PAGES_BY_PATH.get(pagePath);
+  if (page !== undefined) return { kind: 'page', page, section };
   const [, lesson, step = ''] = LESSON_PATH_PATTERN.exec(name) ?? [];
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };

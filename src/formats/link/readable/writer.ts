@@ -8,9 +8,6 @@ import { formatPosition } from './position.ts';
 import type { LinkViewState, LinkPosition } from '../types.ts';
 
 export const CLUSTER_PATH = 'cluster';
-export const LESSONS_PATH = 'lessons';
-export const GAME_PATH = 'break-it';
-export const EXPERIMENT_PATH = 'experiment';
 
 /** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`. */
 export function writeScenarioLink(name: string, position: LinkPosition | null, viewState: LinkViewState): string {
@@ -30,10 +27,6 @@ export const writeClusterLink = (seed: number, servers: number, preset: PresetId
  */
 export const writeLessonLink = (lesson: string, step: string): string =>
   step === '' ? `#lesson/${lesson}` : `#lesson/${lesson}/${step}`;
-
-export const writeCatalogLink = (): string => `#${LESSONS_PATH}`;
-
-export const writeExperimentLink = (): string => `#${EXPERIMENT_PATH}`;
 
 const withQuery = (name: string, parts: readonly string[]) =>
   parts.length === 0 ? `#${name}` : `#${name}?${parts.join('&')}`;

@@ -177,8 +177,8 @@ const explicitShortcuts: readonly Shortcut[] = [
     { chords: ['Shift+A'], action: 'qrCode', run: () => actions.openDialog('qrCode') },
     { chords: ['F'], action: 'present', run: actions.startPresentation },
     { chords: ['/', 'Mod+K'], action: 'search', run: () => actions.openDialog('search') },
-    { chords: ['Shift+S'], action: 'scenarios', run: () => actions.setPage('library') },
-    { chords: ['Shift+L'], action: 'lessons', run: () => actions.setPage('lessons') },
+    { chords: ['Shift+S'], action: 'scenarios', run: () => actions.setPage('learn') },
+    { chords: ['Shift+L'], action: 'lessons', run: () => actions.setPage('learn') },
     { chords: ['Shift+E'], action: 'logEditor', run: () => actions.setPage('logEditor') },
     { chords: ['Shift+Q'], action: 'modelChecker', run: () => actions.openModelChecker() },
     { chords: ['Y'], action: 'why', run: () => actions.openPanel('why') },
@@ -202,6 +202,21 @@ const commandShortcuts: readonly Shortcut[] = catalog.commands
   .flatMap(shortcutsForCommand);
 
 export const shortcuts: readonly Shortcut[] = [...explicitShortcuts, ...commandShortcuts];
+
+const ACTIONS_ON_EVERY_PAGE: readonly Shortcut['action'][] = [
+  'search',
+  'share',
+  'scenarios',
+  'lessons',
+  'logEditor',
+  'modelChecker',
+  'showShortcuts',
+];
+
+/** The shortcuts that also work while a page hides the run. */
+export const shortcutsOnEveryPage: readonly Shortcut[] = shortcuts.filter(({ action }) =>
+  ACTIONS_ON_EVERY_PAGE.includes(action),
+);
 
 /** Returns the shortcuts for another layout: all but `excluded`, and from the `page` group only `pageShortcuts`. */
 export const shortcutsExcept = (

@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CommandFunction } from '../../../sim/index.ts';
+import { isMac } from '../../hooks/use-copy.ts';
 import { hasPassiveFocus } from '../../kit/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { chordOf, isCharacterKey } from './chord.ts';
-import { shortcuts, type Shortcut, type ShortcutContext } from './shortcuts.ts';
+import { shortcuts, shortcutsOnEveryPage, type Shortcut, type ShortcutContext } from './shortcuts.ts';
 import { pressInMode, type KeyboardMode } from './modes.ts';
 import { appText } from '../text.ts';
 
@@ -11,14 +12,36 @@ const NO_MODE: KeyboardMode = { kind: 'none' };
 
 /** The part of a shortcut that is needed to run it, with or without a key press. */
 type ShortcutAction = Pick<Shortcut, 'requiredSelection' | 'run'>;
-const TRIGGER_EVENT = 'raftarium-shortcut';
+/** The handler of the active layout. Null while a page hides the run. */
+let runInLayout: ((action: ShortcutAction) => void) | null = null;
+/** An action that was chosen on another page, and waits for the run's layout to appear. */
+let pendingAction: ShortcutAction | null = null;
 
 /**
  * Runs a shortcut that the user chose in the search dialog. The active layout handles it and reports a missing
  * selection.
  */
-export const triggerShortcut = (action: ShortcutAction): boolean =>
-  window.dispatchEvent(new CustomEvent(TRIGGER_EVENT, { detail: action }));
+export function triggerShortcut(action: ShortcutAction): void {
+  if (runInLayout) return runInLayout(action);
+  pendingAction = action;
+  actions.setPage('run');
+}
+
+/** Handles the shortcuts that work on pages other than the Playground. None of them has a mode or a command. */
+export function usePageShortcuts(): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const state = useStore.getState();
+      const chord = chordOf(event);
+      const shortcut = shortcutsOnEveryPage.find(({ chords }) => chords.includes(chord));
+      if (!shortcut || event.repeat || !areShortcutsActive(event, chord, state)) return;
+      event.preventDefault();
+      shortcut.run({ state, chord, enterMode: () => {}, command: () => {} });
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, []);
+}
 
 /** Handles a layout's keyboard shortcuts, and returns the current keyboard mode. */
 export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): KeyboardMode {
@@ -50,9 +73,9 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
       setMode(NO_MODE);
       if (runShortcut(shortcut, { state, chord, enterMode: setMode, command })) event.preventDefault();
     };
-    const onTrigger = (event: Event) => {
+    const runAction = (action: ShortcutAction) => {
       setMode(NO_MODE);
-      runShortcut((event as CustomEvent<ShortcutAction>).detail, {
+      runShortcut(action, {
         state: useStore.getState(),
         chord: '',
         enterMode: setMode,
@@ -67,11 +90,14 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
     };
     window.addEventListener('keydown', onKeyDownCapture, { capture: true });
     window.addEventListener('keydown', onKeyDown);
-    window.addEventListener(TRIGGER_EVENT, onTrigger);
+    runInLayout = runAction;
+    const waitingAction = pendingAction;
+    pendingAction = null;
+    if (waitingAction) runAction(waitingAction);
     return () => {
       window.removeEventListener('keydown', onKeyDownCapture, { capture: true });
       window.removeEventListener('keydown', onKeyDown);
-      window.removeEventListener(TRIGGER_EVENT, onTrigger);
+      runInLayout = null;
     };
   }, [mode, shortcutsByChord]);
   return mode;
@@ -110,14 +136,14 @@ function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): 
   // Untrusted events come from the app itself, and are meant only for their target element.
   if (event.defaultPrevented || event.isComposing || !event.isTrusted) return false;
   if (isCharacterKey(chord) && !state.characterShortcutsEnabled) return false;
-  // Shortcuts are off while another page covers the run.
-  if (state.page !== 'run') return false;
-  // They are also off while a dialog is still loading.
+  // Shortcuts are off while a dialog is still loading.
   if (state.dialog !== 'none' && !document.querySelector(CLOSED_DIALOG)) return false;
   // An open modal dialog gets the keys even if nothing has the focus, so that Esc closes it.
   if (document.querySelector(MODAL)) return false;
   // The browser closes an open popover on Esc, but only if no shortcut handles the key.
   if (chord === 'Esc' && document.querySelector(OPEN_POPOVER)) return false;
+  // Search also opens from a text field, except with Ctrl + K on a Mac, which is a text editing shortcut there.
+  if (chord === 'Mod+K' && state.page !== 'run' && event.metaKey === isMac()) return true;
   return !targetOf(event).closest(`${FIELDS}, ${HANDLES_OWN_KEYS}`);
 }
 

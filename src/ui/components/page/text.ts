@@ -1,14 +1,13 @@
-/** Text shared by the pages that open over the run. */
+/** Text that several pages share. */
 import { pluralize } from '../../../narration/index.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 
 export const pageText = {
-  back: 'Back to the run',
-  backShort: 'Back',
+  /** The pages that the navigation links to. */
+  names: { run: 'Playground', learn: 'Learn', practice: 'Practice', teach: 'Teach', help: 'Help' },
+  backTo: (pageName: string) => `Back to ${pageName}`,
   retry: 'Try again',
   search: 'Search',
-  searchAll: 'Search everything',
-  searchTooltip: (mac: boolean) => `Search everything: ${mac ? '⌘' : 'Ctrl'} + K`,
   minutes: (n: number) => `${n} min`,
   minutesSpelledOut: (n: number) => pluralize(n, 'minute', 'minutes'),
   misconception: 'Common misconception',

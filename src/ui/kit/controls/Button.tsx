@@ -15,6 +15,10 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'disabled'> 
   readonly tooltip?: string;
 }
 
+/** Returns the classes that make a link look like a button. */
+export const buttonClassName = (variant: ButtonProps['variant'] = 'plain'): string =>
+  cx(styles.button, variant !== 'plain' && styles[variant]);
+
 export function Button({
   variant = 'plain',
   type = 'button',
@@ -31,7 +35,7 @@ export function Button({
         {...rest}
         {...(tooltipText !== '' && handlers)}
         type={type}
-        className={cx(styles.button, variant !== 'plain' && styles[variant], className)}
+        className={cx(buttonClassName(variant), className)}
         {...(unavailable ? { 'aria-disabled': true } : { onClick })}
       />
       {tooltip}

@@ -1,4 +1,4 @@
-export { Button, IconButton, type ButtonProps } from './Button.tsx';
+export { Button, buttonClassName, IconButton, type ButtonProps } from './Button.tsx';
 // Joins class names.
 export { cx } from './cx.ts';
 export { Dialog } from './Dialog.tsx';

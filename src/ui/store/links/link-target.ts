@@ -3,14 +3,13 @@
  * accompanies a run.
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
-import type { ParsedLink, LinkViewState, SharedRun } from '../../../formats/link/index.ts';
+import type { ParsedLink, LinkViewState, PageLinkTarget, SharedRun } from '../../../formats/link/index.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { defaultRun, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
-import type { PageActions } from '../playback/pages.ts';
 import { DEFAULT_SEED } from '../run/demo-run.ts';
 import { endsOnManualClock } from '../run/position.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
@@ -24,8 +23,9 @@ import { linkText } from './text.ts';
 export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
-  /** Lessons and pages open themselves. `open` resolves with '', or with an error message. */
-  | { readonly kind: 'lessonOrPage'; readonly open: (isFirstLink: boolean) => Promise<string> }
+  | PageLinkTarget
+  /** A lesson opens itself. `open` resolves with '', or with an error message. */
+  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
       readonly storedRun: StoredRun;
@@ -40,23 +40,17 @@ export type LinkTarget =
 interface Dependencies {
   readonly store: SliceStore<ViewState>;
   readonly environment: Pick<StoreEnvironment, 'getHash'>;
-  readonly pages: Pick<PageActions, 'setPage'>;
   readonly previousRun: PreviousRun;
   readonly scenarios: Pick<Scenarios, 'loadRun'>;
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedQuestion'>;
 }
 
-/** `isFirstLink` is true for the link that the page was loaded with. `openDefault` opens the run of an empty link. */
-export type LinkResolver = (
-  link: ParsedLink,
-  isFirstLink: boolean,
-  openDefault: () => Promise<string>,
-) => Promise<LinkTarget>;
+/** `isFirstLink` is true for the link that the page was loaded with. */
+export type LinkResolver = (link: ParsedLink, isFirstLink: boolean) => Promise<LinkTarget>;
 
 export function createLinkResolver({
   store,
   environment,
-  pages,
   previousRun,
   scenarios,
   lessons,
@@ -68,7 +62,7 @@ export function createLinkResolver({
     if (question !== null && !store.getState().embedded) {
       const link = environment.getHash();
       return {
-        kind: 'lessonOrPage',
+        kind: 'lesson',
         open: (isFirstLink) =>
           lessons.openLinkedQuestion(question, link, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
       };
@@ -92,7 +86,7 @@ export function createLinkResolver({
     return { kind: 'run', storedRun, viewState, getNotice, warning };
   }
 
-  return async (link, isFirstLink, openDefault) => {
+  return async (link, isFirstLink) => {
     switch (link.kind) {
       case 'none':
         return { kind: 'nothing' };
@@ -103,21 +97,12 @@ export function createLinkResolver({
         const storedRun = toStoredRun(defaultRun(seed, servers, preset));
         return { kind: 'run', storedRun, viewState: null, getNotice: () => '', warning: '' };
       }
-      case 'lessons':
-      case 'experiment':
-      case 'game':
-        return {
-          kind: 'lessonOrPage',
-          async open(isFirstLink) {
-            const problem = isFirstLink ? await openDefault() : '';
-            pages.setPage(link.kind);
-            return problem;
-          },
-        };
+      case 'page':
+        return link;
       case 'lesson': {
         const { lesson, step } = link;
         return {
-          kind: 'lessonOrPage',
+          kind: 'lesson',
           open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
         };
       }

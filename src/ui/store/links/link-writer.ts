@@ -1,12 +1,5 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
-import {
-  GAME_PATH,
-  writeClusterLink,
-  writeExperimentLink,
-  writeLessonLink,
-  writeCatalogLink,
-  writeScenarioLink,
-} from '../../../formats/link/readable/writer.ts';
+import { writeClusterLink, writeLessonLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
 import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
@@ -38,13 +31,8 @@ interface LinkSource {
 /** The moment when all servers have started and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
 
-/**
- * Returns the hash, without the `#`, of the open lesson, the catalog, the experiment or the game; null for a plain run.
- */
-export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): string | null {
-  if (page === 'lessons') return writeCatalogLink().slice(1);
-  if (page === 'game') return GAME_PATH;
-  if (page === 'experiment') return writeExperimentLink().slice(1);
+/** Returns the hash of the open lesson without the `#`, or null if no lesson with a URL is open. */
+export function writeLessonHash({ lesson }: Pick<State, 'lesson'>): string | null {
   return lesson?.sharedLinkHash ?? stepHash(lesson)?.slice(1) ?? null;
 }
 

@@ -1,7 +1,11 @@
-/** Keeps the URL and the state in sync: opens what the URL specifies, and updates the URL while the run is paused. */
+/**
+ * Keeps the URL and the state in sync: opens what the URL specifies, and updates the URL while the run is paused. Each
+ * page, lesson and run gets its own entry in the browser's history.
+ */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
+import { writePageLink } from '../../../formats/link/readable/page-paths.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
-import type { LinkViewState } from '../../../formats/link/types.ts';
+import type { LinkViewState, PageLinkTarget } from '../../../formats/link/types.ts';
 import type { StoredBranches } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -11,6 +15,7 @@ import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { NoticeState } from '../notices/state.ts';
 import { createDemoRun, DEFAULT_SEED } from '../run/demo-run.ts';
+import type { PageActions } from '../playback/pages.ts';
 import type { RunState } from '../run/state.ts';
 import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
@@ -19,7 +24,7 @@ import type { ViewState } from '../view/state.ts';
 import type { WelcomeState } from '../welcome/state.ts';
 import { createBrokenLinkNotice, LINK_NOTICE_TOPIC, type BrokenLink } from './broken-link.ts';
 import type { LinkResolver, LinkTarget } from './link-target.ts';
-import { type RunHashWriter, writePageHash } from './link-writer.ts';
+import { type RunHashWriter, writeLessonHash } from './link-writer.ts';
 import { linkText } from './text.ts';
 import { fromViewParams, toViewParams } from './view-params.ts';
 
@@ -49,6 +54,9 @@ const LINKED_FIELDS = [
   'selectedRule',
   'playing',
   'page',
+  'pageSection',
+  'logPuzzle',
+  'shownModelCheck',
   'lesson',
 ] as const satisfies readonly (keyof State)[];
 
@@ -59,6 +67,12 @@ interface VisitedRun {
   readonly viewState: LinkViewState;
 }
 
+/** What an entry in the browser's history leads to. */
+type EntryKind = 'page' | 'lesson' | 'run';
+
+const entryKindOf = (state: State): EntryKind =>
+  state.page !== 'run' ? 'page' : writeLessonHash(state) === null ? 'run' : 'lesson';
+
 const MAX_VISITED_RUNS = 20;
 /** The hash of the run that a URL without a hash opens. */
 const DEFAULT_HASH = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
@@ -67,6 +81,7 @@ interface Dependencies {
   readonly store: SliceStore<State>;
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
+  readonly pages: Pick<PageActions, 'setPage'>;
   readonly capture: RunCapture;
   readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeaveRun'>;
   readonly resolveLink: LinkResolver;
@@ -77,6 +92,7 @@ export function createUrlSync({
   store,
   environment,
   notices,
+  pages,
   capture,
   runs,
   resolveLink,
@@ -88,8 +104,11 @@ export function createUrlSync({
   let currentHash = '';
   /** That hash as the browser reports it, which differs if the browser escaped it or rejected the change. */
   let browserHash = '';
-  /** The hash of the current run. It differs from `currentHash` if that link couldn't be opened. */
+  /** The hash of the current run. It differs from `currentHash` on a page, or if that link couldn't be opened. */
   let shownHash: string | null = null;
+  let entryKind: EntryKind = 'run';
+  /** Whether the page is changing because the URL did, in which case the history entry already exists. */
+  let isFollowingUrl = false;
   /** The queue that keeps URL updates in order. */
   let writeQueue = Promise.resolve();
   /** The id of the latest request to open a link. A new request cancels the pending URL updates. */
@@ -113,25 +132,43 @@ export function createUrlSync({
     },
   );
   /** Opens the default run and starts playback. */
-  const openDefault = () =>
-    runs.load(getState().isWelcomeOpen ? createDemoRun() : toStoredRun(defaultRun(DEFAULT_SEED)), true);
+  const openDefault = () => runs.load(getState().isWelcomeOpen ? createDemoRun() : createDefaultRun(), true);
   const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 
   let cancelPendingWrite = () => {};
   subscribe((state, previousState) => {
     if (LINKED_FIELDS.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
-    if (state.phase !== 'ready') return;
-    if (!state.playing) cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void write());
-    // Closing a page must update the URL even if playback resumes immediately.
-    else if (state.page !== previousState.page) void write();
+    if (!isFollowingUrl && !state.embedded) recordNavigation(state, previousState);
+    if (state.phase === 'ready' && !state.playing)
+      cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void write());
   });
 
-  function updateHash(hash: string, entry: 'replace' | 'push'): void {
-    if (isHashChangePending()) return;
+  /** Adds a history entry for a change of page. This happens immediately, because the user may go back at any time. */
+  function recordNavigation(state: State, previousState: State): void {
+    const { page, pageSection } = state;
+    const hasLeftLesson = writeLessonHash(previousState) !== null && state.lesson === null;
+    if (page !== 'run') {
+      if (hasLeftLesson) shownHash = null;
+      if (page === previousState.page && pageSection === previousState.pageSection) return;
+      if (previousState.page === 'run') rememberCurrentRun();
+      updateHash(writePageLink(page, pageSection).slice(1), 'page', 'push');
+    } else if (!isOpeningLink()) {
+      const hasClosedPage = previousState.page !== 'run';
+      if (hasClosedPage && shownHash !== null) updateHash(shownHash, entryKindOf(state), 'push');
+      else if (hasClosedPage || (hasLeftLesson && state.playing)) void write();
+    }
+  }
+
+  /** A run never replaces the entry of a page or a lesson, so that Back returns there. */
+  function updateHash(hash: string, kind: EntryKind, entry: 'replace' | 'push'): void {
+    const isOutdated = (kind === 'page') !== (getState().page !== 'run');
+    if (isOutdated || isHashChangePending()) return;
     brokenLinkNotice.stopKeepingUrl();
-    shownHash = hash;
-    if (hash !== currentHash) setBrowserHash(hash, entry);
+    if (kind !== 'page') shownHash = hash;
+    const needsNewEntry = kind !== entryKind && entryKind !== 'run';
+    entryKind = kind;
+    if (hash !== currentHash) setBrowserHash(hash, needsNewEntry ? 'push' : entry);
   }
 
   function setBrowserHash(hash: string, entry: 'replace' | 'push'): void {
@@ -146,6 +183,14 @@ export function createUrlSync({
    */
   const isHashChangePending = () => environment.getHash() !== browserHash;
 
+  const isOpeningLink = () => finishedOpenId !== lastOpenId;
+
+  function rememberCurrentRun(): void {
+    const state = getState();
+    if (capture.hasAllBranches() && writeLessonHash(state) === null)
+      remember(capture.getCurrent(), toViewParams(state));
+  }
+
   function remember(storedRun: StoredRun | null, viewState: LinkViewState): void {
     if (storedRun === null || shownHash === null) return;
     visitedRuns.delete(shownHash);
@@ -155,7 +200,9 @@ export function createUrlSync({
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
-    writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' });
+    state.page === 'run'
+      ? (writeLessonHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
+      : writePageLink(state.page, state.pageSection).slice(1);
 
   const fetchShownHash = async (): Promise<string> => {
     const state = getState();
@@ -165,7 +212,7 @@ export function createUrlSync({
   /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
   async function hashToWrite(state: State, branches: StoredBranches | null): Promise<string> {
     const hash = await hashOf(state, branches);
-    return currentHash === '' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? currentHash : hash;
+    return shownHash === '' && state.page === 'run' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? '' : hash;
   }
 
   function write(): Promise<void> {
@@ -174,16 +221,20 @@ export function createUrlSync({
       const state = getState();
       if (writeId !== lastWriteId || state.embedded || state.phase !== 'ready') return;
       // Don't write while a link is loading, because that link must stay in the address bar.
-      if (finishedOpenId !== lastOpenId) return;
+      if (isOpeningLink()) return;
       const hash = await hashToWrite(state, await capture.fetchBranches());
       const keepsBrokenLink = await brokenLinkNotice.shouldKeepUrl(hash);
-      if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, 'replace');
+      if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, entryKindOf(state), 'replace');
     });
   }
 
   runs.onLeaveRun((storedRun, onOpened) => {
     const previousState = getState();
-    onOpened(() => pushHistoryEntry(previousState, storedRun));
+    if (previousState.page === 'run') return onOpened(() => pushHistoryEntry(previousState, storedRun));
+    // The old run's entry precedes the page's entry. The new run gets its entry when the page closes.
+    if (writeLessonHash(previousState) === null) remember(storedRun, toViewParams(previousState));
+    shownHash = null;
+    onOpened(() => void write());
   });
 
   /** Gives the new run its own history entry, and makes the previous entry lead back to the run that was left. */
@@ -195,12 +246,12 @@ export function createUrlSync({
         previousState.run && (await hashToWrite(previousState, (storedRun?.branches ?? null) as StoredBranches | null));
       const newHash = await hashOf(stateAfterOpening, null);
       if (!isCurrent()) return;
-      if (oldHash !== null) updateHash(oldHash, 'replace');
-      if (writePageHash(previousState) === null) remember(storedRun, toViewParams(previousState));
+      if (oldHash !== null) updateHash(oldHash, entryKindOf(previousState), 'replace');
+      if (writeLessonHash(previousState) === null) remember(storedRun, toViewParams(previousState));
       // Set this even if a pending hash change blocks the push, so that the new run isn't remembered under the old
       // hash.
       shownHash = newHash;
-      updateHash(newHash, 'push');
+      updateHash(newHash, entryKindOf(stateAfterOpening), 'push');
     });
   }
 
@@ -210,8 +261,8 @@ export function createUrlSync({
     if (!isFirstLink && hash === currentHash) return;
     brokenLinkNotice.stopKeepingUrl();
     currentHash = hash;
-    // The user went back from a broken link to the run that is still open.
-    if (hash === shownHash && finishedOpenId === lastOpenId) return;
+    // The user went back from a page or a broken link to the run that is still open.
+    if (hash === shownHash && !isOpeningLink()) return followUrl(() => pages.setPage('run'));
     const openId = ++lastOpenId;
     try {
       await openHash(hash, isFirstLink, () => openId === lastOpenId);
@@ -220,32 +271,58 @@ export function createUrlSync({
     }
   }
 
+  /** Makes a change that the URL asked for. An open dialog belongs to the previous page, so it closes. */
+  function followUrl(change: () => void): void {
+    const { page } = getState();
+    isFollowingUrl = true;
+    change();
+    if (getState().page !== page) setState({ dialog: 'none' });
+    isFollowingUrl = false;
+    entryKind = entryKindOf(getState());
+  }
+
+  async function openPage({ page, section }: PageLinkTarget, isFirstLink: boolean): Promise<void> {
+    followUrl(() => pages.setPage(page, section));
+    if (!isFirstLink) return;
+    shownHash = '';
+    await openDefault();
+    // The default run starts playing, so pause it until the user opens the Playground.
+    pages.setPage(getState().page, getState().pageSection);
+  }
+
   /** The link parser is loaded on first use, because a URL without a hash doesn't need it. */
   async function resolveHash(hash: string, isFirstLink: boolean): Promise<LinkTarget> {
     const { readLink } = await import('../../../formats/link/reader.ts');
-    return resolveLink(await readLink(hash), isFirstLink, openDefault);
+    return resolveLink(await readLink(hash), isFirstLink);
   }
 
   async function openHash(hash: string, isFirstLink: boolean, isCurrent: () => boolean): Promise<void> {
     const url = environment.getFullUrl();
-    if (!isFirstLink && capture.hasAllBranches() && writePageHash(getState()) === null)
-      remember(capture.getCurrent(), toViewParams(getState()));
+    if (!isFirstLink) rememberCurrentRun();
     const visitedRun = visitedRuns.get(hash);
     const target = visitedRun ? toLinkTarget(visitedRun) : await resolveHash(hash, isFirstLink);
     if (!isCurrent()) return;
-    if (target.kind === 'nothing') return void (isFirstLink && (await openDefault()));
+    if (target.kind === 'nothing') {
+      followUrl(() => setState({ page: 'run' }));
+      await (isFirstLink
+        ? openDefault()
+        : runs.switchTo(createDefaultRun(), { playing: true, addHistoryEntry: false }));
+      shownHash = hash;
+      entryKind = 'run';
+      return;
+    }
+    if (target.kind === 'page') return openPage(target, isFirstLink);
     if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, isFirstLink);
-    if (target.kind === 'lessonOrPage') {
+    if (target.kind === 'lesson') {
       const problem = await target.open(isFirstLink);
-      if (problem === '') shownHash = hash;
-      else if (isCurrent()) reportBrokenLink(problem, { hash, url }, isFirstLink);
+      if (problem !== '') return void (isCurrent() && reportBrokenLink(problem, { hash, url }, isFirstLink));
+      shownHash = hash;
+      entryKind = 'lesson';
       return;
     }
     const { storedRun, viewState } = target;
-    // Close any page that belonged to the previous URL.
-    const { page } = getState();
-    if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'modelChecker')
-      setState({ page: 'run' });
+    followUrl(() => setState({ page: 'run' }));
+    entryKind = 'run';
     // A link opens paused, so that the recipient sees exactly what the sender saw.
     const problem = isFirstLink
       ? await runs.load(storedRun, false)
@@ -280,6 +357,8 @@ export function createUrlSync({
     },
   };
 }
+
+const createDefaultRun = (): StoredRun => toStoredRun(defaultRun(DEFAULT_SEED));
 
 const toLinkTarget = ({ storedRun, viewState }: VisitedRun): LinkTarget => ({
   kind: 'run',

@@ -1,11 +1,16 @@
-/** Opens the pages that cover the run, such as the library. A playing run pauses until the user returns to it. */
+/** Switches between the Playground and the other pages. A playing run pauses until the user returns to it. */
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ModelCheckPreset, ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 
 export interface PageActions {
-  setPage(page: ViewState['page']): void;
+  /** `section` is a lowercase id, such as a topic on Learn. */
+  setPage(page: ViewState['page'], section?: string): void;
+  /** Records the logs on the log puzzle page, for its URL. */
+  setLogPuzzle(puzzle: ViewState['logPuzzle']): void;
+  /** Records the query whose result the model checker shows, for its URL. */
+  setShownModelCheck(query: ViewState['shownModelCheck']): void;
   /** Opens the model checker's page. */
   openModelChecker(preset?: ModelCheckPreset): void;
 }
@@ -19,7 +24,12 @@ export function createPages({ store, player }: Dependencies): PageActions {
   /** Set if a page covered the run while it was playing. The run resumes only if it hasn't jumped since. */
   let pausedAt: Pick<RunState, 'historyVersion' | 'jumpCount'> | null = null;
 
-  function setPage(page: ViewState['page']): void {
+  // A presentation shows the run, whichever page it was started from.
+  store.subscribe(({ presenting, page }, previousState) => {
+    if (presenting && !previousState.presenting && page !== 'run') store.setState({ page: 'run' });
+  });
+
+  function setPage(page: ViewState['page'], pageSection = ''): void {
     const { playing, historyVersion, jumpCount, page: previousPage } = store.getState();
     if (page === 'run') {
       if (pausedAt?.historyVersion === historyVersion && pausedAt.jumpCount === jumpCount) player.play();
@@ -28,14 +38,16 @@ export function createPages({ store, player }: Dependencies): PageActions {
       pausedAt = { historyVersion, jumpCount };
       player.pause();
     } else if (previousPage === 'run') pausedAt = null;
-    store.setState({ page, quizPreset: null });
+    store.setState({ page, pageSection, quizPreset: null });
   }
 
   return {
     setPage,
+    setLogPuzzle: (logPuzzle) => store.setState({ logPuzzle }),
+    setShownModelCheck: (shownModelCheck) => store.setState({ shownModelCheck }),
     openModelChecker(preset = {}) {
       // A new object makes an open page run the same query again.
-      store.setState({ modelCheckPreset: { ...preset } });
+      store.setState({ modelCheckPreset: { ...preset }, shownModelCheck: null });
       setPage('modelChecker');
     },
   };

@@ -1,4 +1,6 @@
 /** What the user has selected and opened, and the display settings. None of it changes the run. */
+import type { LinkedPage } from '../../../formats/link/readable/page-paths.ts';
+import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
@@ -7,18 +9,16 @@ import type { EventId, MessageId } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 
 export interface ViewState {
-  /** The page that covers the run, or 'run' for none. The run keeps its state underneath. */
-  readonly page:
-    | 'run'
-    | 'library'
-    | 'editor'
-    | 'lessons'
-    | 'quiz'
-    | 'experiment'
-    | 'logEditor'
-    | 'modelChecker'
-    // The "Break it" game.
-    | 'game';
+  /** The open page. 'run' is the Playground, or the open lesson. The run keeps its state while another page is open. */
+  readonly page: 'run' | LinkedPage;
+  /** The open part of the page, such as a topic id or 'glossary'; '' for the page's start. It appears in the URL. */
+  readonly pageSection: string;
+  /** Increases whenever a link replaces the contents of a page, so that the page starts over with them. */
+  readonly pageLinkCount: number;
+  /** The logs on the log puzzle page, which appear in its URL; null until there are any. */
+  readonly logPuzzle: LogPuzzle | null;
+  /** The query whose result the model checker shows, which appears in its URL; null for none. */
+  readonly shownModelCheck: ModelCheckPreset | null;
   /** The query that the model checker opens with. */
   readonly modelCheckPreset: ModelCheckPreset;
   /** The item and variant that the quiz opens with; null for the items that are due. */
@@ -93,6 +93,8 @@ export interface ViewState {
 export interface ModelCheckPreset {
   readonly start?: ModelCheckStart;
   readonly question?: ModelCheckRequest['question'] | 'next';
+  /** The bounds that differ from the question's defaults. */
+  readonly bounds?: Partial<ModelCheckRequest['bounds']>;
 }
 
 export type Selection =
@@ -115,6 +117,10 @@ export type PanelDestination = PanelTab | SettingsSection | PanelAnchor | 'notes
 
 export const initialViewState: ViewState = {
   page: 'run',
+  pageSection: '',
+  pageLinkCount: 0,
+  logPuzzle: null,
+  shownModelCheck: null,
   modelCheckPreset: {},
   quizPreset: null,
   presenting: false,

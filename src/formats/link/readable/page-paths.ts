@@ -1,0 +1,22 @@
+/** The paths of the app's pages in links. A path must never be the name of a built-in scenario. */
+
+export const PAGE_PATHS = {
+  learn: 'learn',
+  savedScenarios: 'saved-scenarios',
+  editor: 'scenario-editor',
+  practice: 'practice',
+  quiz: 'quiz',
+  experiment: 'experiment',
+  logEditor: 'log-puzzles',
+  modelChecker: 'model-checker',
+  game: 'break-it',
+  teach: 'teach',
+  help: 'help',
+} as const;
+
+/** Every page except the Playground, whose link is the link of its run. */
+export type LinkedPage = keyof typeof PAGE_PATHS;
+
+/** Returns a hash such as `#practice` or `#help/glossary`. */
+export const writePageLink = (page: LinkedPage, section = ''): string =>
+  section === '' ? `#${PAGE_PATHS[page]}` : `#${PAGE_PATHS[page]}/${section}`;

@@ -1,0 +1,16 @@
+import { lazyComponent, type LazyComponent } from '../../kit/lazy-component.tsx';
+import type { State } from '../../store/index.ts';
+
+/** The component of every page but the Playground. Each one loads when its page is first opened. */
+export const pages: Readonly<Partial<Record<State['page'], LazyComponent<object>>>> = {
+  learn: lazyComponent(async () => (await import('../../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
+  savedScenarios: lazyComponent(async () => (await import('../../views/library/ScenarioLibrary.tsx')).ScenarioLibrary),
+  editor: lazyComponent(async () => (await import('../../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
+  quiz: lazyComponent(async () => (await import('../../views/quiz/Quiz.tsx')).Quiz),
+  experiment: lazyComponent(async () => (await import('../../views/experiment/Experiment.tsx')).Experiment),
+  logEditor: lazyComponent(async () => (await import('../../views/log-editor/LogEditor.tsx')).LogEditor),
+  modelChecker: lazyComponent(
+    async () => (await import('../../views/model-checker/ModelCheckerPage.tsx')).ModelCheckerPage,
+  ),
+  game: lazyComponent(async () => (await import('../../views/model-checker/game/Game.tsx')).Game),
+};

@@ -1,0 +1,82 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useDocumentTitle } from '../../hooks/use-document-title.ts';
+import { buttonClassName, cx, icons } from '../../kit/controls/index.ts';
+import { actions } from '../../store/index.ts';
+import styles from './Page.module.css';
+import { PageLink } from './PageLink.tsx';
+import { pageText } from './text.ts';
+
+interface PageHeaderContent {
+  /** One sentence that says what the page is for. */
+  readonly sentence: string;
+  /** The page that this one belongs to. The header links to it. */
+  readonly parent?: keyof typeof pageText.names;
+  /** Controls that appear at the end of the header. */
+  readonly controls?: ReactNode;
+}
+
+interface Props {
+  /** Names the page in the browser's tab, for screen readers, and in the header. */
+  readonly title: string;
+  /** Without a header, the children must provide the `h1`. */
+  readonly header?: PageHeaderContent;
+  readonly className?: string | undefined;
+  /** Returns true if it handled Escape, in which case the page stays open. */
+  readonly onEscape?: (() => boolean) | undefined;
+  readonly children: ReactNode;
+}
+
+/**
+ * The main landmark of any page but the Playground: a flex column that fills the space below the app bar and scrolls.
+ * Escape returns to the Playground.
+ */
+export function Page({ title, header, className, onEscape, children }: Props) {
+  const main = useRef<HTMLElement>(null);
+  useDocumentTitle(title);
+  useEscape(onEscape);
+  // Screen readers announce the new page, and the arrow keys scroll it. A child may already have taken the focus.
+  useEffect(() => {
+    if (!main.current!.contains(document.activeElement)) main.current!.focus({ preventScroll: true });
+  }, []);
+  return (
+    <main ref={main} className={cx(styles.page, className)} aria-label={title} tabIndex={-1}>
+      {header && <PageHeader title={title} {...header} />}
+      {children}
+    </main>
+  );
+}
+
+function PageHeader({ title, sentence, parent, controls }: PageHeaderContent & { readonly title: string }) {
+  return (
+    <div className={styles.header}>
+      <h1>{title}</h1>
+      <p>{sentence}</p>
+      <div className={styles.controls}>
+        {controls}
+        {parent && (
+          <PageLink page={parent} className={buttonClassName()} aria-label={pageText.backTo(pageText.names[parent])}>
+            <icons.ChevronLeft />
+            <span className={styles.longLabel}>{pageText.backTo(pageText.names[parent])}</span>
+            <span className={styles.shortLabel}>{pageText.names[parent]}</span>
+          </PageLink>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** These close on Escape, and the page must stay open when they do. */
+const OPEN_OVERLAYS = 'dialog[open], [role=dialog], [role=menu], [popover=auto]:popover-open';
+
+function useEscape(onEscape: Props['onEscape']): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing || event.repeat) return;
+      if (document.querySelector(OPEN_OVERLAYS)) return;
+      event.preventDefault();
+      if (!onEscape?.()) actions.setPage('run');
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [onEscape]);
+}

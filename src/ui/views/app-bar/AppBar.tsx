@@ -1,0 +1,94 @@
+import { useId, useState } from 'react';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { pageText } from '../../components/page/text.ts';
+import { icons, useTooltip } from '../../kit/controls/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { actions, useStore } from '../../store/index.ts';
+import styles from './AppBar.module.css';
+import { NAVIGATION_PAGES, navigationLinkProps, selectCurrentItem } from './navigation-items.ts';
+import { appBarText } from './text.ts';
+
+const MenuContent = lazyComponent(async () => (await import('./MenuContent.tsx')).MenuContent);
+
+/** The bar at the top of every page. On a phone, the bottom navigation has the links to the main pages instead. */
+export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean }) {
+  const currentItem = useStore(selectCurrentItem);
+  return (
+    <header className={styles.bar}>
+      <p className={styles.product}>
+        <Logo />
+        {appBarText.productName}
+      </p>
+      {showsNavigation && (
+        <nav className={styles.navigation} aria-label={appBarText.navigation}>
+          {NAVIGATION_PAGES.map((page) => (
+            <PageLink key={page} className={styles.item} {...navigationLinkProps(page, currentItem)}>
+              {pageText.names[page]}
+            </PageLink>
+          ))}
+        </nav>
+      )}
+      <div className={styles.tools}>
+        <DialogButton dialog="search" Icon={icons.Search} />
+        <DialogButton dialog="share" Icon={icons.Share} />
+        <PageLink className={styles.item} {...navigationLinkProps('help', currentItem)}>
+          <icons.Help />
+          <span className={styles.label}>{pageText.names.help}</span>
+        </PageLink>
+        <Menu />
+      </div>
+    </header>
+  );
+}
+
+function DialogButton({ dialog, Icon }: { readonly dialog: 'search' | 'share'; readonly Icon: typeof icons.Search }) {
+  const { handlers, tooltipElement } = useTooltip(appBarText[`${dialog}Tooltip`]);
+  return (
+    <>
+      <button type="button" className={styles.item} {...handlers} onClick={() => actions.openDialog(dialog)}>
+        <Icon />
+        <span className={styles.label}>{appBarText[dialog]}</span>
+      </button>
+      {tooltipElement}
+    </>
+  );
+}
+
+function Menu() {
+  const id = useId();
+  const [hasOpened, setHasOpened] = useState(false);
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.item}
+        aria-label={appBarText.menu}
+        popoverTarget={id}
+        onPointerEnter={MenuContent.preload}
+        onFocus={MenuContent.preload}
+      >
+        <icons.Dots />
+      </button>
+      <div
+        id={id}
+        popover="auto"
+        role="group"
+        aria-label={appBarText.menu}
+        className={styles.menu}
+        onBeforeToggle={() => setHasOpened(true)}
+      >
+        {hasOpened && <MenuContent popoverId={id} />}
+      </div>
+    </>
+  );
+}
+
+/** The Raftarium logo: a rhombus with a horizontal bar, modeled on a railway signal. */
+function Logo() {
+  return (
+    <svg width="24" height="24" viewBox="0 0 26 26" aria-hidden="true">
+      <path d="M13 1.5L24.5 13 13 24.5 1.5 13z" fill="none" stroke="currentColor" strokeWidth="2.2" />
+      <path d="M4 13h18" stroke="currentColor" strokeWidth="5" />
+    </svg>
+  );
+}

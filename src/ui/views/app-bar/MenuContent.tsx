@@ -1,0 +1,85 @@
+import type { ReactNode } from 'react';
+import { icons, ToggleGroup } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { menuText } from './menu-text.ts';
+import styles from './MenuContent.module.css';
+
+/** The appearance and accessibility preferences for this device, and the actions that have no button in the app bar. */
+export function MenuContent({ popoverId }: { readonly popoverId: string }) {
+  const isRunVisible = useStore((state) => state.page === 'run');
+  const renderAction = (icon: ReactNode, label: string, shortcut: string, run: () => void) => (
+    <button type="button" popoverTarget={popoverId} popoverTargetAction="hide" onClick={run}>
+      {icon}
+      {label}
+      <kbd aria-hidden="true">{shortcut}</kbd>
+    </button>
+  );
+  return (
+    <>
+      <div className={styles.preferences}>
+        <Choice
+          label={menuText.theme}
+          options={menuText.themes}
+          value={useStore((state) => state.theme)}
+          onChange={actions.setTheme}
+        />
+        <Choice
+          label={menuText.narration}
+          options={menuText.narrationLevels}
+          value={useStore((state) => state.announcementLevel)}
+          onChange={actions.setAnnouncementLevel}
+        />
+        <div className={styles.sidePanelSwitch}>
+          <Switch
+            label={menuText.sidePanel}
+            on={useStore((state) => state.panelOpen)}
+            onChange={actions.setPanelOpen}
+          />
+        </div>
+        <Switch
+          label={menuText.reducedMotion}
+          on={useStore((state) => state.reducedMotion)}
+          onChange={actions.setReducedMotion}
+        />
+        <Switch
+          label={menuText.singleKeys}
+          on={useStore((state) => state.characterShortcutsEnabled)}
+          onChange={actions.setCharacterShortcutsEnabled}
+        />
+      </div>
+      <div className={styles.actions}>
+        {isRunVisible && renderAction(<icons.Screen />, menuText.present, 'F', actions.startPresentation)}
+        {renderAction(<icons.Keyboard />, menuText.shortcuts, '?', () => actions.openDialog('shortcuts'))}
+      </div>
+    </>
+  );
+}
+
+function Choice<Value extends string>(props: {
+  readonly label: string;
+  readonly options: Readonly<Record<Value, string>>;
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}) {
+  const choices = (Object.keys(props.options) as Value[]).map((value) => ({ value, label: props.options[value] }));
+  return (
+    <div className={styles.choice}>
+      <p aria-hidden="true">{props.label}</p>
+      <ToggleGroup label={props.label} choices={choices} value={props.value} onChange={props.onChange} />
+    </div>
+  );
+}
+
+function Switch(props: { readonly label: string; readonly on: boolean; readonly onChange: (on: boolean) => void }) {
+  return (
+    <label className={styles.switch}>
+      <input
+        type="checkbox"
+        role="switch"
+        checked={props.on}
+        onChange={(event) => props.onChange(event.currentTarget.checked)}
+      />
+      {props.label}
+    </label>
+  );
+}

@@ -1,0 +1,10 @@
+/** The text of the app bar. */
+export const appBarText = {
+  productName: 'Raftarium',
+  navigation: 'Main',
+  search: 'Search',
+  searchTooltip: 'Search (press /)',
+  share: 'Share',
+  shareTooltip: 'Share (press S)',
+  menu: 'Menu',
+} as const;
