@@ -376,13 +376,13 @@ test('the key event kinds and the space-time view survive a reload', async () =>
 test('opening a page pauses the run, and closing it resumes only a run that was playing', async () => {
   const { actions, state } = await startTestStore();
   actions.play();
-  actions.setPage('library');
+  actions.setPage('learn');
   expect(state().playing).toBe(false);
-  actions.setPage('lessons');
+  actions.setPage('learn');
   actions.setPage('run');
   expect(state().playing).toBe(true);
   actions.pause();
-  actions.setPage('library');
+  actions.setPage('learn');
   actions.setPage('run');
   expect(state().playing).toBe(false);
 });

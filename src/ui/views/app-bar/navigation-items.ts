@@ -27,6 +27,8 @@ export const selectCurrentItem = ({ page, lesson }: State): NavigationItem =>
 export const navigationLinkProps = (page: NavigationItem, currentItem: NavigationItem) =>
   ({
     page,
+    // The tour finds the controls that it points at by this attribute.
+    'data-tour': page,
     'aria-current': page === currentItem ? 'page' : undefined,
     onClick: page === 'run' ? actions.leaveLesson : undefined,
   }) as const;

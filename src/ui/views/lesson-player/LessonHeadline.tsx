@@ -12,7 +12,7 @@ import headline from '../../components/headline/Headline.module.css';
 import styles from './LessonHeadline.module.css';
 
 const MENU_ID = 'lesson-menu';
-const openLessons = () => actions.setPage('lessons');
+const openLessons = () => actions.setPage('learn');
 
 /** The headline during a lesson, with its title, its progress and the buttons to present or leave it. */
 export function LessonHeadline() {

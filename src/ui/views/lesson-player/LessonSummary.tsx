@@ -16,7 +16,7 @@ import styles from './LessonPanel.module.css';
 
 /** More review questions than this would feel like an exam. */
 const MAX_REVIEW_QUESTIONS = 2;
-const openLessons = () => actions.setPage('lessons');
+const openLessons = () => actions.setPage('learn');
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
 export function LessonSummary({ openLesson: { lesson, isFromScenario }, children }: LessonPhaseProps) {

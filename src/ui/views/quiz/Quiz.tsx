@@ -31,7 +31,7 @@ async function fetchContent(): Promise<Content> {
   return { syllabus, due };
 }
 
-const toLessons = () => actions.setPage('lessons');
+const toLessons = () => actions.setPage('learn');
 
 /** The sidebar id for the overview of all questions. */
 const OVERVIEW_ID = 'all';

@@ -20,7 +20,7 @@ export function Welcome() {
           <button type="button" className={cx(styles.choice, styles.primary)} onClick={startTour}>
             <ChoiceLabel icon={<icons.Play />} {...welcomeText.tour} />
           </button>
-          <button type="button" className={styles.choice} onClick={() => actions.setPage('lessons')}>
+          <button type="button" className={styles.choice} onClick={() => actions.setPage('learn')}>
             <ChoiceLabel icon={<icons.Play />} {...welcomeText.lessons} />
           </button>
           <button type="button" className={styles.choice} onClick={() => actions.setPage('quiz')}>
