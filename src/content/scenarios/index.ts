@@ -96,11 +96,13 @@ import ownSnapshots from './snapshots/own-snapshots.json?raw';
 import snapshotKeepsSuffix from './snapshots/snapshot-keeps-suffix.json?raw';
 import snapshotReplacesLog from './snapshots/snapshot-replaces-log.json?raw';
 
-export { type LibraryScenario, type ScenarioGroupId, SCENARIO_GROUPS } from './types.ts';
+export { SCENARIO_FAMILIES } from './families.ts';
+export type { LibraryScenario } from './types.ts';
 
 /**
- * Variants of a scenario share the `number` that the UI shows. `claims` lists the model checker claims that back a
- * scenario's general statements. The names are released ids: `deaf` means that a server can send but not receive,
+ * `claims` lists the model checker claims that back a scenario's general statements.
+ *
+ * The names are released ids: `deaf` means that a server can send but not receive,
  * `loyal` and `loyalty` mean leader stickiness, `few-links` is partial connectivity, `added-behind` adds a server
  * without catch-up, `dead-address` adds one that does not respond, and `other-members` replaces two servers.
  */

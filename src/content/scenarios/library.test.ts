@@ -8,7 +8,7 @@ import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts'
 import { generalSentences } from '../testing/general-statements.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { formatTranscript } from '../../formats/scenario/testing/transcript.ts';
-import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_GROUPS } from './index.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_FAMILIES } from './index.ts';
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 
@@ -78,9 +78,8 @@ describe('the library', () => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test('is ordered by group, and no group is empty', () => {
-    const groups = SCENARIO_LIBRARY.map(({ group }) => group);
-    expect(groups.filter((group, i) => group !== groups[i - 1])).toEqual(SCENARIO_GROUPS.map(({ id }) => id));
+  test('lists every scenario under exactly one topic', () => {
+    expect(Object.values(SCENARIO_FAMILIES).flat(2).sort()).toEqual(SCENARIO_LIBRARY.map(({ name }) => name).sort());
   });
 
   test('uses every scenario number from 1 to 31', () => {

@@ -53,11 +53,12 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   branches: ['dialogs'],
   dialogs: ['side-panel'],
   headline: ['spacetime'],
+  learn: ['editor'],
   'lesson-player': ['side-panel'],
-  library: ['editor'],
   projector: ['lesson-player', 'side-panel'],
   share: ['print'],
   stage: ['scenario'],
+  teach: ['print'],
   timeline: ['branches'],
 };
 

@@ -28,8 +28,6 @@ export const appText = {
   searchResults: {
     keyEvents: 'Choose which events “Next key event” stops at.',
     branches: 'Rename, compare or delete the branches of this run.',
-    experiment: 'Run many elections and measure how long the cluster is without a leader.',
-    editor: 'Write your own scenario as text.',
   },
 
   sheet: {

@@ -176,7 +176,11 @@ export interface ScenarioApi {
   validateScenario(params: { readonly text: string }): readonly TextProblem[];
   /** Plays a scenario and checks its expectations. The reply grows with the number of commands. */
   playScenario(params: { readonly text: string }): PlayedScenario | InvalidScenario;
-  previewScenario(params: { readonly text: string }): ScenarioPreview | InvalidScenario;
+  /** `labels` names the steps that the preview may show. */
+  previewScenario(params: {
+    readonly text: string;
+    readonly labels: readonly string[];
+  }): ScenarioPreview | InvalidScenario;
   /** A run with random faults, drawn from the seed. */
   createSurpriseRun(params: { readonly seed: number }): ScenarioResult;
 }
@@ -270,11 +274,8 @@ export interface InvalidScenario {
   readonly problems: readonly TextProblem[];
 }
 
-/** The final state of a scenario, for its thumbnail. `end` is the time at which its timeline ends. */
+/** One moment of a scenario, for its thumbnail. */
 export interface ScenarioPreview {
-  readonly serverCount: number;
-  readonly end: Micros;
-  readonly timeline: TimelineData;
   readonly logs: LogWindow;
   readonly servers: readonly ServerState[];
 }

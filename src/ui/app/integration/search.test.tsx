@@ -7,7 +7,7 @@ import { renderApp, user } from '../../testing/render-app.tsx';
 
 const search = () => within(dialog('Search'));
 const field = () => search().getByRole('combobox', { name: 'Search' });
-const activeOption = () => search().getByRole('option', { selected: true });
+const activeOption = () => within(search().getByRole('listbox')).getByRole('option', { selected: true });
 const group = (name: string) => within(search().getByRole('group', { name }));
 
 test('corrects a misspelled term, defines it, and expands and collapses a group of results', async () => {
@@ -64,9 +64,9 @@ test('opens a rule, runs an action or says what the action needs, and opens a qu
   ).toBeVisible();
 });
 
-test('from the lesson catalog, reports an unknown word and opens the lesson about a suggested term', async () => {
-  await renderApp('#lessons');
-  await user.click(button(/^Search everything/, dialog('Lessons')));
+test('from Learn, reports an unknown word and opens the lesson about a suggested term', async () => {
+  await renderApp('#learn');
+  await user.click(button('Search'));
   expect(search().getByRole('group', { name: 'Leader election' })).toBeVisible();
   await fill(field(), 'pizza');
   expect(dialog('Search')).toHaveTextContent('No results for “pizza”.');
@@ -76,4 +76,29 @@ test('from the lesson catalog, reports an unknown word and opens the lesson abou
   await press('Enter');
   expect(headline()).toContain('Replacing an unreachable leader');
   expect(screen.getAllByText(/^Step 1 of \d+$/)[0]).toBeVisible();
+});
+
+test('filters list scenarios by topic, cluster size and length, and narrow a search', async () => {
+  await openCluster();
+  await press('/');
+  const scenarios = () => group('Scenarios').getAllByRole('option');
+  const filterBy = (name: string, choice: string) =>
+    user.selectOptions(search().getByRole('combobox', { name }), choice);
+  await filterBy('Cluster size', '7 servers');
+  expect(scenarios()).toHaveLength(2);
+  await fill(field(), 'backtracking');
+  expect(scenarios()[0]).toHaveTextContent('Figure 7');
+  expect(search().queryByRole('group', { name: 'Lessons' })).toBeNull();
+  await filterBy('Topic', 'Snapshots');
+  expect(dialog()).toHaveTextContent('No scenarios match these filters.');
+  await user.click(button('Clear', dialog()));
+  expect(search().getByRole('group', { name: 'Lessons' })).toBeVisible();
+});
+
+test('opens a page', async () => {
+  await openCluster();
+  await press('/');
+  await fill(field(), 'saved scenarios');
+  await press('Enter');
+  expect(headline()).toBe('Saved scenarios');
 });

@@ -1,10 +1,13 @@
 import { lazyComponent, type LazyComponent } from '../../kit/lazy-component.tsx';
 import type { State } from '../../store/index.ts';
 
+const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.tsx')).Learn);
+
 /** The component of every page but the Playground. Each one loads when its page is first opened. */
 export const pages: Readonly<Partial<Record<State['page'], LazyComponent<object>>>> = {
-  learn: lazyComponent(async () => (await import('../../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
-  savedScenarios: lazyComponent(async () => (await import('../../views/library/ScenarioLibrary.tsx')).ScenarioLibrary),
+  learn: Learn,
+  savedScenarios: Learn,
+  teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),
   editor: lazyComponent(async () => (await import('../../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
   quiz: lazyComponent(async () => (await import('../../views/quiz/Quiz.tsx')).Quiz),
   experiment: lazyComponent(async () => (await import('../../views/experiment/Experiment.tsx')).Experiment),

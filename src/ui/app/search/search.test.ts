@@ -156,6 +156,22 @@ test.each([
   expect(resultIds).toContain(actionId);
 });
 
+test.each([
+  ['help', 'page/help'],
+  ['legend', 'page/help/legend'],
+  ['shortcuts', 'page/help/shortcuts'],
+  ['log puzzles', 'page/logEditor'],
+  ['model checker', 'page/modelChecker'],
+  ['break it', 'page/game'],
+  ['saved', 'page/savedScenarios'],
+  ['handout', 'page/teach'],
+  ['snapshots', 'page/learn/snapshots'],
+])('%s finds the page %s', (query, pageId) => expect(topResultIds(query)).toContain(pageId));
+
+test.each(['RV-3', '5.4.2', 'figure 8'])('%s finds the scenarios that cover it', (query) =>
+  expect(find(query).groups.map(({ kind }) => kind)).toContain('scenario'),
+);
+
 test('an action can be searched for together with its server', () => {
   expect(find('crash S3')).toMatchObject({ server: 3 });
   expect(topResultIds('crash S3')).toContain('act/crash');
@@ -182,7 +198,7 @@ test('later steps of the open lesson are not searchable', () => {
   >[0]['lesson'];
   const searchEntries = buildSearchEntries({
     syllabus,
-    library: { topics: [], cards: [] },
+    library: { cards: [] },
     searchableActions: [],
     lesson,
   });

@@ -1,10 +1,8 @@
 /** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
+import { startTour } from '../../components/tour/first-visit.ts';
 import { dialogText } from '../../views/dialogs/text.ts';
-import { editorText } from '../../views/editor/text.ts';
-import { experimentText } from '../../views/experiment/text.ts';
-import { quizText } from '../../views/quiz/text.ts';
 import type { SearchableAction } from '../../views/search/entries.ts';
 import { triggerShortcut } from '../keyboard/use-keyboard.ts';
 import { formatChord } from '../keyboard/shortcut-rows.ts';
@@ -14,6 +12,14 @@ import { appText } from '../text.ts';
 
 /** Shortcuts that make sense only as key presses, and the search itself. */
 const NOT_SEARCHABLE: readonly Shortcut['action'][] = ['selectServer', 'inspectSelection', 'menu', 'escape', 'search'];
+/** Shortcuts that open a page, which the search lists among the pages. */
+const PAGE_SHORTCUTS: readonly Shortcut['action'][] = [
+  'scenarios',
+  'lessons',
+  'logEditor',
+  'modelChecker',
+  'showShortcuts',
+];
 /** Shortcuts for the side panel, which is not available during a lesson. */
 const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'why',
@@ -33,7 +39,6 @@ const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['setDial', 'setOptio
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
 const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.openModelChecker(preset);
-const openPage = (page: State['page']) => () => actions.setPage(page);
 
 /** Returns each available action once. On a Mac, Mod is the Command key. */
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
@@ -41,7 +46,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
   const shortcutActions = shortcuts.flatMap((key): readonly SearchableAction[] => {
     const { action: actionName, chords, group, commands } = key;
     if (typeof actionName !== 'string' || commands || NOT_SEARCHABLE.includes(actionName)) return [];
-    if (!hasPanel && PANEL_SHORTCUTS.includes(actionName)) return [];
+    if (PAGE_SHORTCUTS.includes(actionName) || (!hasPanel && PANEL_SHORTCUTS.includes(actionName))) return [];
     const details = {
       title: shortcutText.actions[actionName],
       help: shortcutText.groups[group],
@@ -102,19 +107,13 @@ const otherActions: readonly SearchableAction[] = [
     help: appText.searchResults.branches,
     run: openDialog('branches'),
   },
-  { id: 'quiz', title: quizText.title, help: quizText.subtitle, run: openPage('quiz') },
   {
-    id: 'experiment',
-    title: experimentText.title,
-    help: appText.searchResults.experiment,
-    run: openPage('experiment'),
+    id: 'randomScenario',
+    title: 'Play a random scenario',
+    help: 'Open a surprise run with random faults.',
+    run: actions.openRandomScenario,
   },
-  {
-    id: 'game',
-    title: 'Break it',
-    help: 'Play a game: with one rule turned off, try to make Raft fail by controlling the network.',
-    run: openPage('game'),
-  },
+  { id: 'tour', title: 'Take the 2-minute tour', help: 'Crash a leader and watch an election.', run: startTour },
   {
     id: 'committedEntryLost',
     title: 'Can a committed entry be lost?',
@@ -133,7 +132,6 @@ const otherActions: readonly SearchableAction[] = [
     help: 'Use the model checker to search exhaustively for a counterexample.',
     run: openModelChecker({ start: { kind: 'smallCluster' } }),
   },
-  { id: 'editor', title: editorText.title, help: appText.searchResults.editor, run: openPage('editor') },
 ].map((action) => ({ ...action, shortcutKey: '' }));
 
 /** Returns the handler for a command, or null if the command needs the side panel and there is none. */

@@ -1,24 +1,44 @@
-/** Loads scenario previews as their cards scroll into view, a few at a time, and caches them. */
-import { useEffect, useState, type RefObject } from 'react';
+/** Loads the previews of runs as their cards scroll into view, a few at a time, and caches them. */
+import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
+import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
 import { actions, type ScenarioPreview } from '../../store/index.ts';
 
-type Fetch = (name: string) => Promise<ScenarioPreview | null>;
+export interface PreviewRequest {
+  /** Identifies the preview in the cache. */
+  readonly id: string;
+  readonly source: LessonRunSource;
+  /** The labels of the scenario's steps that the preview may show. */
+  readonly labels: readonly string[];
+}
+
+/** Requests a preview of the lesson's first run, at one of the points where the lesson stops. */
+export function lessonPreviewRequest({ id, runs, steps }: Lesson): PreviewRequest {
+  const firstRun = Object.values(runs)[0]!;
+  return {
+    id: `lesson/${id}`,
+    // Only a lesson that was built from a shared link has an inline run, and such a lesson has no card.
+    source: firstRun as LessonRunSource,
+    labels: steps.flatMap(({ startMarker }) => startMarker ?? []),
+  };
+}
+
+type Fetch<Request> = (request: Request) => Promise<ScenarioPreview | null>;
 
 /** The worker computes previews one by one, so more concurrent requests would only delay the open run. */
 const MAX_CONCURRENT = 2;
 
-export function createPreviewCache(fetch: Fetch): Fetch {
+export function createPreviewCache<Request extends { readonly id: string }>(fetch: Fetch<Request>): Fetch<Request> {
   const cache = new Map<string, Promise<ScenarioPreview | null>>();
   const queuedRequests: (() => void)[] = [];
   let activeRequestCount = 0;
 
-  async function fetchWhenSlotIsFree(name: string): Promise<ScenarioPreview | null> {
+  async function fetchWhenSlotIsFree(request: Request): Promise<ScenarioPreview | null> {
     if (activeRequestCount === MAX_CONCURRENT)
       await new Promise<void>((startRequest) => queuedRequests.push(startRequest));
     else activeRequestCount++;
-    const preview = await fetch(name).catch(() => null);
+    const preview = await fetch(request).catch(() => null);
     // Don't cache a failure, so that the next request tries again.
-    if (preview === null) cache.delete(name);
+    if (preview === null) cache.delete(request.id);
     // Pass this slot to the next waiting request.
     const startRequest = queuedRequests.shift();
     if (startRequest) startRequest();
@@ -26,37 +46,33 @@ export function createPreviewCache(fetch: Fetch): Fetch {
     return preview;
   }
 
-  return (name) => {
-    const preview = cache.get(name) ?? fetchWhenSlotIsFree(name);
-    cache.set(name, preview);
+  return (request) => {
+    const preview = cache.get(request.id) ?? fetchWhenSlotIsFree(request);
+    cache.set(request.id, preview);
     return preview;
   };
 }
 
-const previewOf = createPreviewCache((name) => actions.fetchPreview(name));
+const previewOf = createPreviewCache(({ source, labels }: PreviewRequest) => actions.fetchPreview(source, labels));
 
 /** How far outside the viewport a card can be when its preview is requested. */
 const PRELOAD_MARGIN = '240px';
 
-/**
- * Loads a scenario's preview once `container` is in or near the viewport. Returns null until the preview has loaded.
- */
-export function usePreview(name: string, container: RefObject<Element | null>): ScenarioPreview | null {
+/** Loads a preview once `container` is in or near the viewport. Returns null until the preview has loaded. */
+export function usePreview(request: PreviewRequest, container: RefObject<Element | null>): ScenarioPreview | null {
+  const { id } = request;
   const [loadedPreview, setLoadedPreview] = useState<{
-    readonly name: string;
+    readonly id: string;
     readonly preview: ScenarioPreview | null;
   } | null>(null);
+  const fetchPreview = useEffectEvent(() => previewOf(request));
   useEffect(() => {
     let isCurrent = true;
-    const load = () =>
-      void previewOf(name).then((preview) => {
-        if (isCurrent) setLoadedPreview({ name, preview });
-      });
     const observer = new IntersectionObserver(
       (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         observer.disconnect();
-        load();
+        void fetchPreview().then((preview) => isCurrent && setLoadedPreview({ id, preview }));
       },
       { rootMargin: PRELOAD_MARGIN },
     );
@@ -65,6 +81,6 @@ export function usePreview(name: string, container: RefObject<Element | null>): 
       isCurrent = false;
       observer.disconnect();
     };
-  }, [name, container]);
-  return loadedPreview?.name === name ? loadedPreview.preview : null;
+  }, [id, container]);
+  return loadedPreview?.id === id ? loadedPreview.preview : null;
 }

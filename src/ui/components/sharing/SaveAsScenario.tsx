@@ -5,11 +5,11 @@ import { runTitle } from './run-title.ts';
 
 const labels = {
   save: 'Save as scenario',
-  saved: (name: string) => `Saved as “${name}”. You can run or edit it from Scenarios, under My scenarios.`,
+  saved: (name: string) => `Saved as “${name}”. You can run or edit it from Learn, under Saved scenarios.`,
   failed: 'The run couldn’t be saved. Try again in a moment.',
 } as const;
 
-/** A button that saves the open run, including its bookmark notes, under My scenarios. */
+/** A button that saves the open run, including its bookmark notes, under Saved scenarios. */
 export function SaveAsScenario() {
   const [status, setStatus] = useState('');
   const save = () => {

@@ -1,7 +1,7 @@
 /** Builds the library's cards. The built-in scenario files are tested, so they are read here without validation. */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
-import type { LibraryScenario } from '../../../content/scenarios/index.ts';
+import type { SyllabusTopicId } from '../../../content/lessons/types.ts';
 import type { ScenarioLibrary, LibraryCard } from './state.ts';
 
 /** The scenario files are loaded on first use. */
@@ -12,12 +12,22 @@ export const loadScenarioText = async (name: string): Promise<string | null> =>
   (await load()).findLibraryScenario(name)?.text ?? null;
 
 export async function loadLibrary(): Promise<ScenarioLibrary> {
-  const [{ SCENARIO_GROUPS, SCENARIO_LIBRARY }, { RULES }] = await Promise.all([
+  const [{ SCENARIO_FAMILIES, findLibraryScenario }, { RULES }] = await Promise.all([
     load(),
     import('../../../raft/catalog/index.ts'),
   ]);
   const rules = Object.keys(RULES) as RuleId[];
-  return { topics: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
+  const cards = (Object.keys(SCENARIO_FAMILIES) as SyllabusTopicId[]).flatMap((topicId) =>
+    SCENARIO_FAMILIES[topicId].flatMap((family) =>
+      family.map((name, i): LibraryCard => ({
+        name,
+        topicId,
+        variantOf: i === 0 ? null : family[0],
+        ...readCardFields(findLibraryScenario(name)!.text, rules),
+      })),
+    ),
+  );
+  return { cards };
 }
 
 /** The fields of a scenario file that a card shows. */
@@ -29,13 +39,10 @@ interface CardFields extends FileMetadata {
 const DEFAULT_SERVERS = 5;
 
 /** `rules` lists all rule ids, in the order of Figure 2. */
-function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly RuleId[]): LibraryCard {
+function readCardFields(text: string, rules: readonly RuleId[]): Omit<LibraryCard, 'name' | 'topicId' | 'variantOf'> {
   const file = JSON.parse(text) as CardFields;
   const mentionedRuleIds = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
-    name,
-    number,
-    topicId: group,
     ...readMetadata(file),
     rules: rules.filter((id) => mentionedRuleIds.has(id)),
     servers: file.cluster?.servers ?? DEFAULT_SERVERS,

@@ -1,6 +1,5 @@
 /** Asks the worker to validate and simulate scenarios, and caches the results for built-in ones. */
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
-import type { ServerState } from '../../../workers/simulation/frame/types.ts';
 import type {
   ScenarioPreview,
   SimulationCall,
@@ -26,7 +25,7 @@ export interface ScenarioRunner {
   getCached(text: string): ScenarioResult | undefined;
   playRandom(seed: number): Promise<ScenarioResult | null>;
   /** Resolves with null on any failure. */
-  preview(text: string): Promise<ScenarioPreview | null>;
+  preview(text: string, labels: readonly string[]): Promise<ScenarioPreview | null>;
 }
 
 export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>): ScenarioRunner {
@@ -60,10 +59,9 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     getCached: (text) => resultsByText.get(text)?.result,
     // A surprise run is a randomly generated scenario.
     playRandom: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
-    async preview(text) {
-      const reply = await request({ type: 'previewScenario', text });
-      if (!reply?.ok || 'problems' in reply.value) return null;
-      return { ...reply.value, servers: indexById(reply.value.servers) };
+    async preview(text, labels) {
+      const reply = await request({ type: 'previewScenario', text, labels });
+      return !reply?.ok || 'problems' in reply.value ? null : reply.value;
     },
   };
 }
@@ -71,13 +69,6 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
 const failureAsProblems = (reply: SimulationReply<unknown> | null): Problems => [
   { line: 0, column: 0, path: '', problem: reply?.error?.message ?? scenarioText.noWorker },
 ];
-
-/** Indexes the servers by id, so index 0 is unused. */
-function indexById(servers: readonly ServerState[]): readonly ServerState[] {
-  const serversById: ServerState[] = [];
-  for (const server of servers) serversById[server.id] = server;
-  return serversById;
-}
 
 /** Converts a simulated scenario to a run that opens at its start, with all of its events recorded. */
 export function toScenarioRun(

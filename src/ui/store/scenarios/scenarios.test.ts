@@ -86,17 +86,14 @@ describe('a library scenario', () => {
   test('has a card with its metadata, and a preview of its final state', async () => {
     const { actions, state } = await startTestStore();
     const runBefore = state().run;
-    const { topics, cards } = await actions.fetchLibrary();
-    expect(new Set(cards.map(({ topicId }) => topicId))).toEqual(new Set(topics.map(({ id }) => id)));
+    const { cards } = await actions.fetchLibrary();
     const card = cards.find(({ name }) => name === 'figure-8')!;
-    expect(card).toMatchObject({ servers: 5, number: 8 });
+    expect(card).toMatchObject({ servers: 5, topicId: 'safety', variantOf: null });
     expect(card.goal).not.toBe('');
-    const preview = (await actions.fetchPreview('figure-8'))!;
-    expect(preview.serverCount).toBe(5);
-    expect(preview.servers[1]!.id).toBe(1);
-    expect(preview.timeline.to).toBe(preview.end);
+    const preview = (await actions.fetchPreview({ scenario: 'figure-8' }, []))!;
+    expect(preview.servers).toHaveLength(5);
     expect(preview.logs.entries.length).toBeGreaterThan(0);
-    expect(await actions.fetchPreview('figure-99')).toBeNull();
+    expect(await actions.fetchPreview({ scenario: 'figure-99' }, [])).toBeNull();
     expect(state().run).toBe(runBefore);
   });
 

@@ -23,8 +23,8 @@ import { scenarioText } from './text.ts';
 export interface ScenarioActions {
   /** Loaded when the library is first opened. */
   fetchLibrary(): Promise<ScenarioLibrary>;
-  /** Returns the final state of a library scenario, or null on failure. */
-  fetchPreview(name: string): Promise<ScenarioPreview | null>;
+  /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */
+  fetchPreview(source: Source, labels: readonly string[]): Promise<ScenarioPreview | null>;
   /** Opens a library scenario at its start. Undo returns to the previous run. */
   openScenario(name: string, options: { readonly playing: boolean }): Promise<void>;
   openRandomScenario(): void;
@@ -66,6 +66,10 @@ interface Dependencies {
   readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
 
+/** Resolves with null if the library has no scenario with the given name. */
+const textOf = async (source: Source): Promise<string | null> =>
+  'text' in source ? source.text : loadScenarioText(source.scenario);
+
 export function createScenarios({
   store,
   environment,
@@ -79,7 +83,7 @@ export function createScenarios({
   trackCompletion({ store, storage }, runner.getCached);
 
   async function load(source: Source): Promise<LoadedScenario | null> {
-    const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
+    const text = await textOf(source);
     const loadedScenario = text === null ? null : await runner.playCached(text);
     return text !== null && loadedScenario !== null ? { ...loadedScenario, text } : null;
   }
@@ -115,9 +119,9 @@ export function createScenarios({
 
   const actions: ScenarioActions = {
     fetchLibrary: loadLibrary,
-    async fetchPreview(name) {
-      const text = await loadScenarioText(name);
-      return text === null ? null : runner.preview(text);
+    async fetchPreview(source, labels) {
+      const text = await textOf(source);
+      return text === null ? null : runner.preview(text, labels);
     },
     async openScenario(name, { playing }) {
       const storedRun = await loadRun(name);

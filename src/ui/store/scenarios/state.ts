@@ -1,4 +1,5 @@
 /** The scenario library, and which of its scenarios the user has completed. */
+import type { SyllabusTopicId } from '../../../content/lessons/types.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 
@@ -12,16 +13,14 @@ export const initialScenarioState: ScenarioState = { completedScenarios: [] };
 /** The data on a library scenario's card. */
 export interface LibraryCard extends ScenarioMetadata {
   readonly name: string;
-  /** The scenario's number in the library. Variants of a scenario share a number. */
-  readonly number: number;
-  /** The id of the group that the library lists the scenario under. */
-  readonly topicId: string;
+  readonly topicId: SyllabusTopicId;
+  /** The name of the main scenario that this one is listed under, or null for a main scenario. */
+  readonly variantOf: string | null;
   readonly rules: readonly RuleId[];
   readonly servers: number;
 }
 
 export interface ScenarioLibrary {
-  readonly topics: readonly { readonly id: string; readonly title: string }[];
-  /** In teaching order within their topics. */
+  /** In teaching order. A scenario's variants follow it. */
   readonly cards: readonly LibraryCard[];
 }

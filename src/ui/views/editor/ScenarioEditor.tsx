@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
-import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { Page } from '../../components/page/Page.tsx';
 import { EditorSources, readScenarioFile } from './EditorSources.tsx';
 import { CodeEditor, type CodeEditorHandle, type JumpToPosition, Problems, useProblems } from './CodeEditor.tsx';
 import { EditorActions } from './EditorActions.tsx';
@@ -20,7 +20,7 @@ interface StatusMessage {
   readonly replacedDraft?: boolean;
 }
 
-/** The page for editing a scenario as JSON. It covers the current run without changing it. */
+/** The page for editing a scenario as JSON. It doesn't change the current run. */
 export function ScenarioEditor() {
   const codeEditor = useRef<CodeEditorHandle>(null);
   const middleColumn = useRef<HTMLDivElement>(null);
@@ -75,7 +75,11 @@ export function ScenarioEditor() {
   const jump: JumpToPosition = (line, column) => codeEditor.current?.jumpTo(line, column);
   const { text } = draft;
   return (
-    <OverlayPage title={editorText.title} subtitle={editorText.intro}>
+    <Page
+      title={editorText.title}
+      className={styles.page}
+      header={{ sentence: editorText.intro, parent: 'savedScenarios' }}
+    >
       <div className={styles.editor}>
         <div className={styles.sources}>
           <EditorSources onNewDraft={replaceDraft} onError={(sentence) => showStatus('problem', sentence)} />
@@ -120,6 +124,6 @@ export function ScenarioEditor() {
           <Problems id={problemsId} problems={problems} onJump={jump} />
         </div>
       </div>
-    </OverlayPage>
+    </Page>
   );
 }

@@ -3,7 +3,7 @@ import type { TextProblem } from '../../store/index.ts';
 const UNCHANGED_NOTE = 'Your scenario was not changed.';
 
 export const editorText = {
-  title: 'Editor',
+  title: 'Scenario editor',
   intro:
     'A scenario is a JSON file. Record a scenario from the current run, or write one by hand. You can then open, check or save it.',
   sourceLabel: 'Scenario JSON',

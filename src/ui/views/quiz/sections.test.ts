@@ -26,7 +26,7 @@ const syllabus: Syllabus = {
   topics: [
     { id: 'elections', title: 'Elections', goal: '' },
     { id: 'safety', title: 'Safety', goal: '' },
-    { id: 'loss', title: 'Loss', goal: '' },
+    { id: 'persistence', title: 'Loss', goal: '' },
   ],
   lessons: [lesson('votes', 'elections', ['q01', 'q02']), lesson('figure-8', 'safety', ['q05'])],
   plans: [],

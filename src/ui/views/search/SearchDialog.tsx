@@ -1,27 +1,31 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useIsNarrowWindow } from '../../hooks/use-screen.ts';
-import { useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
-import { SearchField } from '../../components/page/SearchField.tsx';
-import { Dialog } from '../../kit/controls/index.ts';
+import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { fetchCatalogContent } from '../../components/page/catalog-content.ts';
+import { Dialog, icons } from '../../kit/controls/index.ts';
 import { GLOSSARY } from '../../../content/glossary/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { type SearchableAction, buildSearchEntries, type SearchEntryKind } from './entries.ts';
-import { type SearchOption, SearchOptions, optionsForResults, topicOptions } from './SearchOptions.tsx';
+import {
+  type SearchOption,
+  SearchOptions,
+  optionsForResults,
+  optionsForScenarios,
+  topicOptions,
+} from './SearchOptions.tsx';
 import { createSearch } from './results.ts';
+import { filterScenarios, isFiltering, NO_FILTER, type ScenarioFilter } from './scenario-filter.ts';
+import { ScenarioFilters } from './ScenarioFilters.tsx';
 import { SearchSummary } from './SearchSummary.tsx';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
 
-const fetchContent = async () => {
-  const [syllabus, library] = await Promise.all([actions.fetchSyllabus(), actions.fetchLibrary()]);
-  return { syllabus, library };
-};
-
 /** The height of one result, and of the rest of the dialog, in pixels. On a phone, results wrap onto more lines. */
-const SIZES = { wide: { rowHeight: 52, chromeHeight: 270 }, narrow: { rowHeight: 84, chromeHeight: 420 } };
+const SIZES = { wide: { rowHeight: 52, chromeHeight: 310 }, narrow: { rowHeight: 84, chromeHeight: 500 } };
 const MIN_ROWS = 5;
 
-/** Searches the lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
+/** Searches the pages, lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
 export function SearchDialog({
   searchableActions,
   onClose,
@@ -29,11 +33,12 @@ export function SearchDialog({
   readonly searchableActions: readonly SearchableAction[];
   readonly onClose: () => void;
 }) {
-  const [content, retry] = useAsyncResult(fetchContent);
+  const [content, retry] = useAsyncResult(fetchCatalogContent);
   const [text, setText] = useState('');
   /** If set, the dialog shows all results of this kind and no others. */
   const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
   const [activeIndex, setActiveIndex] = useState(-1);
+  const [filter, setFilter] = useState(NO_FILTER);
   const field = useRef<HTMLInputElement>(null);
   const listId = useId();
 
@@ -45,7 +50,9 @@ export function SearchDialog({
   const results = useMemo(() => (runSearch && query !== '' ? runSearch(query) : null), [runSearch, query]);
   const { rowHeight, chromeHeight } = SIZES[useIsNarrowWindow() ? 'narrow' : 'wide'];
   const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - chromeHeight) / rowHeight));
-  const groups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
+  const scenarioHits = content && isFiltering(filter) ? filterScenarios(content.library.cards, filter, results) : null;
+  const unfilteredGroups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
+  const groups = scenarioHits ? optionsForScenarios(scenarioHits) : unfilteredGroups;
   const choices = groups.flatMap((group) => group.options);
   const idOf = (choice: SearchOption) => `${listId}-${choices.indexOf(choice)}`;
   const activeOption = choices[activeIndex];
@@ -60,6 +67,10 @@ export function SearchDialog({
     setText(newText);
     setExpandedKind(null);
     setActiveIndex(newText.trim() === '' ? -1 : 0);
+  };
+  const changeFilter = (newFilter: ScenarioFilter) => {
+    setFilter(newFilter);
+    search(text);
   };
   const choose = (choice: SearchOption) => {
     if (choice.kind === 'word') search(choice.word);
@@ -90,23 +101,28 @@ export function SearchDialog({
   };
   return (
     <Dialog title={searchText.title} closeLabel={searchText.close} className={styles.search} onClose={onClose}>
-      <SearchField
-        inputRef={field}
-        text={text}
-        onSearch={search}
-        shortcutHint=""
-        type="text"
-        role="combobox"
-        aria-expanded={choices.length > 0}
-        aria-controls={listId}
-        aria-autocomplete="list"
-        aria-activedescendant={activeId}
-        placeholder={searchText.placeholder}
-        onKeyDown={onKeyDown}
-      />
+      <label className={styles.field}>
+        <icons.Search />
+        <input
+          ref={field}
+          role="combobox"
+          aria-label={searchText.title}
+          aria-expanded={choices.length > 0}
+          aria-controls={listId}
+          aria-autocomplete="list"
+          aria-activedescendant={activeId}
+          placeholder={searchText.placeholder}
+          autoComplete="off"
+          spellCheck={false}
+          value={text}
+          onChange={({ currentTarget }) => search(currentTarget.value)}
+          onKeyDown={onKeyDown}
+        />
+      </label>
       {content ? (
         <>
-          <SearchSummary query={query} results={results} />
+          <ScenarioFilters content={content} filter={filter} onChange={changeFilter} />
+          <SearchSummary query={query} results={results} filteredCount={scenarioHits?.length ?? null} />
           <SearchOptions
             id={listId}
             groups={groups}

@@ -1,8 +1,8 @@
 import { useId } from 'react';
-import { HighlightedText } from '../../components/page/SearchField.tsx';
 import { cx } from '../../kit/controls/index.ts';
 import type { GlossarySection } from '../../../content/glossary/index.ts';
 import type { SearchEntryKind } from './entries.ts';
+import { HighlightedText } from './HighlightedText.tsx';
 import { type SearchHit, type SearchResults, rowsPerGroup } from './results.ts';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
@@ -25,6 +25,10 @@ const wordOption = (term: string): SearchOption => ({ kind: 'word', word: term }
 /** The glossary topics, which are shown before the user types anything. */
 export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
   concepts.map(({ title, entries }) => ({ title, options: entries.map(({ name }) => wordOption(name)) }));
+
+/** Lists all of the given scenarios, without a limit. */
+export const optionsForScenarios = (hits: readonly SearchHit[]): readonly SearchOptionGroup[] =>
+  hits.length === 0 ? [] : [{ title: searchText.kinds.scenario, options: hits.map((hit) => ({ kind: 'hit', hit })) }];
 
 /**
  * Builds the list from at most `maxRows` results. If `expandedKind` is set, it lists all results of that kind instead.

@@ -7,7 +7,19 @@ import styles from './SearchDialog.module.css';
  * The text above the results: any spelling correction, the glossary definition with its citation, and the number of
  * results.
  */
-export function SearchSummary({ query, results }: { readonly query: string; readonly results: SearchResults | null }) {
+export function SearchSummary(props: {
+  readonly query: string;
+  readonly results: SearchResults | null;
+  /** The number of scenarios that pass the filters, or null if no filter is set. */
+  readonly filteredCount: number | null;
+}) {
+  const { query, results, filteredCount } = props;
+  if (filteredCount !== null)
+    return (
+      <div role="status">
+        <p className={styles.instead}>{searchText.filters.matchCount(filteredCount)}</p>
+      </div>
+    );
   if (results === null) return <div role="status" />;
   const { topic, correctedQuery, isPartialMatch, groups } = results;
   const hitCount = groups.reduce((sum, { hits }) => sum + hits.length, 0);

@@ -3,10 +3,12 @@ import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import { ruleGroups } from '../../../narration/index.ts';
 import { ruleLabel } from '../../components/text/rule-label.ts';
-import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
+import { actions, type LibraryCard, type OpenLesson } from '../../store/index.ts';
+import type { CatalogContent } from '../../components/page/catalog-content.ts';
+import { pageEntries } from './page-entries.ts';
 import { searchText } from './text.ts';
 
-export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'action';
+export type SearchEntryKind = 'page' | 'lesson' | 'scenario' | 'question' | 'rule' | 'action';
 
 export interface SearchEntry {
   readonly kind: SearchEntryKind;
@@ -34,9 +36,7 @@ export interface SearchableAction {
   readonly run: () => void;
 }
 
-interface Content {
-  readonly syllabus: Syllabus;
-  readonly library: ScenarioLibrary;
+interface Content extends CatalogContent {
   readonly searchableActions: readonly SearchableAction[];
   /** The open lesson. Its steps after the current one are not indexed, to avoid spoilers. */
   readonly lesson: OpenLesson | null;
@@ -48,6 +48,7 @@ export const buildSearchEntries = ({
   searchableActions,
   lesson,
 }: Content): readonly SearchEntry[] => [
+  ...pageEntries(syllabus.topics),
   ...syllabus.lessons.flatMap((candidate) =>
     lessonEntries(candidate, lesson?.lesson.id === candidate.id ? lesson.position.step : Infinity),
   ),
@@ -80,7 +81,7 @@ export const buildSearchEntries = ({
       id: `act/${id}`,
       title,
       secondaryText: shortcutKey,
-      texts: [searchText.actionDescriptions[id] ?? help],
+      texts: [help],
       parentId: id,
       open,
     };
@@ -118,7 +119,15 @@ function lessonEntries(
   return [lesson, ...stepEntries];
 }
 
-const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): SearchEntry => ({
+export const scenarioEntry = ({
+  name,
+  title,
+  goal,
+  minutes,
+  correction,
+  sections,
+  rules,
+}: LibraryCard): SearchEntry => ({
   kind: 'scenario',
   id: `scenario/${name}`,
   title,

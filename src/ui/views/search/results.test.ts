@@ -11,7 +11,7 @@ let find: SearchFunction;
 
 beforeAll(async () => {
   const syllabus = { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS, quiz: QUIZ };
-  const searchableActions = ['setLogs', 'crash'].map((id) => ({
+  const searchableActions = ['crash'].map((id) => ({
     id,
     title: id,
     help: '',
@@ -30,7 +30,7 @@ const resultIdsFor = (query: string): readonly string[] =>
     options.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 
-// The result `act/setLogs` is the action that opens the log editor.
+// The result `page/logEditor` is the page of log puzzles.
 describe('an exam question', () => {
   test.each([
     'Three servers have the logs 1 1 2, 1 1 1 and 1 1 2 3. Who can win the next election?',
@@ -39,7 +39,7 @@ describe('an exam question', () => {
     'Which of these servers could become leader?',
     'Which entries of these logs are guaranteed to be committed?',
   ])('about logs finds the log editor: %s', (query) =>
-    expect(resultIdsFor(query).slice(0, 3)).toContain('act/setLogs'),
+    expect(resultIdsFor(query).slice(0, 3)).toContain('page/logEditor'),
   );
 
   test.each([
@@ -48,7 +48,7 @@ describe('an exam question', () => {
   ])('finds the entries that match most of its keywords: %s', (query, id) => {
     expect(find(query).isPartialMatch).toBe(true);
     expect(resultIdsFor(query)).toContain(id);
-    expect(resultIdsFor(query)).not.toContain('act/setLogs');
+    expect(resultIdsFor(query)).not.toContain('page/logEditor');
   });
 });
 

@@ -1,11 +1,5 @@
 /** The search itself: turns a query into a glossary topic and ranked results, grouped by kind. */
-import {
-  startsWithTerms,
-  startsWithWholeTerms,
-  isSamePhrase,
-  containsAllTerms,
-  searchTermsOf,
-} from '../../components/page/text-search.ts';
+import { startsWithTerms, startsWithWholeTerms, isSamePhrase, containsAllTerms, searchTermsOf } from './text-search.ts';
 import type { GlossarySection, GlossaryEntry } from '../../../content/glossary/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { SearchEntry, SearchEntryKind } from './entries.ts';
@@ -44,9 +38,9 @@ export interface SearchResults {
 
 export type SearchFunction = (typed: string) => SearchResults;
 
-const KINDS: readonly SearchEntryKind[] = ['lesson', 'scenario', 'question', 'rule', 'action'];
+const KINDS: readonly SearchEntryKind[] = ['page', 'lesson', 'scenario', 'question', 'rule', 'action'];
 const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
-const LOG_EDITOR_ACTION_ID = 'act/setLogs';
+const LOG_PUZZLES_ID = 'page/logEditor';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
 const MAX_CORRECTED_TERMS = 4;
 
@@ -67,7 +61,7 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
     const queryNamesTopic = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
     // If only part of the query names the topic, its links rank below titles that match the whole query.
     const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, queryNamesTopic ? 0 : 2]));
-    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_EDITOR_ACTION_ID, -1);
+    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_PUZZLES_ID, -1);
     const linkedEntries = [...linkRanks].flatMap(([id, rank]) => {
       const entry = byId.get(id);
       // A query that is exactly an action's title, such as "Add a server", puts that action first.

@@ -3,15 +3,29 @@ import { formatList, pluralize } from '../../../narration/index.ts';
 export const searchText = {
   title: 'Search',
   close: 'Close',
-  placeholder: 'Search for a Raft term, rule or action',
+  placeholder: 'Search for a term, lesson, rule or page',
   loading: 'Loading…',
   failed: 'The search index could not be loaded. Check your connection and try again.',
   results: 'Results',
-  kinds: { lesson: 'Lessons', scenario: 'Scenarios', question: 'Questions', rule: 'Rules', action: 'Actions' },
-  /** Descriptions that replace an action's help text, by action id. */
-  actionDescriptions: {
-    setLogs: 'Enter the logs from an exam question and see which servers can win the next election.',
-  } as Readonly<Record<string, string>>,
+  kinds: {
+    page: 'Pages',
+    lesson: 'Lessons',
+    scenario: 'Scenarios',
+    question: 'Questions',
+    rule: 'Rules',
+    action: 'Actions',
+  },
+  filters: {
+    title: 'Filter scenarios',
+    topic: { label: 'Topic', any: 'Any topic' },
+    size: { label: 'Cluster size', any: 'Any size' },
+    length: { label: 'Length', any: 'Any length' },
+    servers: (n: number) => pluralize(n, 'server', 'servers'),
+    atMost: (minutes: number) => `Up to ${minutes} min`,
+    clear: 'Clear',
+    matchCount: (n: number) =>
+      n === 0 ? 'No scenarios match these filters.' : `Found ${pluralize(n, 'scenario', 'scenarios')}.`,
+  },
   minutes: (n: number) => `${n} min`,
   step: (n: number, total: number) => `Step ${n} of ${total}`,
   showAll: (n: number) => `Show all ${n}`,

@@ -63,7 +63,8 @@ describe('scenarios', () => {
   test('do not affect the open run', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(3), at: 400_000 });
     const hashBefore = await client.value({ type: 'getStateHash' });
-    for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await client.value({ type: 'previewScenario', text });
+    for (const { text } of SCENARIO_LIBRARY.slice(0, 3))
+      await client.value({ type: 'previewScenario', text, labels: [] });
     await client.value({ type: 'createSurpriseRun', seed: 5 });
     expect(await client.value({ type: 'getStateHash' })).toBe(hashBefore);
   });
@@ -71,21 +72,22 @@ describe('scenarios', () => {
   test('that add servers have previews that include the new servers', async () => {
     const steps = [{ when: { condition: 'leaderElected' } }, { do: 'add S4' }, { after: 500 }];
     const text = JSON.stringify({ raftarium: 1, title: 'Grows', cluster: { servers: 3 }, steps });
-    const reply = await client.value({ type: 'previewScenario', text });
-    assert('timeline' in reply);
-    const { serverCount, servers, timeline } = reply;
-    expect([serverCount, servers.length, timeline.tracks.length]).toEqual([4, 4, 4]);
+    const reply = await client.value({ type: 'previewScenario', text, labels: [] });
+    assert('servers' in reply);
+    const { servers } = reply;
+    expect(servers).toHaveLength(4);
     expect(servers[3]!.lastIndex).toBeGreaterThan(0);
   });
 
-  test('have previews that reach their end without omitting messages', async () => {
-    for (const { name, text } of SCENARIO_LIBRARY) {
-      const reply = await client.value({ type: 'previewScenario', text });
-      assert('timeline' in reply, name);
-      const { timeline, end } = reply;
-      expect([timeline.to, timeline.messagesOmitted]).toEqual([end, false]);
-      expect(timeline.from).toBeLessThan(end);
-    }
+  test('have previews of the labeled step where the servers differ the most, or otherwise of their end', async () => {
+    const lastIndexesAt = async (labels: readonly string[]) => {
+      const reply = await client.value({ type: 'previewScenario', text: FIGURE_8, labels });
+      assert('servers' in reply);
+      return reply.servers.map(({ lastIndex }) => lastIndex);
+    };
+    expect(await lastIndexesAt(['entry-1'])).toEqual([1, 1, 1, 1, 1]);
+    expect(await lastIndexesAt(['entry-1', 'two-copies'])).toEqual([2, 2, 1, 1, 1]);
+    expect(await lastIndexesAt(['unknown'])).toEqual(await lastIndexesAt([]));
   });
 });
 

@@ -23,10 +23,10 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
       const { result } = runScenarioWithHistory(parsed.scenario, runOptions());
       return { ...readMetadata(parsed.scenario), result, failedExpectations: locateFailure(text, result.failures) };
     },
-    previewScenario({ text }) {
+    previewScenario({ text, labels }) {
       const parsed = readScenario(text);
       if (!parsed.ok) return { problems: parsed.problems };
-      return buildScenarioPreview(runScenarioWithHistory(parsed.scenario, runOptions()).history);
+      return buildScenarioPreview(runScenarioWithHistory(parsed.scenario, runOptions()), labels);
     },
     createSurpriseRun: ({ seed }) => createSurpriseRun(seed),
   };

@@ -1,9 +1,8 @@
-/** The data for the small picture of a scenario on a library card. */
-import { createBranches, type History, type TimelineData } from '../../../history/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+/** The data for the small picture of a run on a lesson's card. */
+import type { ScenarioWithHistory } from '../../../formats/scenario/index.ts';
+import { createBranches, type History, seek } from '../../../history/index.ts';
 import type { FrameViewport } from '../frame/types.ts';
 import type { ScenarioPreview } from '../protocol.ts';
-import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { buildSessionFrame, createSession } from '../session/session.ts';
 
 /** A card shows the ends of the logs (`logEnd: 0`). The other zeros select no server and no messages. */
@@ -15,28 +14,33 @@ const VIEWPORT: FrameViewport = {
   maxMessages: 0,
 };
 
-export function buildScenarioPreview(history: History): ScenarioPreview {
-  // A session's first frame is a full-state frame, so it has the logs and all servers.
-  const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { eventFilter: 'key' });
-  return {
-    serverCount: history.world.nodes.length,
-    end: history.end.now,
-    timeline: timelineTail(history),
-    logs: logs!,
-    servers,
-  };
+/**
+ * Shows the run at the labeled step where its servers differ the most, because most runs start and end with identical
+ * logs. Only the given `labels` are considered. If the run has none of them, the preview shows its end.
+ */
+export function buildScenarioPreview(
+  { history, result }: ScenarioWithHistory,
+  labels: readonly string[],
+): ScenarioPreview {
+  const moments = labels.flatMap((label) => result.markers[label] ?? []);
+  const previews = (moments.length > 0 ? moments : [result.end]).map((moment) => {
+    seek(history, moment);
+    return previewCurrentMoment(history);
+  });
+  return previews.reduce((best, preview) => (varietyOf(preview) > varietyOf(best) ? preview : best));
 }
 
-/** With more messages than this, the picture on a card is just a gray patch. */
-const MAX_MESSAGES = 120;
-const MIN_DURATION: Micros = 1000;
+function previewCurrentMoment(history: History): ScenarioPreview {
+  // A session's first frame is a full-state frame, so it has the logs and all servers.
+  const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { eventFilter: 'key' });
+  return { logs: logs!, servers };
+}
 
-/** Returns the whole timeline, or as much of its end as a card can show. */
-function timelineTail(history: History): TimelineData {
-  const to = history.end.now;
-  for (let duration: Micros = to; ; duration = Math.floor(duration / 2)) {
-    const query = { from: to - duration, to, maxMessages: MAX_MESSAGES, maxEvents: 0 };
-    const timeline = queryBoundedTimeline(history, query);
-    if (!timeline.messagesOmitted || duration < MIN_DURATION) return timeline;
-  }
+/** Counts the distinct logs and the distinct server states. */
+function varietyOf({ servers }: ScenarioPreview): number {
+  const logEnds = new Set(
+    servers.map(({ lastIndex, lastTerm, snapshotIndex }) => [lastIndex, lastTerm, snapshotIndex].join()),
+  );
+  const states = new Set(servers.map(({ status, role, currentTerm }) => [status, role, currentTerm].join()));
+  return logEnds.size + states.size;
 }

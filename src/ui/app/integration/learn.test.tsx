@@ -1,0 +1,112 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
+import { press } from '../../testing/input.ts';
+import { button, clock, dialog, doubleClickServer, headline, openCluster, region } from '../../testing/playground.ts';
+import { renderApp, user } from '../../testing/render-app.tsx';
+
+const link = (name: string | RegExp, scope = document.body) => within(scope).getByRole('link', { name });
+const topicLink = (title: string) => link(new RegExp(`^${title}`), screen.getByRole('navigation', { name: 'Topics' }));
+const lessonCards = () => within(region('Guided lessons')).getAllByRole('link');
+const scenarioLinks = () => within(region('Scenarios to explore')).getAllByRole('link');
+const expectFirstStep = () => expect(screen.getAllByText(/Step 1 of \d+/)[0]).toBeVisible();
+
+test('lists every lesson and every scenario exactly once, and a quiz for every topic that has one', async () => {
+  await renderApp('#learn');
+  const targets: (string | null)[] = [];
+  for (const { id, title } of SYLLABUS_TOPICS) {
+    await user.click(topicLink(title));
+    expect(headline()).toBe(title);
+    for (const toggle of screen.queryAllByRole('button', { name: /^\d+ variants? of /, expanded: false }))
+      await user.click(toggle);
+    targets.push(...[...lessonCards(), ...scenarioLinks()].map((element) => element.getAttribute('href')));
+    const hasQuiz = LESSONS.some(({ topic, quizItemIds }) => topic === id && quizItemIds.length > 0);
+    expect(screen.queryAllByRole('heading', { name: `Quiz: ${title}` })).toHaveLength(hasQuiz ? 1 : 0);
+  }
+  const expectedTargets = [
+    ...LESSONS.map(({ id }) => `#lesson/${id}`),
+    ...SCENARIO_LIBRARY.map(({ name }) => `#${name}`),
+  ];
+  expect(new Set(targets)).toEqual(new Set(expectedTargets));
+  expect(targets).toHaveLength(expectedTargets.length);
+});
+
+test('a keyboard user starts, leaves and resumes a lesson, and Escape returns to the run', async () => {
+  await openCluster();
+  await press('Shift+ArrowRight');
+  const time = clock();
+  await press('Shift+L');
+  expect(headline()).toBe('Basics');
+  expect(lessonCards()[0]).toHaveAccessibleName(/Lesson 1 · \d min Start$/);
+  await press('Escape');
+  expect(clock()).toBe(time);
+
+  await press('Shift+L');
+  lessonCards()[0]!.focus();
+  await press('ArrowRight');
+  expect(lessonCards()[1]).toHaveFocus();
+  await press('Enter');
+  expectFirstStep();
+  await user.click(button(/^Exit lesson/));
+
+  await press('Shift+L');
+  expect(lessonCards()[1]).toHaveAccessibleName(/Step 1 of \d+ Continue$/);
+  await user.click(lessonCards()[1]!);
+  expectFirstStep();
+});
+
+test('a variant is folded under its main scenario, and Learn returns to the open scenario', async () => {
+  await renderApp('#learn/replication');
+  const variant = 'Figure 7 with fast log backtracking';
+  expect(screen.queryByRole('link', { name: variant })).toBeNull();
+  await user.click(button('1 variant of Figure 7: log inconsistencies'));
+  await user.click(link(variant));
+  expect(region('Scenario')).toHaveTextContent(variant);
+
+  await press('Shift+S');
+  expect(headline()).toBe('Log replication');
+  expect(link(variant)).toBeVisible();
+});
+
+test('an action in the middle of a scenario starts a branch, and a button returns to the scenario', async () => {
+  await renderApp('#slow-follower');
+  await user.click(button(/^Next step/, region('Scenario')));
+  await doubleClickServer(2);
+  expect(region(/^Branches/)).toBeVisible();
+  expect(region('Scenario')).toHaveTextContent('You have branched off from the scenario.');
+  await user.click(button('Back to the scenario', region('Scenario')));
+  expect(region('Scenario')).not.toHaveTextContent('You have branched off from the scenario.');
+  expect(document.body).toHaveTextContent('Branch 1 of 2');
+});
+
+test('the topic’s quiz and the tour open from Learn', async () => {
+  await renderApp('#learn/snapshots');
+  await user.click(button('Start quiz'));
+  expect(window.location.hash).toMatch(/quiz\/snapshots$/);
+  await press('Shift+L');
+  await user.click(button('2-minute tour'));
+  expectFirstStep();
+});
+
+test('Saved scenarios lists only what the user has saved, and starts or edits it', async () => {
+  await openCluster();
+  await press('Shift+L');
+  await user.click(link('Saved scenarios'));
+  expect(screen.getByRole('main')).toHaveTextContent('You have no saved scenarios yet.');
+  await press('Escape');
+  await user.click(button('Share'));
+  await user.click(button('Save as scenario', dialog()));
+  await press('Escape', 'Shift+L');
+  await user.click(link('Saved scenarios'));
+  expect(headline()).toBe('Saved scenarios');
+  expect(screen.queryByRole('region', { name: 'Scenarios to explore' })).toBeNull();
+  await user.click(button('Edit Raft: 5 servers'));
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Scenario JSON' }).value).toContain(
+    'Raft: 5 servers',
+  );
+  await user.click(link('Back to Saved scenarios'));
+  await user.click(button('Start Raft: 5 servers'));
+  expect(clock()).toBe('0.000 s');
+});

@@ -1,0 +1,91 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
+import { button, clock, dialog, region } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const notes = () => region('Instructor notes');
+const rows = () => within(notes()).getAllByRole('button', { name: / min Notes$/ });
+const showList = (title: string) =>
+  user.selectOptions(screen.getByRole('combobox', { name: 'Plans and topics' }), title);
+const isPresenting = () => document.querySelector('[data-presenting]') !== null;
+
+test('has notes for every lesson and scenario', async () => {
+  await renderApp('#teach');
+  let rowCount = 0;
+  for (const { title } of SYLLABUS_TOPICS) {
+    await showList(title);
+    rowCount += rows().length;
+  }
+  expect(rowCount).toBe(LESSONS.length + SCENARIO_LIBRARY.length);
+});
+
+test('notes start folded, and stay as the user left them on other lists', async () => {
+  await renderApp('#teach');
+  expect(notes()).not.toHaveTextContent('Common misconception');
+  await user.click(rows()[1]!);
+  expect(notes()).toHaveTextContent(LESSONS.find(({ id }) => id === 'split-vote')!.goal);
+  await showList('Safety');
+  expect(rows()[0]).toHaveAttribute('aria-expanded', 'true');
+  await user.click(rows()[0]!);
+  await user.click(button('Notes for Class 3: Membership changes'));
+  expect(within(notes()).getByRole('heading')).toHaveTextContent('Class 3: Membership changes');
+  expect(rows()[0]).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('a scenario opens paused, or prints its handout', async () => {
+  const unfoldScenario = async () => {
+    await renderApp('#teach/elections');
+    await user.click(button(/^Split votes Scenario/, notes()));
+  };
+  await unfoldScenario();
+  expect(notes()).toHaveTextContent(/In fact.*Things to try/);
+  await user.click(button('Open paused'));
+  expect(region('Scenario')).toHaveTextContent('Split votes');
+  expect(clock()).toBe('0.000 s');
+
+  const print = vi.fn<() => void>();
+  vi.stubGlobal('print', print);
+  await unfoldScenario();
+  await user.click(button('Print a handout'));
+  await waitUntil(() => expect(print).toHaveBeenCalledOnce());
+  expect(document.querySelector('[data-handout]')).toHaveTextContent('Split votes');
+  window.dispatchEvent(new Event('afterprint'));
+  vi.unstubAllGlobals();
+});
+
+test('a plan is presented from its own first lesson, and the QR code links to the current step', async () => {
+  await renderApp('#teach');
+  expect(notes()).toHaveTextContent(/50 min \d+ min of lessons \d+ min for polls and discussion/);
+  await user.click(button('Present Class 1: Core Raft'));
+  expect(isPresenting()).toBe(true);
+
+  await user.click(button(/QR/));
+  const qrDialog = within(dialog());
+  expect(qrDialog.getByRole('radio', { name: 'This lesson step' })).toBeChecked();
+  expect(dialog()).toHaveTextContent('#lesson/normal-election/');
+  expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
+  await user.click(qrDialog.getByRole('button', { name: 'Set the base URL' }));
+  expect(qrDialog.getByRole('textbox', { name: 'Base URL' })).toBeVisible();
+  await user.click(qrDialog.getByRole('radio', { name: /^Current time/ }));
+  expect(dialog()).not.toHaveTextContent('#lesson/');
+});
+
+test('a plan can be started without presenting', async () => {
+  await renderApp('#teach/self-study');
+  await user.click(button('Start without presenting'));
+  expect(screen.getAllByText(/Step 1 of \d+/)[0]).toBeVisible();
+  expect(isPresenting()).toBe(false);
+});
+
+test.each([
+  ['Present the current run', () => expect(isPresenting()).toBe(true)],
+  ['QR code', () => expect(dialog()).toHaveTextContent('Set the base URL')],
+  ['Add notes and questions', () => expect(button('Add a question')).toBeVisible()],
+])('“%s” acts on the Playground’s run', async (name, expectResult) => {
+  await renderApp('#teach');
+  await user.click(button(name));
+  expectResult();
+});

@@ -1,0 +1,12 @@
+import { actions, type ScenarioLibrary, type Syllabus } from '../../store/index.ts';
+
+/** Everything that Learn, Teach and the search list. */
+export interface CatalogContent {
+  readonly syllabus: Syllabus;
+  readonly library: ScenarioLibrary;
+}
+
+export async function fetchCatalogContent(): Promise<CatalogContent> {
+  const [syllabus, library] = await Promise.all([actions.fetchSyllabus(), actions.fetchLibrary()]);
+  return { syllabus, library };
+}

@@ -1,0 +1,40 @@
+/** Computes the user's progress in a lesson and in the syllabus. Step numbers in this file start at 1. */
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { LessonProgress } from '../../store/index.ts';
+
+export interface LessonCompletion {
+  /** Whether the user has completed the lesson at least once. */
+  readonly isDone: boolean;
+  /** The step to continue from, or 0 if the lesson is not started or was just completed. */
+  readonly resumeStepNumber: number;
+  readonly stepCount: number;
+}
+
+export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress): LessonCompletion {
+  const savedProgress = lessons[id];
+  const stepIndex = steps.findIndex((step) => step.id === savedProgress?.step);
+  const isDone = savedProgress?.done ?? false;
+  // Being on the first step counts as started, unless the lesson is done: completing a lesson resets it to its first
+  // step.
+  return {
+    isDone,
+    resumeStepNumber: savedProgress === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
+    stepCount: steps.length,
+  };
+}
+
+export const countCompletedLessons = (lessons: readonly Lesson[], progress: LessonProgress): number =>
+  lessons.filter(({ id }) => progress.lessons[id]?.done).length;
+
+/**
+ * Suggests the most recently started unfinished lesson. Otherwise, suggests the lesson after the furthest completed
+ * one, and then any skipped lesson. Returns null if all lessons are completed.
+ */
+export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonProgress): Lesson | null {
+  const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
+  const startedLesson = Object.keys(progress.lessons)
+    .flatMap((id) => lessons.filter((lesson) => lesson.id === id))
+    .findLast((lesson) => !isDone(lesson));
+  const lastDoneIndex = lessons.findLastIndex(isDone);
+  return startedLesson ?? lessons[lastDoneIndex + 1] ?? lessons.find((lesson) => !isDone(lesson)) ?? null;
+}

@@ -1,0 +1,118 @@
+/** The search entries for the pages of the app. */
+import type { SyllabusTopic } from '../../../content/lessons/types.ts';
+import { actions, type State } from '../../store/index.ts';
+import type { SearchEntry } from './entries.ts';
+
+interface SearchablePage {
+  readonly page: State['page'];
+  readonly section?: string;
+  readonly title: string;
+  /** The item of the app bar that leads to the page, if the page is not in the app bar itself. */
+  readonly parent?: 'Learn' | 'Practice' | 'Help';
+  readonly description: string;
+}
+
+const PAGES: readonly SearchablePage[] = [
+  { page: 'run', title: 'Playground', description: 'Watch a cluster, cause failures, and see how Raft recovers.' },
+  { page: 'learn', title: 'Learn', description: 'Browse the guided lessons and the scenarios by topic.' },
+  {
+    page: 'savedScenarios',
+    title: 'Saved scenarios',
+    parent: 'Learn',
+    description: 'Start a scenario that you have saved, or open a file.',
+  },
+  {
+    page: 'editor',
+    title: 'Scenario editor',
+    parent: 'Learn',
+    description: 'Write a scenario as JSON, or record one from the current run.',
+  },
+  { page: 'practice', title: 'Practice', description: 'Prepare for an exam, or test your understanding of Raft.' },
+  {
+    page: 'logEditor',
+    title: 'Log puzzles',
+    parent: 'Practice',
+    description:
+      'Enter the logs from an exam question and see which servers can win the next election. The log editor also lets you set the logs of a new run.',
+  },
+  {
+    page: 'quiz',
+    title: 'Quiz',
+    parent: 'Practice',
+    description: 'Answer review questions by topic. You can also export your results or reset your progress.',
+  },
+  {
+    page: 'game',
+    title: 'Break it',
+    parent: 'Practice',
+    description: 'Play a game: with one rule turned off, try to make Raft fail by controlling the network.',
+  },
+  {
+    page: 'modelChecker',
+    title: 'Model checker: Can this happen?',
+    parent: 'Practice',
+    description: 'Search every order of events, up to a bound, for a run that violates a safety property.',
+  },
+  {
+    page: 'experiment',
+    title: 'Election timeout experiment',
+    parent: 'Practice',
+    description: 'Change the timeout range and measure how long the cluster has no leader, as in Figure 16.',
+  },
+  {
+    page: 'teach',
+    title: 'Teach',
+    description: 'Find lesson plans, instructor notes and handouts for teachers, and present them to a class.',
+  },
+  { page: 'help', title: 'Help', description: 'Open the legend, the glossary, the keyboard shortcuts or the manual.' },
+  {
+    page: 'help',
+    section: 'legend',
+    title: 'Legend',
+    parent: 'Help',
+    description: 'Find out what a shape, color, symbol or marker means in the cluster, the logs or the timeline.',
+  },
+  {
+    page: 'help',
+    section: 'glossary',
+    title: 'Glossary',
+    parent: 'Help',
+    description: 'Read the definitions of Raft terms.',
+  },
+  {
+    page: 'help',
+    section: 'shortcuts',
+    title: 'Keyboard shortcuts',
+    parent: 'Help',
+    description: 'See which keys control playback, cause faults and open pages.',
+  },
+  {
+    page: 'help',
+    section: 'about',
+    title: 'About Raftarium',
+    parent: 'Help',
+    description: 'Read what Raftarium is and what it simulates.',
+  },
+];
+
+const pageOfTopic = ({ id, title, goal }: SyllabusTopic): SearchablePage => ({
+  page: 'learn',
+  section: id,
+  title,
+  parent: 'Learn',
+  description: goal,
+});
+
+export const pageEntries = (topics: readonly SyllabusTopic[]): readonly SearchEntry[] =>
+  [...PAGES, ...topics.map(pageOfTopic)].map(({ page, section, title, parent = '', description }) => {
+    const id = section === undefined ? `page/${page}` : `page/${page}/${section}`;
+    return {
+      kind: 'page',
+      id,
+      title,
+      secondaryText: parent,
+      texts: [description],
+      parentId: id,
+      open: () => actions.setPage(page, section),
+    };
+  });

@@ -1,0 +1,53 @@
+import { useId } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { teachText } from './text.ts';
+import styles from './Teach.module.css';
+
+/** Returns a handler that goes back to the Playground and then acts on its run. */
+const inPlayground = (action: () => void) => () => {
+  actions.setPage('run');
+  action();
+};
+
+function editNotes(): void {
+  // A lesson's panel has no notes editor.
+  if (useStore.getState().lesson !== null) actions.leaveLesson();
+  actions.pause();
+  actions.openPanel('notes');
+}
+
+/** The ways to use the Playground's current run in class. */
+export function ClassroomTools() {
+  const id = useId();
+  return (
+    <div className={styles.tools}>
+      <section className={styles.card} aria-labelledby={`${id}-run`}>
+        <h2 id={`${id}-run`}>{teachText.currentRun}</h2>
+        <p>{teachText.currentRunHint}</p>
+        <div className={styles.buttons}>
+          <Button variant="primary" onClick={inPlayground(actions.startPresentation)}>
+            <icons.Screen />
+            {teachText.presentRun}
+          </Button>
+          <Button onClick={inPlayground(() => actions.openDialog('qrCode'))}>{teachText.qrCode}</Button>
+        </div>
+        <p>{teachText.qrCodeHint}</p>
+      </section>
+      <section className={styles.card} aria-labelledby={`${id}-ask`}>
+        <h2 id={`${id}-ask`}>{teachText.askClass}</h2>
+        <ol>
+          {teachText.askClassSteps.map((step) => (
+            <li key={step}>{step}</li>
+          ))}
+        </ol>
+        <div className={styles.buttons}>
+          <Button onClick={inPlayground(editNotes)}>
+            <icons.Plus />
+            {teachText.addQuestions}
+          </Button>
+        </div>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import { useState } from 'react';
+import { cx, icons } from '../../kit/controls/index.ts';
+import { actions } from '../../store/index.ts';
+import { readPreference, savePreference } from '../../components/preferences.ts';
+import { MaterialRow } from './MaterialRow.tsx';
+import type { MaterialList } from './materials.ts';
+import { PlanFooter } from './PlanFooter.tsx';
+import { teachText } from './text.ts';
+import styles from './InstructorNotes.module.css';
+import pageStyles from './Teach.module.css';
+
+export const NOTES_HEADING_ID = 'instructor-notes-heading';
+
+/** The lessons of a plan, or the lessons and scenarios of a topic, each with its notes for instructors. */
+export function InstructorNotes(props: { readonly lists: readonly MaterialList[]; readonly shownList: MaterialList }) {
+  const { lists, shownList } = props;
+  const optionsOf = (group: readonly MaterialList[]) =>
+    group.map(({ id, title }) => (
+      <option key={id} value={id}>
+        {title}
+      </option>
+    ));
+  return (
+    <section className={cx(pageStyles.card, styles.notes)} aria-label={teachText.instructorNotes}>
+      <div className={styles.header}>
+        <h2 id={NOTES_HEADING_ID} tabIndex={-1}>
+          {shownList.title}
+        </h2>
+        <div className={styles.picker}>
+          <span aria-hidden="true">{teachText.picker}</span>
+          <icons.ChevronDown />
+          <select
+            aria-label={teachText.picker}
+            value={shownList.id}
+            onChange={({ currentTarget }) => actions.setPage('teach', currentTarget.value)}
+          >
+            <optgroup label={teachText.topics}>{optionsOf(lists.filter(({ plan }) => !plan))}</optgroup>
+            <optgroup label={teachText.plans}>{optionsOf(lists.filter(({ plan }) => plan))}</optgroup>
+          </select>
+        </div>
+        <p>{shownList.goal}</p>
+      </div>
+      <MaterialRows key={shownList.id} list={shownList} />
+      {shownList.plan && <PlanFooter list={shownList} plan={shownList.plan} />}
+    </section>
+  );
+}
+
+/** Notes give away answers, so the first ones start unfolded only if the user left the last ones unfolded. */
+function MaterialRows({ list }: { readonly list: MaterialList }) {
+  const [unfoldedIndex, setUnfoldedIndex] = useState(() => (readPreference('teachersNote') === 'open' ? 0 : null));
+  const toggle = (index: number) => {
+    const isFolding = index === unfoldedIndex;
+    setUnfoldedIndex(isFolding ? null : index);
+    savePreference('teachersNote', isFolding ? 'folded' : 'open');
+  };
+  return (
+    <ol className={styles.rows}>
+      {list.materials.map((material, i) => (
+        <MaterialRow
+          key={material.fragment}
+          material={material}
+          number={i + 1}
+          isUnfolded={i === unfoldedIndex}
+          onToggle={() => toggle(i)}
+        />
+      ))}
+    </ol>
+  );
+}

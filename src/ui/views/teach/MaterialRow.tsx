@@ -1,0 +1,84 @@
+import { Button, icons } from '../../kit/controls/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { CopyLink } from './CopyLink.tsx';
+import { presentMaterial, printMaterial, type TeachingMaterial } from './materials.ts';
+import { teachText } from './text.ts';
+import styles from './InstructorNotes.module.css';
+
+/** One lesson or scenario, which unfolds to show its notes and the ways to use it. */
+export function MaterialRow(props: {
+  readonly material: TeachingMaterial;
+  readonly number: number;
+  readonly isUnfolded: boolean;
+  readonly onToggle: () => void;
+}) {
+  const { material, number, isUnfolded, onToggle } = props;
+  return (
+    <li data-unfolded={isUnfolded || undefined}>
+      <button type="button" className={styles.row} aria-expanded={isUnfolded} onClick={onToggle}>
+        <b className={styles.number} aria-hidden="true">
+          {number}
+        </b>
+        <span className={styles.title}>
+          <b>
+            <SubscriptText text={material.title} />
+          </b>{' '}
+          <span>{material.facts}</span>
+        </span>{' '}
+        <span className={styles.minutes}>{teachText.minutes(material.minutes)}</span>{' '}
+        <span className={styles.toggle}>
+          {teachText.notes}
+          {isUnfolded ? <icons.ChevronUp /> : <icons.ChevronDown />}
+        </span>
+      </button>
+      {isUnfolded && <MaterialNotes material={material} />}
+    </li>
+  );
+}
+
+function MaterialNotes({ material }: { readonly material: TeachingMaterial }) {
+  const { title, fragment, goal, misconception, correction, instructorNotes, activities, references } = material;
+  return (
+    <div className={styles.details}>
+      <div className={styles.actions}>
+        <Button variant="primary" onClick={() => void presentMaterial(material)}>
+          <icons.Play />
+          {teachText.present}
+        </Button>
+        <Button onClick={() => void material.open()}>{material.openLabel}</Button>
+        <Button onClick={() => void printMaterial(material)}>{teachText.handout}</Button>
+        <CopyLink fragment={fragment} accessibleName={teachText.linkTo(title)} />
+      </div>
+      <dl>
+        <Description term={teachText.goal} text={goal} />
+        <Description term={teachText.instructorNotes} text={instructorNotes} />
+        <Description term={teachText.misconception} text={asSentence(misconception)} />
+        <Description term={teachText.inFact} text={correction} />
+        <dt>{activities.title}</dt>
+        <dd>
+          <ol>
+            {activities.items.map((item, i) => (
+              <li key={i}>
+                <SubscriptText text={item} />
+              </li>
+            ))}
+          </ol>
+        </dd>
+        <Description term={teachText.references} text={references.join(', ')} />
+      </dl>
+    </div>
+  );
+}
+
+function Description({ term, text }: { readonly term: string; readonly text: string }) {
+  if (text === '') return null;
+  return (
+    <>
+      <dt>{term}</dt>
+      <dd>
+        <SubscriptText text={text} />
+      </dd>
+    </>
+  );
+}

@@ -1,0 +1,108 @@
+/** Describes lessons and scenarios in one form, so that the Teach page can list, open and present both. */
+import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
+import { actions, type LibraryCard, useStore } from '../../store/index.ts';
+import type { CatalogContent } from '../../components/page/catalog-content.ts';
+import { proseToPlainText } from '../../components/text/Prose.tsx';
+import { ruleLabel } from '../../components/text/rule-label.ts';
+import { teachText } from './text.ts';
+
+export interface TeachingMaterial {
+  /** The part of the material's URL after "#". */
+  readonly fragment: string;
+  readonly title: string;
+  /** The kind of material and its size, such as "Lesson · 6 steps". */
+  readonly facts: string;
+  readonly minutes: number;
+  readonly goal: string;
+  readonly misconception: string;
+  /** Why the misconception is wrong, or '' if the material doesn't say. */
+  readonly correction: string;
+  readonly instructorNotes: string;
+  /** What the students are asked to predict or do. */
+  readonly activities: { readonly title: string; readonly items: readonly string[] };
+  /** The sections of the paper and the rules that the material covers. */
+  readonly references: readonly string[];
+  readonly openLabel: string;
+  /** Opens the material at its start, regardless of the teacher's own progress. */
+  open(): Promise<void>;
+}
+
+/** A lesson plan, or all lessons and scenarios of a topic. */
+export interface MaterialList {
+  readonly id: string;
+  readonly title: string;
+  readonly goal: string;
+  /** Null for a topic. */
+  readonly plan: LessonPlan | null;
+  readonly materials: readonly TeachingMaterial[];
+}
+
+/** Returns a list for each lesson plan, followed by a list for each topic. */
+export function materialListsOf({ syllabus, library }: CatalogContent): readonly MaterialList[] {
+  const { plans, topics, lessons } = syllabus;
+  return [
+    ...plans.map((plan) => ({
+      ...plan,
+      plan,
+      materials: plan.lessonIds
+        .flatMap((id) => lessons.filter((lesson) => lesson.id === id))
+        .map((lesson) => lessonMaterial(lesson, plan.id)),
+    })),
+    ...topics.map((topic) => ({
+      ...topic,
+      plan: null,
+      materials: [
+        ...lessons.filter((lesson) => lesson.topic === topic.id).map((lesson) => lessonMaterial(lesson)),
+        ...library.cards.filter(({ topicId }) => topicId === topic.id).map(scenarioMaterial),
+      ],
+    })),
+  ];
+}
+
+function lessonMaterial(lesson: Lesson, planId?: string): TeachingMaterial {
+  const { id, steps, sections } = lesson;
+  const prompts = steps.flatMap(({ question, task }) => question?.text ?? task?.instruction ?? []);
+  return {
+    ...lesson,
+    fragment: `lesson/${id}`,
+    facts: teachText.lessonFacts(steps.length),
+    correction: '',
+    activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
+    references: sections,
+    openLabel: teachText.openFromStart,
+    open: () => actions.openLesson(id, steps[0]?.id, planId),
+  };
+}
+
+const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
+  ...card,
+  fragment: card.name,
+  facts: teachText.scenarioFacts(card.servers),
+  activities: { title: teachText.thingsToTry, items: card.tasks },
+  references: [...card.sections, ...card.rules.map(ruleLabel)],
+  openLabel: teachText.openPaused,
+  open: () => actions.openScenario(card.name, { playing: false }),
+});
+
+/** Resolves with whether the material is now open. If it is not, the store has shown the reason. */
+async function tryToOpen(material: TeachingMaterial): Promise<boolean> {
+  await material.open();
+  return useStore.getState().page === 'run';
+}
+
+export async function presentMaterial(material: TeachingMaterial): Promise<void> {
+  if (await tryToOpen(material)) actions.startPresentation();
+}
+
+/** A handout is made from the open run, so this opens the material first. */
+export async function printMaterial(material: TeachingMaterial): Promise<void> {
+  const { printHandout } = await import('../print/print-job.tsx');
+  if (await tryToOpen(material)) await printHandout();
+}
+
+/** Presents a plan from the first lesson that has not been completed on this device, so that a course can resume. */
+export function presentPlan({ plan, materials }: MaterialList): void {
+  const { lessons } = useStore.getState().progress;
+  const firstUnfinished = plan?.lessonIds.findIndex((id) => !lessons[id]?.done) ?? 0;
+  void presentMaterial(materials[Math.max(firstUnfinished, 0)]!);
+}
