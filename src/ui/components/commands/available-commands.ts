@@ -18,7 +18,7 @@ export const findCommand = (name: string): CatalogCommand | undefined => catalog
 export const commandsForServer = (server: ServerState): readonly CatalogCommand[] =>
   catalog.commands.filter(({ subject, id }) => subject === 'server' && isOfferedForServer(id, server));
 
-export const commandsForMessage = (message: MessageInFlight): readonly CatalogCommand[] =>
+export const commandsForMessage = (message: Pick<MessageInFlight, 'fate'>): readonly CatalogCommand[] =>
   catalog.commands.filter(({ subject, id }) => subject === 'message' && isOfferedForMessage(id, message));
 
 /**

@@ -12,14 +12,12 @@ import { selectUsesExtensions } from '../../components/rules/OptionsChip.tsx';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
-import type { Box, Point } from '../../geometry/plane.ts';
+import type { Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { ScenarioStrip } from '../scenario/ScenarioStrip.tsx';
 import { layOutStage } from './layout/arrangement.ts';
-import { RunCaption, selectHasNarratedScenario, SideCaptions } from './captions.tsx';
+import { RunCaption, SideCaptions } from './captions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
-import type { StageAction } from './controls/available-actions.ts';
 import { useLinkFaults } from './network/LinkFaults.tsx';
 import { GroupCaptions } from './membership/group-outlines.tsx';
 import { clusterForLabels, useServerGroups } from './membership/groups.ts';
@@ -51,12 +49,12 @@ const MembershipCard = lazyComponent(
   async () => (await import('./membership/MembershipCard.tsx')).MembershipCard,
   afterFirstPaint,
 );
-const ContextActions = lazyComponent(
-  async () => (await import('./controls/ContextActions.tsx')).ContextActions,
+const HealButtons = lazyComponent(
+  async () => (await import('./controls/HealButtons.tsx')).HealButtons,
   afterFirstPaint,
 );
-const ContextMenu = lazyComponent(
-  async () => (await import('./controls/ContextMenu.tsx')).ContextMenu,
+const ActionMenu = lazyComponent(
+  async () => (await import('../../components/selection-actions/ActionMenu.tsx')).ActionMenu,
   afterFirstPaint,
 );
 
@@ -87,17 +85,6 @@ const selectLabeledServers = ({ servers, serverCount, selection }: State): reado
     return serverCount >= 10 && isNotable ? [id] : [];
   });
 
-/** The cluster view, below the scenario's narration strip if there is one. */
-export function StageWithScenario() {
-  const hasNarration = useStore(selectHasNarratedScenario);
-  return (
-    <div className={styles.container}>
-      {hasNarration && <ScenarioStrip />}
-      <Stage />
-    </div>
-  );
-}
-
 /** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
 export function Stage() {
   const root = useRef<HTMLElement>(null);
@@ -123,7 +110,7 @@ export function Stage() {
   useManualTimers(animator);
   const { servers, serverCount, network } = cluster;
   const [draggedServers, setDraggedServers] = useState({ size: serverCount, positions: NO_MOVED_SERVERS });
-  const [menu, setMenu] = useState<{ target: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
+  const [menu, setMenu] = useState<{ target: StageTarget; at: Point } | null>(null);
   const [notice, setNotice] = useState({ message: '', tool: pointerTool });
   // Hide the error after a change of tool, because it would be confusing there.
   const error = notice.tool === pointerTool ? notice.message : '';
@@ -200,11 +187,6 @@ export function Stage() {
     onOpen,
   } = useMessagePiles(inFlight, layoutWithSnapshots, selection);
   const context: StageActionContext = { ...cluster, messagesInFlight };
-  const [actionsBox, setActionsBox] = useState<Box | null>(null);
-  const layoutWithActions = useMemo(
-    () => (actionsBox ? { ...stageLayout, occupiedBoxes: [...stageLayout.occupiedBoxes, actionsBox] } : stageLayout),
-    [stageLayout, actionsBox],
-  );
   const currentPlan = useStore(selectPlannedConfiguration);
   const shownPerspective = useMemo(
     () =>
@@ -249,10 +231,10 @@ export function Stage() {
     onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
     showError,
   });
-  const openMenu = (target: StageTarget, element: HTMLElement, chosenAction?: StageAction) => {
+  const openMenu = (target: StageTarget, element: HTMLElement) => {
     const { left, top, width, height } = element.getBoundingClientRect();
     actions.select(target);
-    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen: chosenAction });
+    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 } });
   };
 
   // Phones and presentations have no toolbar or title.
@@ -279,7 +261,6 @@ export function Stage() {
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <Scene
         {...content}
-        stageLayout={layoutWithActions}
         allMessagesInFlight={inFlight}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blockedMessages={blocked}
@@ -308,15 +289,7 @@ export function Stage() {
           playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showError)
         }
       />
-      <ContextActions
-        stageLayout={stageLayout}
-        selection={selection}
-        context={context}
-        linkFaults={linkFaults}
-        onPrompt={openMenu}
-        showError={showError}
-        onPlace={setActionsBox}
-      />
+      <HealButtons stageLayout={stageLayout} linkFaults={linkFaults} showError={showError} />
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
       <MessagePiles piles={piles} onOpen={onOpen} />
       {stageLayout.partitionButton && <PartitionButton box={stageLayout.partitionButton} />}
@@ -333,12 +306,10 @@ export function Stage() {
         />
       )}
       {menu && (
-        <ContextMenu
+        <ActionMenu
           key={`${menu.at.x} ${menu.at.y}`}
           target={menu.target}
-          context={context}
           at={menu.at}
-          chosenAction={menu.chosen}
           onClose={() => setMenu(null)}
           showError={showError}
         />

@@ -184,23 +184,6 @@ export const stageText = {
     if (target.kind === 'server') return `S${target.server}`;
     return target.kind === 'message' ? `Message m${target.message}` : `Link between S${target.from} and S${target.to}`;
   },
-  /** The short form of `targetName`. */
-  shortTargetName: (target: StageTarget): string => {
-    if (target.kind === 'link') return `S${target.from}, S${target.to}`;
-    return target.kind === 'message' ? `m${target.message}` : stageText.targetName(target);
-  },
-  /** The heading of a list of target servers. */
-  targetMenuTitle: (label: string) => `${label} to`,
-  canWin: 'Can it be elected?',
-  isolate: 'Isolate',
-  writeHere: 'Write here',
-  readHere: 'Read here',
-  clientActions: {
-    add: 'Add a client',
-    settings: 'Settings',
-    cut: (server: number) => `Cut link to S${server}`,
-    heal: (server: number) => `Heal link to S${server}`,
-  },
   healClient: (client: number) => `Heal C${client}’s links`,
   healDirection: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
   heal: 'Heal',

@@ -1,25 +1,42 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { Button, recoverFocus } from '../../../kit/controls/index.ts';
-import { actions } from '../../../store/index.ts';
-import type { FaultGroup } from './barriers.ts';
-import styles from './ContextActions.module.css';
+import { actions, type State, useStore, whyCommandsBlocked } from '../../../store/index.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
+import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
+import { type FaultGroup, groupFaults } from './barriers.ts';
+import styles from './HealButtons.module.css';
 import { stageText } from '../text.ts';
 
 interface Props {
-  readonly faultGroups: readonly FaultGroup[];
+  readonly stageLayout: StageLayout;
+  readonly linkFaults: readonly LinkFaultArrow[];
   /** Receives the error message if a command is rejected. */
   readonly showError: (sentence: string) => void;
 }
 
+/** The buttons are hidden in a presentation, and while commands are blocked, such as during a lesson question. */
+const selectCanHeal = (state: State): boolean => !state.presenting && whyCommandsBlocked(state) === '';
+
+const BUTTON_SIZE = { width: 54, height: 32 };
+const TOUCH_BUTTON_SIZE = { width: 54, height: 44 };
+
 /** A Heal button for each network fault. */
-export const HealButtons = ({ faultGroups, showError }: Props) =>
-  faultGroups.map((faultGroup) => (
+export function HealButtons({ stageLayout, linkFaults, showError }: Props) {
+  const network = useStore((state) => state.network);
+  const isTouch = matchMedia('(pointer: coarse), (max-width: 599px)').matches;
+  const faultGroups = useMemo(
+    () => groupFaults(network, stageLayout, isTouch ? TOUCH_BUTTON_SIZE : BUTTON_SIZE, linkFaults),
+    [network, stageLayout, isTouch, linkFaults],
+  );
+  if (!useStore(selectCanHeal)) return null;
+  return faultGroups.map((faultGroup) => (
     <HealButton
       key={`${faultGroup.kind} ${faultGroup.links.join(' ')}`}
       faultGroup={faultGroup}
       showError={showError}
     />
   ));
+}
 
 const NAMES: Readonly<Record<FaultGroup['kind'], (a: number, b: number) => string>> = {
   partition: () => stageText.healPartition,

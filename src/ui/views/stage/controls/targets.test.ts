@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { actions } from '../../../store/index.ts';
 import { makeMessage, sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
-import { menuActionsFor } from './available-actions.ts';
+import { menuActionsFor } from '../../../components/selection-actions/menu-actions.ts';
 import {
   isSelected,
   runDefaultAction,

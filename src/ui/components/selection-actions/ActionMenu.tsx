@@ -1,0 +1,56 @@
+import { useState } from 'react';
+import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.ts';
+import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
+import { useStore, whyCommandsBlocked } from '../../store/index.ts';
+import { AmountForm } from '../commands/AmountForm.tsx';
+import { menuActionsFor } from './menu-actions.ts';
+import { type ActionTarget, isPrompt, type PromptEffect, runEffect } from './selection-action.ts';
+import styles from './SelectionActions.module.css';
+import { actionText } from './text.ts';
+
+interface ActionMenuProps {
+  readonly target: ActionTarget;
+  readonly at: ViewportPoint;
+  /** If set, the menu skips its list of actions and opens at this prompt. */
+  readonly prompt?: PromptEffect | undefined;
+  readonly onClose: () => void;
+  /** Receives the error message if a command is rejected, and '' if it succeeds. */
+  readonly showError: (sentence: string) => void;
+}
+
+/** The menu of all actions for a server, client, message or link. */
+export function ActionMenu({ target, at, prompt: initialPrompt, onClose, showError }: ActionMenuProps) {
+  const name = actionText.targetName(target);
+  // The list is fixed when the menu opens, so that items don't move under the pointer during playback.
+  const [prompt, setPrompt] = useState<PromptEffect>(
+    () => initialPrompt ?? { kind: 'choice', title: name, choices: menuActionsFor(target, useStore.getState()) },
+  );
+  const areCommandsBlocked = useStore((state) => whyCommandsBlocked(state) !== '');
+  if (prompt.kind === 'amount') {
+    return (
+      <LazyPopup label={name} position={at} onClose={onClose}>
+        <div className={styles.amountForm}>
+          <AmountForm command={prompt.command} args={prompt.args} onDone={onClose} />
+        </div>
+      </LazyPopup>
+    );
+  }
+  const choose = (id: string) => {
+    const { effect } = prompt.choices.find((choice) => choice.id === id)!;
+    // During a lesson's question, an action that runs no command could still reveal the answer.
+    if (areCommandsBlocked) showError(whyCommandsBlocked(useStore.getState()));
+    else if (isPrompt(effect)) return setPrompt(effect);
+    else void runEffect(effect).then(showError);
+    onClose();
+  };
+  return (
+    <LazyMenu
+      key={prompt.title}
+      label={prompt.title}
+      items={prompt.choices.map((item) => (isPrompt(item.effect) ? { ...item, label: `${item.label}…` } : item))}
+      position={at}
+      onChoose={choose}
+      onClose={onClose}
+    />
+  );
+}

@@ -1,0 +1,137 @@
+import { type ComponentProps, type ComponentType, useEffect, useRef, useState } from 'react';
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { icons, moveRovingFocus, recoverFocus, useTooltip } from '../../kit/controls/index.ts';
+import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
+import { useStore, whyCommandsBlocked } from '../../store/index.ts';
+import { ActionMenu } from './ActionMenu.tsx';
+import { rowActionsFor } from './row-actions.ts';
+import {
+  ACTION_CONTEXT_FIELDS,
+  type ActionTarget,
+  isPrompt,
+  type PromptEffect,
+  runEffect,
+  type SelectionAction,
+} from './selection-action.ts';
+import styles from './SelectionActions.module.css';
+import { actionText } from './text.ts';
+import { useWhyMessageIsGone } from './use-why-message-is-gone.ts';
+
+/** The row of buttons for the selection. An unavailable action keeps its place, and says why when it is pressed. */
+export function SelectionActions() {
+  const selection = useStore((state) => state.selection);
+  if (selection.kind === 'none' || selection.kind === 'event') return null;
+  return <ActionRow key={actionText.targetName(selection)} target={selection} />;
+}
+
+function ActionRow({ target }: { readonly target: ActionTarget }) {
+  const rowActions = rowActionsFor(target, useStoreFields(...ACTION_CONTEXT_FIELDS));
+  const whyBlocked = useStore(whyCommandsBlocked);
+  const whyMessageIsGone = useWhyMessageIsGone();
+  const whyAllDisabled = whyBlocked || whyMessageIsGone;
+  const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly prompt?: PromptEffect } | null>(null);
+  const [error, showError] = useTemporaryText();
+  const [tabStop, setTabStop] = useState(0);
+  const wasPressed = useRef(false);
+  // An action can change the selection, which removes the focused button.
+  useEffect(() => () => void (wasPressed.current && recoverFocus()), []);
+  if (rowActions.length === 0) return null;
+
+  const targetName = actionText.targetName(target);
+  const press = (button: HTMLElement, disabledReason: string, effect?: SelectionAction['effect']) => {
+    wasPressed.current = true;
+    showError(disabledReason);
+    if (disabledReason !== '') return;
+    if (effect && !isPrompt(effect)) return void runEffect(effect).then(showError);
+    const { left, top } = button.getBoundingClientRect();
+    setMenu({ at: { x: left, y: top }, ...(effect && { prompt: effect }) });
+  };
+  const buttonProps = (index: number, disabledReason: string, effect?: SelectionAction['effect']) =>
+    ({
+      targetName,
+      disabledReason,
+      tabIndex: index === tabStop ? 0 : -1,
+      onFocus: () => setTabStop(index),
+      onClick: ({ currentTarget }) => press(currentTarget, disabledReason, effect),
+    }) satisfies Partial<ActionButtonProps>;
+  return (
+    <div className={styles.actions}>
+      <p role="status" className={styles.note} data-error={(error !== '' && error !== whyMessageIsGone) || undefined}>
+        {error || whyMessageIsGone}
+      </p>
+      <div
+        role="toolbar"
+        aria-label={actionText.toolbar(targetName)}
+        className={styles.row}
+        onKeyDown={(event) => moveRovingFocus(event, 'button', 'horizontal')}
+      >
+        {rowActions.map(({ label, Icon, help, shortcut, disabledReason = '', effect }, i) => (
+          // The key is the position, so that the focus stays on Crash when it becomes Restart.
+          <ActionButton
+            key={i}
+            data-tour={target.kind === 'server' && i === 0 ? 'crash' : undefined}
+            {...{ label, Icon, help, shortcut }}
+            {...buttonProps(i, whyAllDisabled || disabledReason, effect)}
+          />
+        ))}
+        {target.kind !== 'entry' && (
+          <ActionButton
+            label={actionText.more}
+            Icon={icons.Dots}
+            aria-haspopup="menu"
+            aria-expanded={menu !== null && !menu.prompt}
+            {...buttonProps(rowActions.length, whyAllDisabled)}
+          />
+        )}
+      </div>
+      {menu && <ActionMenu target={target} {...menu} onClose={() => setMenu(null)} showError={showError} />}
+    </div>
+  );
+}
+
+interface ActionButtonProps extends ComponentProps<'button'> {
+  readonly label: string;
+  readonly Icon: ComponentType;
+  readonly targetName: string;
+  readonly help?: string | undefined;
+  readonly shortcut?: string | undefined;
+  readonly disabledReason: string;
+}
+
+function ActionButton(props: ActionButtonProps) {
+  const { label, Icon, targetName, help = '', shortcut = '', disabledReason, ...rest } = props;
+  const { handlers, tooltipElement } = useTooltip(disabledReason || actionText.withShortcut(help, shortcut));
+  return (
+    <>
+      <button
+        {...rest}
+        {...handlers}
+        type="button"
+        className={styles.button}
+        // The name includes the target, because other parts of the page have Write and More buttons too.
+        aria-label={`${label}, ${targetName}`}
+        aria-description={disabledReason || undefined}
+        aria-disabled={disabledReason !== '' || undefined}
+        aria-keyshortcuts={shortcut || undefined}
+      >
+        <Icon />
+        {label}
+      </button>
+      {tooltipElement}
+    </>
+  );
+}
+
+/** How long an error message is shown, in real milliseconds. */
+const ERROR_DURATION = 6000;
+
+/** Holds a text that clears itself after a while. */
+function useTemporaryText(): readonly [string, (text: string) => void] {
+  const [text, setText] = useState('');
+  useEffect(() => {
+    if (text === '') return;
+    const timer = setTimeout(setText, ERROR_DURATION, '');
+    return () => clearTimeout(timer);
+  }, [text]);
+  return [text, setText];
+}

@@ -1,0 +1,102 @@
+/** The actions that both the row of buttons and the menu offer. */
+import { greatest, range } from 'd3';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
+import { actions, type CatalogCommand, MAX_CLIENTS, type NetworkState } from '../../store/index.ts';
+import { commandsForLink, findCommand, findMissingParameter, isDirectionCut } from '../commands/available-commands.ts';
+import {
+  type ActionContext,
+  type ActionTarget,
+  commandEffect,
+  type SelectionAction,
+  viewEffect,
+} from './selection-action.ts';
+import { actionText } from './text.ts';
+
+export const allServers = (serverCount: number): number[] => range(1, serverCount + 1);
+
+/** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
+export function commandAction(command: CatalogCommand, args: CommandArgs, serverCount: number): SelectionAction {
+  const { id, label, help, shortcut } = command;
+  const missing = findMissingParameter(command, args);
+  const action = { id, label, help, shortcut };
+  if (!missing) return { ...action, effect: commandEffect(id, args) };
+  if (missing.type !== 'server') return { ...action, effect: { kind: 'amount', command, args } };
+  const choices = allServers(serverCount)
+    .filter((server) => !Object.values(args).includes(server))
+    .map((server) => ({
+      id: String(server),
+      label: actionText.targetName({ kind: 'server', server }),
+      effect: commandEffect(id, { ...args, [missing.name]: server }),
+    }));
+  return { ...action, effect: { kind: 'choice', title: actionText.chooseServer(label), choices } };
+}
+
+/** Returns the commands that apply to a link. Each id is the command's name followed by the servers. */
+export const linkActions = (from: number, to: number, { network, serverCount }: ActionContext): SelectionAction[] =>
+  commandsForLink(network, from, to).map(({ command, args, label }) => ({
+    ...commandAction({ ...findCommand(command)!, label }, args, serverCount),
+    id: `${command} ${Object.values(args).join(' ')}`,
+  }));
+
+/** Opens the form for a client operation, which defaults to the selected client or server. */
+export const operationAction = (kind: 'write' | 'read', target: ActionTarget): SelectionAction => ({
+  id: kind,
+  label: actionText[kind],
+  help: actionText[`${kind}Help`],
+  shortcut: findCommand(kind)!.shortcut,
+  effect: viewEffect(() => {
+    actions.select(target);
+    actions.openDialog(kind);
+  }),
+});
+
+/** Returns Isolate, or Reconnect if the server is already isolated. Both keep a partition among the other servers. */
+export function isolationAction(server: number, { network, serverCount }: ActionContext): SelectionAction {
+  const peers = allServers(serverCount).filter((id) => id !== server);
+  const peerSides = (network.sides.length > 0 ? network.sides : [peers])
+    .map((side) => side.filter((id) => id !== server))
+    .filter((side) => side.length > 0);
+  const isCutOff = (peer: number) =>
+    isDirectionCut(network.cuts, server, peer) && isDirectionCut(network.cuts, peer, server);
+  if (peers.length > 0 && peers.every(isCutOff)) {
+    const effect = reconnectEffect(
+      server,
+      greatest(peerSides, (side) => side.length)!,
+      network,
+    );
+    return { id: 'reconnect', label: actionText.reconnect, help: actionText.reconnectHelp, effect };
+  }
+  return {
+    id: 'isolate',
+    label: actionText.isolate,
+    help: actionText.isolateHelp,
+    disabledReason: peers.length === 0 ? actionText.reasons.onlyServer : '',
+    effect: commandEffect('partition', { sides: [[server], ...peerSides] }),
+  };
+}
+
+/** Joins an isolated server to `peers`, with a single command where possible so that one Undo reverts it. */
+function reconnectEffect(server: number, peers: readonly number[], network: NetworkState): SelectionAction['effect'] {
+  const { cuts, sides, degradedLinks, clients } = network;
+  if (sides.length > 2) {
+    const otherSides = sides.filter((side) => !side.includes(server) && !side.includes(peers[0]!));
+    return commandEffect('partition', { sides: [[...peers, server].sort((a, b) => a - b), ...otherSides] });
+  }
+  const hasOtherFaults =
+    cuts.some((cut) => !cut.includes(server)) || degradedLinks.length > 0 || clients.some(({ cutFrom }) => cutFrom);
+  return hasOtherFaults
+    ? { kind: 'commands', commands: peers.map((b) => ({ name: 'healLink', args: { a: server, b } })) }
+    : commandEffect('healAll', {});
+}
+
+export function addClientAction({ network }: ActionContext): SelectionAction {
+  const count = network.settings.clients;
+  return {
+    id: 'addClient',
+    label: actionText.addClient,
+    help: actionText.addClientHelp,
+    disabledReason: count < MAX_CLIENTS ? '' : actionText.reasons.tooManyClients(MAX_CLIENTS),
+    // `setDial` is the released name of the command that changes a setting.
+    effect: commandEffect('setDial', { dial: 'clients', value: count + 1 }),
+  };
+}

@@ -1,0 +1,99 @@
+/** The items of the menu that a right click or the More button opens. */
+import { unsafeVariants } from '../../../narration/rules/unsafe-variants.ts';
+import { actions } from '../../store/index.ts';
+import { toggleClientLinkArgs } from '../clients/client-settings.ts';
+import { commandsForMessage, commandsForServer } from '../commands/available-commands.ts';
+import {
+  addClientAction,
+  allServers,
+  commandAction,
+  isolationAction,
+  linkActions,
+  operationAction,
+} from './common-actions.ts';
+import {
+  type ActionContext,
+  type ActionTarget,
+  commandEffect,
+  type SelectionAction,
+  viewEffect,
+} from './selection-action.ts';
+import { actionText } from './text.ts';
+
+/** Returns every action that applies to a target in its current state. An entry has no menu. */
+export function menuActionsFor(target: ActionTarget, context: ActionContext): SelectionAction[] {
+  switch (target.kind) {
+    case 'server':
+      return serverActions(target.server, context);
+    case 'message': {
+      const message = context.messagesInFlight.find(({ id }) => id === target.message);
+      // A message that is no longer in flight lists the usual commands, and the simulator explains why it rejects them.
+      return commandsForMessage(message ?? { fate: 'arrive' }).map((command) =>
+        commandAction(command, { message: target.message }, context.serverCount),
+      );
+    }
+    case 'client':
+      return clientActions(target.client, context);
+    case 'link':
+      return linkActions(target.from, target.to, context);
+    case 'entry':
+      return [];
+  }
+}
+
+/** Embeds and presentations have no side panel and can't open other pages. */
+const isFullApp = ({ embedded, presenting }: ActionContext): boolean => !embedded && !presenting;
+
+/** Includes the variants that break Raft's assumptions, such as a restart that loses disk state. */
+function serverActions(server: number, context: ActionContext): SelectionAction[] {
+  const state = context.servers[server];
+  if (!state) return [];
+  const target = { kind: 'server', server } as const;
+  const commands = commandsForServer(state).flatMap((command) => [
+    commandAction(command, { server }, context.serverCount),
+    ...unsafeVariants(command.id, { server }).map(({ args, label }) => ({
+      id: label,
+      label,
+      effect: commandEffect(command.id, args),
+    })),
+  ]);
+  return [
+    ...commands,
+    { ...operationAction('write', target), label: actionText.writeHere },
+    { ...operationAction('read', target), label: actionText.readHere },
+    isolationAction(server, context),
+    ...(isFullApp(context) ? [viewAsAction(server, context), canWinAction(server)] : []),
+  ];
+}
+
+function viewAsAction(server: number, { viewAsServer }: ActionContext): SelectionAction {
+  const isActive = viewAsServer === server;
+  return {
+    id: 'viewAs',
+    label: (isActive ? actionText.stopViewingAs : actionText.viewAs)(server),
+    effect: viewEffect(() => actions.setViewAsServer(isActive ? 0 : server)),
+  };
+}
+
+const canWinAction = (server: number): SelectionAction => ({
+  id: 'canWin',
+  label: actionText.canWin,
+  effect: viewEffect(() => actions.openModelChecker({ question: { kind: 'winsElection', server } })),
+});
+
+function clientActions(client: number, context: ActionContext): SelectionAction[] {
+  const target = { kind: 'client', client } as const;
+  const settings = { id: 'settings', label: actionText.clientSettings, effect: viewEffect(actions.openClientSettings) };
+  const links = allServers(context.serverCount).map((server) => {
+    const args = toggleClientLinkArgs(context.network, client, server);
+    const label = args.servers.includes(server) ? actionText.cutClientLink : actionText.healClientLink;
+    return { id: `cutClient ${server}`, label: label(server), effect: commandEffect('cutClient', args) };
+  });
+  return [
+    operationAction('write', target),
+    operationAction('read', target),
+    addClientAction(context),
+    ...(isFullApp(context) ? [settings] : []),
+    ...links,
+  ];
+}
