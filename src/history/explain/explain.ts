@@ -19,6 +19,8 @@ import { effectsOf, messagesStillInFlight } from './causes/effects.ts';
 import { diagnoseMembershipChange, diagnoseConfiguration, diagnoseNonVoter } from './diagnosis/membership.ts';
 import { diagnosePendingOperation } from './diagnosis/pending-operation.ts';
 import { serverResponseOf, operationIn, operationOf } from './lookup/operations.ts';
+import { activeSeparation } from './lookup/faults.ts';
+import type { CausalStep } from './causes/cause.ts';
 import { originOf } from './causes/origin.ts';
 import { findFaultCausingLag } from './causes/snapshots.ts';
 import { explainStaleRead } from './lookup/reads.ts';
@@ -42,14 +44,23 @@ export function explain(history: History, query: ExplanationQuery): Explanation 
   };
 }
 
-/**
- * For a compacted entry, the chain also includes the fault that left a follower behind, even before a snapshot is sent.
- */
+/** The chain also includes the fault that keeps an entry from being committed, or that left a follower behind. */
 function causesOf(history: History, event: SimEvent, diagnosis: Diagnosis | null): readonly CausalLink[] {
   const causes = causalChainOf(history, event);
-  const fault = diagnosis?.kind === 'compacted' ? findFaultCausingLag(history, event, diagnosis.missing) : null;
+  const fault = diagnosis && findBlockingFault(history, event, diagnosis);
   if (fault === null || causes.some(({ row }) => row.id === fault.event.id)) return causes;
   return [...causes, toCausalLink(history, fault)].sort((a, b) => a.row.id - b.row.id);
+}
+
+function findBlockingFault(history: History, event: SimEvent, diagnosis: Diagnosis): CausalStep | null {
+  if (diagnosis.kind === 'compacted') return findFaultCausingLag(history, event, diagnosis.missing);
+  if (diagnosis.kind !== 'notCommitted' || diagnosis.obstacle !== 'cannotReachMajority') return null;
+  for (const { server } of diagnosis.missing) {
+    const fault = activeSeparation(history, history.world.events, server, diagnosis.leader);
+    // A chain ends with the explained event, so a later fault has no place in it.
+    if (fault !== null && fault.id < event.id) return { event: fault, linkKind: 'command' };
+  }
+  return null;
 }
 
 /** Whether the server named in the query exists. True for queries that name none. */

@@ -10,7 +10,7 @@ export function showFirstViolation(): void {
   const { violations, clientVerdict } = useStore.getState();
   actions.openPanel('safety');
   const violation = mainViolation(violations);
-  if (violation !== undefined) actions.select({ kind: 'event', event: violation.event });
+  if (violation !== undefined) actions.selectWithinPanel({ kind: 'event', event: violation.event });
   // Seek to just after the conflicting response, because the conflict's bars are visible only around that time.
   else if (clientVerdict.kind === 'notLinearizable')
     actions.seekMoment({ events: clientVerdict.conflict.event + 1, now: 0 });

@@ -7,7 +7,7 @@ test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
   renderView(<DisabledRuleChip />, { disabledRules: ['commitsByCount'] });
   expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
-    'Open this rule in the Rules tab',
+    'Open this rule in Settings',
   );
   renderView(<DisabledRuleChip />, { disabledRules: ['forgetsVote', 'commitsByCount'] });
   expect(screen.getByRole('button')).toHaveAccessibleName(

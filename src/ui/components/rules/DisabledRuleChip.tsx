@@ -13,7 +13,7 @@ export function DisabledRuleChip() {
       type="button"
       className={styles.chip}
       data-control=""
-      title="Open this rule in the Rules tab"
+      title="Open this rule in Settings"
       onClick={() => actions.openRule(catalogRuleOf(firstDisabledRule))}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">

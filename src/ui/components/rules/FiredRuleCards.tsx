@@ -2,13 +2,18 @@ import { useState, type ReactNode } from 'react';
 import { ruleSentence, plural, ruleText, sentenceOf } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
-import { actions } from '../../store/index.ts';
+import { catalogRuleOf } from '../../../narration/rules/disabled-rules.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
 import { openRuleLabel } from '../text/rule-label.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './rules.module.css';
 
 const labels = {
-  title: (id: RuleId) => `${ruleText(id)!.name} (${ruleText(id)!.section}) · ${id}`,
+  // The dissertation is cited only for rules that are not in the paper. The list of rules has both sources.
+  title: (id: RuleId) => `${ruleText(id)!.name} (${ruleText(id)!.section.replace(/, diss\..*/, '')})`,
+  replay: 'Replay without this rule',
   more: (count: number) => `Show ${count} more ${plural(count, 'rule', 'rules')}`,
 } as const;
 
@@ -24,8 +29,12 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
   return (
     <>
       {(isExpanded ? firings : firings.slice(0, 1)).map((firing, i) => (
-        <RuleCard key={i} rule={firing.rule} verdict={firing.verdict}>
-          <NarrationText parts={ruleSentence(firing, row)} showsTermBullets />
+        <RuleCard
+          key={i}
+          rule={firing.rule}
+          footer={firing.verdict === 'refused' && <ReplayLink row={row} rule={firing.rule} />}
+        >
+          <NarrationText parts={ruleSentence(firing, row)} />
         </RuleCard>
       ))}
       {hiddenCount > 0 && !isExpanded && (
@@ -37,18 +46,46 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
   );
 }
 
+/** The disabled rules that remove a check entirely. Other ways to disable a rule only weaken it. */
+const REMOVED_CHECKS: readonly MutantId[] = [
+  'votesTwice',
+  'votesForAnyLog',
+  'acceptsOldLeader',
+  'appendsUnchecked',
+  'commitsByCount',
+];
+
+/** Offers to repeat the delivery of a message on a new branch, without the rule that rejected something. */
+function ReplayLink({ row, rule }: { readonly row: EventRow; readonly rule: RuleId }) {
+  const removedCheck = REMOVED_CHECKS.find((id) => catalogRuleOf(id) === rule);
+  const isAvailable = useStore(
+    (state) => state.lesson === null && !state.disabledRules.some((id) => catalogRuleOf(id) === rule),
+  );
+  if (removedCheck === undefined || !isAvailable || row.message === 0) return null;
+  return (
+    <button
+      type="button"
+      className={styles.replay}
+      onClick={() => actions.replayDeliveryWithoutRule(row, removedCheck)}
+    >
+      {labels.replay}
+    </button>
+  );
+}
+
 interface CardProps {
   readonly rule: RuleId;
-  readonly verdict?: EventRow['firedRules'][number]['verdict'];
+  readonly footer?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** A card with text about a rule. A click on the title opens the rule. */
-export const RuleCard = ({ rule, verdict, children }: CardProps) => (
-  <div className={styles.card} data-verdict={verdict}>
+export const RuleCard = ({ rule, footer, children }: CardProps) => (
+  <div className={styles.card}>
     <button type="button" className={styles.head} title={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>
-      {labels.title(rule)}
+      <SubscriptText text={labels.title(rule)} />
     </button>
     <p>{children}</p>
+    {footer}
   </div>
 );

@@ -2,8 +2,9 @@
  * Creates, switches and compares the branches of the run. Undo and redo also switch branches. A notice with the topic
  * 'transport' appears next to the playback controls.
  */
-import type { BranchId, WhatIfSwitch } from '../../../history/index.ts';
+import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
@@ -24,6 +25,8 @@ export interface BranchActions {
    * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
    */
   startWhatIfReplay(whatIfChange: WhatIfSwitch, compare?: boolean): void;
+  /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
+  replayDeliveryWithoutRule(delivery: Pick<EventRow, 'id' | 'message'>, rule: MutantId): void;
   /** 0 ends the comparison. */
   compareWithBranch(branch: BranchId): void;
   /** With the manual clock, chooses the next event at random. */
@@ -96,6 +99,13 @@ export function createBranches({ store, notices, player, search, runs, policy }:
       const { branch } = getState();
       if (showIfRejected(policy.whyCommandsBlocked())) return;
       if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
+    },
+    async replayDeliveryWithoutRule({ id: event, message }, rule) {
+      if (showIfRejected(policy.whyCommandsBlocked())) return;
+      if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;
+      if (!(await move({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
+      await move({ type: 'runCommand', name: 'deliver', args: { message } });
+      setState({ selection: { kind: 'message', message }, explanationQuery: null });
     },
     takeRandomEvent: () => void (showIfRejected(policy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };

@@ -3,7 +3,7 @@ import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { selectLesson } from '../../components/question/lesson-selectors.ts';
-import { WhySection } from '../side-panel/why/WhySection.tsx';
+import { WhyPanel } from '../side-panel/why/WhyPanel.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './projector.module.css';
 import questionStyles from './question.module.css';
@@ -30,7 +30,7 @@ export function ProjectorExplanationPanel() {
           <icons.Cross />
         </IconButton>
       </div>
-      <WhySection />
+      <WhyPanel />
     </section>
   );
 }

@@ -65,6 +65,7 @@ export function PanelTabs() {
   return (
     <Tabs<PanelTab>
       label={panel}
+      className={styles.tabs}
       idPrefix={PANEL_ID_PREFIX}
       tabs={[
         { id: 'details', label: detailsLabel },

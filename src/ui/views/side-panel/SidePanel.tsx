@@ -7,8 +7,10 @@ import { ResizeHandle } from './ResizeHandle.tsx';
 import styles from './SidePanel.module.css';
 
 /** Loaded after the first paint, when there are no events to explain yet. */
-export const DeferredActiveTab = lazyComponent(
-  async () => (await import('./ActiveTab.tsx')).ActiveTab,
+const DeferredActiveTab = lazyComponent(async () => (await import('./ActiveTab.tsx')).ActiveTab, afterFirstPaint);
+
+const DeferredSelectionActions = lazyComponent(
+  async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
   afterFirstPaint,
 );
 
@@ -23,6 +25,7 @@ export function SidePanel() {
         <h2 className="visually-hidden">{panelTabsText.tabs[tab]}</h2>
         <DeferredActiveTab tab={tab} />
       </div>
+      <DeferredSelectionActions />
     </aside>
   );
 }

@@ -109,10 +109,10 @@ const MAX_DATA_LENGTH = 60;
 const truncateData = (data: string): string =>
   data.length > MAX_DATA_LENGTH ? `${data.slice(0, MAX_DATA_LENGTH)}… (${data.length} characters)` : data;
 
-/** Formats each entry as index, term and command: `6:3 x=4`. */
+/** Formats each entry as index, term and command: `index 6, term 3: x=4`. */
 function formatEntries(entries: readonly Entry[]): readonly string[] {
   const entryTexts = entries.slice(0, MAX_ENTRIES).map((entry) => {
-    return `${entry.index}:${entry.term} ${entryText(entry) || 'no-op'}`;
+    return `index ${entry.index}, term ${entry.term}: ${entryText(entry) || 'no-op'}`;
   });
   return entries.length > MAX_ENTRIES ? [...entryTexts, `and ${entries.length - MAX_ENTRIES} more`] : entryTexts;
 }

@@ -4,7 +4,7 @@ import { FieldRow, PanelNote, PanelSection, PanelTable } from '../shared/parts.t
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
-  reads: 'pending reads',
+  reads: 'Pending reads',
   pendingReadsStatus: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['pendingReads']>) => {
     const awaitedText = {
       commit: 'an entry from the leader’s term to be committed',
@@ -14,12 +14,12 @@ const labels = {
     }[waitsFor];
     return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${awaitedText}`;
   },
-  lease: 'lease',
+  lease: 'Lease',
   leaseTimeLeft: (timeLeft: number) => {
     if (timeLeft === Infinity) return 'frozen while the server’s clock is stopped';
     return timeLeft > 0 ? `expires in ${formatDuration(timeLeft)} of actual time` : 'expired';
   },
-  clock: 'clock',
+  clock: 'Clock',
   rate: (rate: number) => `runs at ${rate}% of normal speed`,
   sessions: 'Sessions',
   sessionsNote: 'The state machine stores each client’s latest sequence number and response.',

@@ -1,71 +1,102 @@
-import { sort } from 'd3';
-import type { ReactNode } from 'react';
-import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { Button } from '../../../kit/controls/index.ts';
-import { MessageGlyph, RoleGlyph } from '../../../kit/glyphs/index.ts';
-import { messageAccessibleName, plural } from '../../../../narration/index.ts';
-import { actions, useStore, type Selection } from '../../../store/index.ts';
-import { ClientDetails } from '../clients/ClientDetails.tsx';
-import { MembershipSection } from '../membership/MembershipSection.tsx';
-import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { MissingSelection, TextButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
-import { sidePanelText } from '../shared/text.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { actions, type Explanation, type MessageDetail, type Selection, useStore } from '../../../store/index.ts';
+import { ModelCheckerSection } from '../shared/ModelCheckerSection.tsx';
+import { MissingSelection, TabScrollArea } from '../shared/parts.tsx';
+import { useWhy } from '../why/use-why.ts';
 import { WhySection } from '../why/WhySection.tsx';
+import { ActionsAtEvent } from './ActionsAtEvent.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
+import { ClientDetails, MoreClientDetails } from './client-details.tsx';
+import { ClusterDetails, MoreClusterDetails, SelectionHint } from './cluster-details.tsx';
+import styles from './DetailsTab.module.css';
 import { EntryDetails } from './EntryDetails.tsx';
 import { EventDetails } from './EventDetails.tsx';
 import { LinkDetails } from './LinkDetails.tsx';
+import { questionAboutMessage } from './message-text.ts';
 import { MessageDetails } from './MessageDetails.tsx';
+import { MoreServerDetails } from './MoreServerDetails.tsx';
 import { ServerDetails } from './ServerDetails.tsx';
-import styles from './DetailsTab.module.css';
 
-const labels = {
-  nothing: 'Select a server, message, link, log entry or event to inspect it.',
-  servers: 'Servers',
-  messages: 'Messages in flight',
-  noMessages: 'No messages in flight.',
-  pauseToChoose: (count: number) => `${count} ${plural(count, 'message', 'messages')} in flight. Pause to select one.`,
-  more: (count: number) => `${count} more ${plural(count, 'message is', 'messages are')} not listed.`,
-} as const;
-
-/** The Inspect tab: the state and actions of the selection, below the branch comparison if one is open. */
+/**
+ * The Details tab: the selection's data, then Why?, then everything else about the selection. `children` go above the
+ * data, in the same scroll area. In a lesson, the tab shows only a selection, and explains nothing during a question.
+ */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
-  const selection = useStore((state) => state.selection);
-  const size = useStore((state) => state.serverCount);
-  // 0 if no comparison is open.
-  const comparedBranch = useStore((state) => state.comparedBranch);
+  // `comparedBranch` is 0 if no comparison is open.
+  const { selection, comparedBranch } = useStoreFields('selection', 'comparedBranch');
+  const isInLesson = useStore((state) => state.lesson !== null);
+  const showsVerdicts = useStore(selectShowsVerdicts);
+  const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
+  const showsWhy = showsVerdicts && !(isInLesson && selection.kind === 'none');
+  const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
+  // While the user steps through an explanation, the data of each step would keep moving the explanation.
+  const showsData = why.pinnedStep === null;
+  const data = useScrollToSelection(selection, messageDetail !== undefined);
   return (
-    <TabScrollArea className={styles.scroll}>
+    <TabScrollArea className={styles.scroll} tabIndex={0}>
       {children}
-      {comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
-      {!(comparedBranch !== 0 && selection.kind === 'none') && <SelectionDetails selection={selection} size={size} />}
-      <WhySection />
+      {comparedBranch !== 0 && !isInLesson && <BranchComparison otherBranchId={comparedBranch} />}
+      {showsData && (
+        <div ref={data} className={styles.data}>
+          {isInLesson && selection.kind === 'none' ? (
+            <SelectionHint />
+          ) : (
+            <SelectionData selection={selection} messageDetail={messageDetail} />
+          )}
+        </div>
+      )}
+      {showsWhy && <WhySection why={why} />}
+      {showsData && (
+        <div className={styles.more}>
+          {!isInLesson && <ModelCheckerSection explanation={why.explanation ?? null} />}
+          {(!isInLesson || selection.kind === 'server') && (
+            <MoreAboutSelection selection={selection} explanation={why.explanation ?? null} />
+          )}
+        </div>
+      )}
     </TabScrollArea>
   );
 }
 
-function SelectionDetails({ selection, size }: { selection: Selection; size: number }) {
-  const exists = (id: number) => id >= 1 && id <= size;
+/** Reveals the data of a new selection, which may be below a scenario's notes or above the scroll position. */
+function useScrollToSelection(selection: Selection, hasMessageLoaded: boolean) {
+  const data = useRef<HTMLDivElement>(null);
+  const isReady = selection.kind !== 'message' || hasMessageLoaded;
+  useEffect(() => {
+    const scrollArea = data.current?.parentElement;
+    if (!scrollArea || !isReady) return;
+    // Stepping through a scenario selects events, which must not hide the scenario's notes.
+    if (selection.kind === 'none' || selection.kind === 'event') scrollArea.scrollTop = 0;
+    else if (useStore.getState().requestedPanelAnchor === null) data.current!.scrollIntoView({ block: 'nearest' });
+  }, [selection, isReady]);
+  return data;
+}
+
+interface SelectionDataProps {
+  readonly selection: Selection;
+  /** Undefined while it is loading. */
+  readonly messageDetail: MessageDetail | null | undefined;
+}
+
+function SelectionData({ selection, messageDetail }: SelectionDataProps) {
+  const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));
+  const serverCount = useStore((state) => state.serverCount);
+  const clientCount = useStore((state) => state.network.clients.length);
+  const missing = <MissingSelection kind={selection.kind} />;
   switch (selection.kind) {
     case 'none':
-      return <ClusterOverview />;
+      return <ClusterDetails />;
     case 'server':
-      return exists(selection.server) ? (
-        <ServerDetails key={selection.server} id={selection.server} />
-      ) : (
-        <MissingSelection kind="server" />
-      );
+      return server ? <ServerDetails key={server.id} server={server} /> : missing;
     case 'client':
-      return <ClientDetails id={selection.client} />;
+      return selection.client <= clientCount ? <ClientDetails id={selection.client} /> : missing;
     case 'message':
-      return <MessageDetails key={selection.message} id={selection.message} />;
+      return messageDetail === null ? missing : messageDetail && <MessageDetails detail={messageDetail} />;
     case 'link':
-      return exists(selection.from) && exists(selection.to) ? (
-        <LinkDetails key={`${selection.from}-${selection.to}`} from={selection.from} to={selection.to} />
-      ) : (
-        <MissingSelection kind="link" />
-      );
+      return Math.max(selection.from, selection.to) <= serverCount ? <LinkDetails {...selection} /> : missing;
     case 'entry':
       return <EntryDetails {...selection} />;
     case 'event':
@@ -73,61 +104,13 @@ function SelectionDetails({ selection, size }: { selection: Selection; size: num
   }
 }
 
-const MAX_LISTED = 20;
-
-/** Shown when nothing is selected: the next quorum that the cluster needs, and lists of things to select. */
-function ClusterOverview() {
-  const servers = useStore((state) => state.servers).slice(1);
-  const playing = useStore((state) => state.playing);
-  const decision = nextDecision(
-    useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
-  );
+function MoreAboutSelection({ selection, explanation }: { selection: Selection; explanation: Explanation | null }) {
+  const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));
+  if (server) return <MoreServerDetails key={server.id} server={server} />;
+  if (selection.kind === 'none') return <MoreClusterDetails />;
+  if (selection.kind === 'client') return <MoreClientDetails id={selection.client} />;
   return (
-    <>
-      {decision && <QuorumSection decision={decision} />}
-      <MembershipSection />
-      <PanelNote size="body">{labels.nothing}</PanelNote>
-      <PanelSection title={labels.servers}>
-        <div className={styles.row}>
-          {servers.map(({ id, role, status, currentTerm }) => (
-            <Button key={id} onClick={() => actions.select({ kind: 'server', server: id })}>
-              <RoleGlyph role={role} status={status} term={currentTerm} size={20} />
-              {sidePanelText.server(id)}
-            </Button>
-          ))}
-        </div>
-      </PanelSection>
-      <PanelSection title={labels.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
-    </>
-  );
-}
-
-/** Replaces the message list during playback, when the list would change too fast to pick from. */
-function MessageCount() {
-  const count = useStore((state) => state.messagesInFlight.length + state.omittedMessageCount);
-  return <PanelNote>{count === 0 ? labels.noMessages : labels.pauseToChoose(count)}</PanelNote>;
-}
-
-function MessageList() {
-  const messages = useStore((state) => state.messagesInFlight);
-  const omittedCount = useStore((state) => state.omittedMessageCount);
-  const clock = useStore((state) => state.clock);
-  if (messages.length === 0) return <PanelNote>{labels.noMessages}</PanelNote>;
-  const messagesByArrival = sort(messages, ({ deliverAt }) => deliverAt);
-  const unlistedCount = Math.max(0, messagesByArrival.length - MAX_LISTED) + omittedCount;
-  return (
-    <>
-      <ul className={styles.messages}>
-        {messagesByArrival.slice(0, MAX_LISTED).map((message) => (
-          <li key={message.id}>
-            <TextButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
-              <MessageGlyph kind={message.kind} term={message.term} entryCount={message.count} size={24} />
-              {messageAccessibleName(message, clock)}
-            </TextButton>
-          </li>
-        ))}
-      </ul>
-      {unlistedCount > 0 && <PanelNote>{labels.more(unlistedCount)}</PanelNote>}
-    </>
+    selection.kind === 'event' &&
+    explanation?.event?.id === selection.event && <ActionsAtEvent explanation={explanation} />
   );
 }

@@ -2,35 +2,31 @@ import { useMemo } from 'react';
 import { pendingCommit, nextPendingCommit } from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { Button } from '../../../kit/controls/index.ts';
-import { TermBullet } from '../../../kit/glyphs/index.ts';
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
-import { serversStoringEntry, leaderOf, plainText, whyQuestionText } from '../../../../narration/index.ts';
-import { actions, type Explanation, useStore, type State } from '../../../store/index.ts';
-import { ModelCheckerButton } from '../shared/model-checker-links.tsx';
+import { serversStoringEntry, leaderOf } from '../../../../narration/index.ts';
+import { type Explanation, useStore, type State } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { FieldRow, FieldList, MissingSelection, PanelNote, SelectionTitle } from '../shared/parts.tsx';
+import { FieldRow, FieldList, MissingSelection, PanelNote } from '../shared/parts.tsx';
 import { loadExplanation } from '../why/explanation.ts';
-import styles from '../shared/parts.module.css';
 import { sidePanelText } from '../shared/text.ts';
-import { CompactToEntry } from './CompactToEntry.tsx';
+import { DetailsHeading } from './DetailsHeading.tsx';
+import { TermValue } from './field-groups.tsx';
 
 const labels = {
   title: (index: number) => `Entry ${index}`,
-  term: 'term',
-  command: 'command',
-  configuration: 'configuration',
+  inLogOf: (server: number) => `in S${server}’s log`,
   noop: 'no-op, which a new leader appends at the start of its term',
-  effect: 'effect',
+  effect: 'Effect',
   duplicateEffect: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
   registrationEffect: (index: number) => `opens a session with clientId ${index}`,
   readEffect: 'none, because it only reads the state left by earlier entries',
   count: (ids: string, holderCount: number, total: number) => `${ids} (${holderCount} of ${total})`,
-  stored: 'stored on',
-  compacted: 'in a snapshot on',
-  withinCommitIndex: 'within commitIndex on',
+  stored: 'Stored on',
+  compacted: 'In a snapshot on',
+  withinCommitIndex: 'Within commitIndex on',
   /** With a disabled rule, a commitIndex can cover an uncommitted entry. */
-  treatedAsCommitted: 'treated as committed by',
+  treatedAsCommitted: 'Treated as committed by',
   committed: 'This entry is committed, so every future leader must have it.',
   everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
   majority: 'This entry is stored on a majority, but it is not committed yet.',
@@ -44,19 +40,16 @@ const labels = {
   },
   needsCurrentTermEntry: (leader: number, term: number) =>
     `This entry is from an earlier term, so S${leader} can advance commitIndex past it only by replicating an entry from term ${term} on a majority (§5.4.2).`,
-  whyHere: (index: number) => `Why is entry ${index} here?`,
-  whyNot: (index: number) => `Why is entry ${index} not committed?`,
-  isSafe: (index: number) => `Is entry ${index} safe?`,
 } as const;
 
 /**
- * Inspects an entry across all logs. By Log Matching, the index and term identify it, unless a term had two leaders.
+ * Describes an entry across all logs. By Log Matching, the index and term identify it, unless a term had two leaders.
  */
 export function EntryDetails({ server, index, term }: { server: number; index: number; term: number }) {
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
   const serverCount = useStore((state) => state.serverCount);
-  const leader = useStore((state) => leaderOf(state)?.id);
+  const showsVerdicts = useStore(selectShowsVerdicts);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
   // `logs.rows` holds each server's positions in `logs.entries`, starting at index `logs.first`.
   const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
@@ -70,31 +63,27 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   // The servers whose commitIndex covers the entry.
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
   const informedServers = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
-  // Asks why the leader cannot send this entry, which it has compacted, to followers that are missing it.
-  const whyCannotBeSent = { about: 'unsent', server, index } as const;
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
+  const commitStatus = entry.committed
+    ? 'committed'
+    : entry.willBeOverwritten
+      ? 'willBeOverwritten'
+      : entry.isOnMajority
+        ? replicationStatus
+        : 'uncommitted';
   return (
     <>
-      <SelectionTitle
-        glyph={<TermBullet term={term} size={34} />}
-        title={labels.title(index)}
-        subtitle={
-          isFromInitialLogs
-            ? labels.safety[diagnosis?.safety ?? 'undecided']
-            : labels[
-                entry.committed
-                  ? 'committed'
-                  : entry.willBeOverwritten
-                    ? 'willBeOverwritten'
-                    : entry.isOnMajority
-                      ? replicationStatus
-                      : 'uncommitted'
-              ]
-        }
-      />
+      <DetailsHeading title={labels.title(index)} description={labels.inLogOf(server)} />
+      {showsVerdicts && (
+        <PanelNote>
+          {isFromInitialLogs ? labels.safety[diagnosis?.safety ?? 'undecided'] : labels[commitStatus]}
+        </PanelNote>
+      )}
       <FieldList>
-        <FieldRow name={labels.term}>{term}</FieldRow>
-        <FieldRow name={entry.kind === 'configuration' ? labels.configuration : labels.command}>
+        <FieldRow name="term" isVariable>
+          <TermValue term={term} />
+        </FieldRow>
+        <FieldRow name={entry.kind === 'configuration' ? 'configuration' : 'command'} isVariable>
           {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
         {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
@@ -108,18 +97,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
           {sidePanelText.servers(informedServers)}
         </FieldRow>
       </FieldList>
-      <div className={styles.commands}>
-        <Button onClick={() => actions.openPanel('why')}>
-          {compactedOn.includes(server) && server === leader
-            ? plainText(whyQuestionText(whyCannotBeSent))
-            : entry.committed
-              ? labels.whyHere(index)
-              : (isFromInitialLogs ? labels.isSafe : labels.whyNot)(index)}
-        </Button>
-        <ModelCheckerButton />
-        <CompactToEntry server={server} index={index} />
-      </div>
-      {!entry.committed && <CommitQuorum index={index} term={term} />}
+      {showsVerdicts && !entry.committed && <CommitQuorum index={index} term={term} />}
     </>
   );
 }

@@ -1,35 +1,19 @@
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
-import { Button } from '../../../kit/controls/index.ts';
 import { lastHeardText } from '../../../../narration/index.ts';
 import { actions, useStore, type ServerKnowledge } from '../../../store/index.ts';
 import { TextButton, PanelSection } from '../shared/parts.tsx';
 import styles from './DetailsTab.module.css';
 
 const labels = {
-  viewAs: (id: number) => `View as S${id}`,
-  help: 'Dim everything that this server cannot know.',
   title: (id: number) => `What S${id} knows`,
   goTo: 'Go to the event in which this message arrived',
 } as const;
 
-/** Toggles viewing the cluster as one server, which dims everything that the server can't know. */
-export function ViewAsButton({ id }: { id: number }) {
+/** Shows what the server knows while the user views the cluster as that server. */
+export function ViewAsKnowledge({ id }: { id: number }) {
   const isActive = useStore((state) => state.viewAsServer) === id;
-  return (
-    <>
-      <div>
-        <Button aria-pressed={isActive} title={labels.help} onClick={() => actions.setViewAsServer(isActive ? 0 : id)}>
-          {labels.viewAs(id)}
-        </Button>
-      </div>
-      {isActive && <LoadedKnowledgeList id={id} />}
-    </>
-  );
-}
-
-function LoadedKnowledgeList({ id }: { id: number }) {
-  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, id);
+  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, isActive ? id : null);
   return knowledge ? <KnowledgeList knowledge={knowledge} /> : null;
 }
 

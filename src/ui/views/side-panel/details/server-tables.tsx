@@ -1,11 +1,16 @@
+import { range } from 'd3';
 import type { ServerState } from '../../../store/index.ts';
-import { PanelNote, PanelTable } from '../shared/parts.tsx';
+import { ChangedLabel, PanelNote, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './DetailsTab.module.css';
+import fieldStyles from './fields.module.css';
 
 const labels = {
-  follower: 'Server',
-  itself: 'self',
+  leaderState: 'Leader state',
+  help: {
+    nextIndex: 'The index of the next entry to send to each server.',
+    matchIndex: 'The index of the highest entry known to be replicated on each server.',
+  },
   storeEmpty: 'No keys yet.',
   key: 'Key',
   value: 'Value',
@@ -17,28 +22,44 @@ export interface ServerWithPrevious {
   readonly previousServer: ServerState;
 }
 
-/** The leader's nextIndex and matchIndex for every server. Its own matchIndex is the last entry on its disk. */
+/** The most servers in one table. Long indexes need wider columns. */
+const COLUMNS_PER_TABLE = { shortIndexes: 8, longIndexes: 4 } as const;
+const MAX_SHORT_INDEX = 99;
+
+/** The leader's nextIndex and matchIndex, with a column for each other server. A large cluster takes several tables. */
 export function LeaderStateTable({ server, previousServer }: ServerWithPrevious) {
-  const serverIds = server.nextIndex.map((_, id) => id).slice(1);
+  const peers = range(1, server.nextIndex.length).filter((id) => id !== server.id);
+  const columnCount = COLUMNS_PER_TABLE[server.lastIndex < MAX_SHORT_INDEX ? 'shortIndexes' : 'longIndexes'];
+  const wasLeader = previousServer.nextIndex.length > 0;
+  if (peers.length === 0) return null;
   return (
-    <PanelTable className={styles.table} columnHeaders={[labels.follower, 'nextIndex', 'matchIndex']}>
-      {serverIds.map((id) => {
-        const changed =
-          previousServer.nextIndex.length > 0 &&
-          (previousServer.nextIndex[id] !== server.nextIndex[id] ||
-            previousServer.matchIndex[id] !== server.matchIndex[id]);
+    <div>
+      {range(0, peers.length, columnCount).map((start) => {
+        const ids = peers.slice(start, start + columnCount);
         return (
-          <tr key={id} data-changed={changed || undefined}>
-            <th scope="row">{sidePanelText.server(id)}</th>
-            <td>{id === server.id ? labels.itself : server.nextIndex[id]}</td>
-            <td>
-              {server.matchIndex[id]}
-              {changed && ` ${sidePanelText.changed}`}
-            </td>
-          </tr>
+          <PanelTable
+            key={start}
+            className={fieldStyles.leaderState}
+            columnHeaders={[labels.leaderState, ...ids.map(sidePanelText.server)]}
+          >
+            {(['nextIndex', 'matchIndex'] as const).map((variable) => (
+              <tr key={variable}>
+                <th scope="row" title={labels.help[variable]}>{`${variable}[]`}</th>
+                {ids.map((id) => {
+                  const changed = wasLeader && previousServer[variable][id] !== server[variable][id];
+                  return (
+                    <td key={id} data-changed={changed || undefined}>
+                      {server[variable][id]}
+                      {changed && <ChangedLabel />}
+                    </td>
+                  );
+                })}
+              </tr>
+            ))}
+          </PanelTable>
         );
       })}
-    </PanelTable>
+    </div>
   );
 }
 

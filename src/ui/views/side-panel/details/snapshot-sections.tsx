@@ -7,13 +7,13 @@ import { sidePanelText } from '../shared/text.ts';
 const labels = {
   title: 'Snapshot',
   note: 'The snapshot replaces the log entries that the server has discarded.',
-  members: 'configuration',
-  contents: 'contents',
+  members: 'Configuration',
+  contents: 'Contents',
   keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
-  receiving: 'receiving',
+  receiving: 'Receiving',
   chunksReceived: (lastIncludedIndex: number, from: number, receivedCount: number, total: number) =>
     `snapshot ${formatEntryRange(lastIncludedIndex)} from ${sidePanelText.server(from)}, chunks received: ${receivedCount} of ${total}`,
-  sending: (to: number) => `sending to ${sidePanelText.server(to)}`,
+  sending: (to: number) => `Sending to ${sidePanelText.server(to)}`,
   currentChunk: (lastIncludedIndex: number, chunk: number, total: number) =>
     `snapshot ${formatEntryRange(lastIncludedIndex)}, chunk ${chunk} of ${total}`,
 } as const;
@@ -28,8 +28,12 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
     snapshot && (
       <PanelSection title={labels.title} note={labels.note}>
         <FieldList>
-          <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
-          <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
+          <FieldRow name="lastIncludedIndex" isVariable>
+            {snapshotIndex}
+          </FieldRow>
+          <FieldRow name="lastIncludedTerm" isVariable>
+            {snapshot.term}
+          </FieldRow>
           <FieldRow name={labels.members}>{configurationText(snapshot.configuration)}</FieldRow>
           <FieldRow name={labels.contents}>{labels.keys(snapshot.keys)}</FieldRow>
         </FieldList>
@@ -39,7 +43,7 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
 }
 
 /** The progress of a snapshot that the server is receiving. */
-export function IncomingSnapshotSection({ server: { id } }: Props) {
+export function IncomingSnapshotField({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
   const incomingSnapshot = findIncomingSnapshot({ servers }, id);
   if (incomingSnapshot === null) return null;
@@ -52,13 +56,9 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
 }
 
 /** The snapshots that a leader is sending, each with its current chunk. */
-export const OutgoingSnapshotsSection = ({ server: { outgoingSnapshots } }: Props) =>
-  outgoingSnapshots && (
-    <FieldList>
-      {outgoingSnapshots.map(({ to, last: lastIncludedIndex, chunkNumber: chunk, chunkCount: total }) => (
-        <FieldRow key={to} name={labels.sending(to)}>
-          {labels.currentChunk(lastIncludedIndex, chunk, total)}
-        </FieldRow>
-      ))}
-    </FieldList>
-  );
+export const OutgoingSnapshotFields = ({ server: { outgoingSnapshots } }: Props) =>
+  outgoingSnapshots?.map(({ to, last: lastIncludedIndex, chunkNumber: chunk, chunkCount: total }) => (
+    <FieldRow key={to} name={labels.sending(to)}>
+      {labels.currentChunk(lastIncludedIndex, chunk, total)}
+    </FieldRow>
+  ));

@@ -162,7 +162,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
   );
 }, areLinePropsEqual);
 
-/** Selects the event first, so that the Rules tab highlights the rules that it fired. */
+/** Selects the event first, so that the list of rules highlights the rules that it fired. */
 function openRule(event: EventId, rule: RuleId): void {
   actions.selectWithinPanel({ kind: 'event', event });
   actions.openRule(rule);

@@ -38,12 +38,7 @@ export function NextEvents() {
   // The query has no arguments, so 'now' is only a placeholder. Null skips the query.
   const choices = useWorkerQuery(actions.fetchNextEventChoices, isOpen && !playing ? 'now' : null);
   return (
-    <section
-      className={styles.next}
-      aria-label={labels.title}
-      data-open={isOpen || undefined}
-      data-manual={manual || undefined}
-    >
+    <section className={styles.next} aria-label={labels.title} data-manual={manual || undefined}>
       <header className={styles.head}>
         <h2>
           {manual ? (

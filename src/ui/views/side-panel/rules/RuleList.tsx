@@ -11,7 +11,7 @@ import { RuleLine } from './RuleLine.tsx';
 import styles from './RuleList.module.css';
 
 const labels = {
-  fired: 'The numbers show how often each rule has fired in this run.',
+  fired: 'The numbers show how often each rule has fired.',
   none: 'No rule has fired yet.',
   filterLabel: 'Filter rules',
   all: 'All',
@@ -32,8 +32,9 @@ export function RuleList() {
   const [onlyFired, setOnlyFired] = useState(false);
   const panel = useScrollToHighlight(highlightedEvent, openRuleId !== '');
   return (
-    <div ref={panel} className={styles.panel}>
+    <div ref={panel}>
       <div className={styles.head}>
+        <p>{counts.length > 0 ? labels.fired : labels.none}</p>
         <div role="group" aria-label={labels.filterLabel}>
           <Button aria-pressed={!onlyFired} onClick={() => setOnlyFired(false)}>
             {labels.all}
@@ -45,7 +46,6 @@ export function RuleList() {
           )}
         </div>
       </div>
-      <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
       <RuleBoxes
         counts={counts}
         highlightedEvent={highlightedEvent}

@@ -1,6 +1,4 @@
 import type { MouseEvent } from 'react';
-import { BarLegend } from '../../../components/client-bars/BarLegend.tsx';
-import { useLogsPlacement } from '../../../hooks/use-screen.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { focusPassively } from '../../../kit/focus/passive-focus.ts';
@@ -28,10 +26,6 @@ const labels = {
 /** Shows whether the client history up to the current time is linearizable. */
 export function LinearizabilitySection() {
   const verdict = useStore((state) => state.clientVerdict);
-  // Null if the logs are next to the timeline.
-  const separateLogsPlacement = useLogsPlacement();
-  // When the logs are next to the timeline, the legend is already shown below them.
-  const hasLegend = useStore((state) => state.historyView === 'timeline') && !separateLogsPlacement;
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
@@ -49,7 +43,6 @@ export function LinearizabilitySection() {
           </Button>
         </div>
       )}
-      {!hasLegend && <BarLegend />}
     </div>
   );
 }

@@ -18,22 +18,13 @@ interface Props {
   readonly commands: readonly CatalogCommand[];
   /** The arguments that come from the selection. */
   readonly args: CommandArgs;
-  /** Additional buttons for the same row. */
-  readonly extraActions?: readonly ExtraAction[];
 }
-
-interface ExtraAction {
-  readonly label: string;
-  readonly help: string;
-  readonly onClick: () => void;
-}
-const NO_EXTRA_ACTIONS: readonly ExtraAction[] = [];
 
 /**
  * A button for each command. If a command needs a number or a second server, its button opens a small form. A variant
  * that breaks an assumption of Raft, such as a restart that loses the disk, gets its own button.
  */
-export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_ACTIONS }: Props) {
+export function CommandButtons({ label, commands, args }: Props) {
   const { runCommand, rejection } = useCommand();
   const size = useStore((state) => state.serverCount);
   const [openCommandId, setOpenCommandId] = useState('');
@@ -44,26 +35,20 @@ export function CommandButtons({ label, commands, args, extraActions = NO_EXTRA_
     runCommand(command.id, { ...argsFor(command, args), ...extraArgs });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
-      {sortByLabelLength([...commands, ...extraActions]).map((item) =>
-        'onClick' in item ? (
-          <Button key={item.label} title={item.help} onClick={item.onClick}>
-            {item.label}
-          </Button>
-        ) : (
-          <Button
-            key={item.id}
-            title={item.help}
-            aria-expanded={findMissingParameter(item, args) ? openCommandId === item.id : undefined}
-            onClick={() => {
-              if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
-              else void send(item, {});
-            }}
-          >
-            {item.label}
-            {findMissingParameter(item, args) && '…'}
-          </Button>
-        ),
-      )}
+      {sortByLabelLength(commands).map((item) => (
+        <Button
+          key={item.id}
+          title={item.help}
+          aria-expanded={findMissingParameter(item, args) ? openCommandId === item.id : undefined}
+          onClick={() => {
+            if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
+            else void send(item, {});
+          }}
+        >
+          {item.label}
+          {findMissingParameter(item, args) && '…'}
+        </Button>
+      ))}
       {commands.flatMap(({ id }) =>
         unsafeVariants(id, args).map((variant) => (
           <Button key={variant.label} onClick={() => void runCommand(id, variant.args)}>
@@ -129,7 +114,7 @@ export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
 const focusField = (element: HTMLElement | null) => element?.querySelector('input')?.focus();
 
 /** A form for the severity of a fault, such as a loss rate. When it is done, the focus returns to its button. */
-export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
+function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
   const [opener] = useState(() => document.activeElement as HTMLElement | null);
   const handleDone = () => {
     opener?.focus();

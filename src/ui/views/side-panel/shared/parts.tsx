@@ -24,10 +24,8 @@ const withSubscripts = (node: ReactNode): ReactNode =>
 export function PanelSection({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (
     <section className={styles.section}>
-      <h3>
-        {title}
-        {note && <span className={styles.note}>{withSubscripts(note)}</span>}
-      </h3>
+      <h3>{withSubscripts(title)}</h3>
+      {note && <PanelNote size="small">{note}</PanelNote>}
       {children}
     </section>
   );
@@ -38,37 +36,36 @@ export const FieldList = ({ children }: { children: ReactNode }) => <dl>{childre
 
 interface FieldProps {
   readonly name: string;
-  readonly children: ReactNode;
+  /** Whether the name is a variable of the protocol, such as commitIndex, which is set in a monospace font. */
+  readonly isVariable?: boolean;
   /** Whether the last event changed the value. */
   readonly changed?: boolean;
+  readonly className?: string | undefined;
+  readonly children: ReactNode;
 }
-export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
-  <div className={styles.field} data-changed={changed || undefined}>
-    <dt>{name}</dt>
-    <dd>
+
+/** A value with more characters than this is a phrase, which is not set in bold. */
+const MAX_BOLD_LENGTH = 24;
+
+export const FieldRow = ({ name, isVariable = false, changed = false, className, children }: FieldProps) => (
+  <div className={cx(styles.field, className)} data-changed={changed || undefined}>
+    <dt className={cx(isVariable && styles.variable)}>{name}</dt>
+    <dd className={cx(typeof children === 'string' && children.length > MAX_BOLD_LENGTH && styles.phrase)}>
       {withSubscripts(children)}
-      {changed && <span className={styles.changed}>{sidePanelText.changed}</span>}
+      {changed && <ChangedLabel />}
     </dd>
   </div>
 );
 
-/** A heading with an optional icon and an optional sentence below it. */
-export function SelectionTitle({
-  glyph,
-  title,
-  subtitle,
-}: {
-  glyph?: ReactNode;
-  title: ReactNode;
-  subtitle?: ReactNode;
-}) {
+/** Tells screen readers what the highlight on a value means. */
+export const ChangedLabel = () => <span className="visually-hidden">{` ${sidePanelText.changed}`}</span>;
+
+/** A heading with an optional sentence below it. */
+export function SelectionTitle({ title, subtitle }: { title: ReactNode; subtitle?: ReactNode }) {
   return (
     <header className={styles.title}>
-      {glyph}
-      <div>
-        <h2>{withSubscripts(title)}</h2>
-        {subtitle && <PanelNote size="lead">{subtitle}</PanelNote>}
-      </div>
+      <h2>{withSubscripts(title)}</h2>
+      {subtitle && <PanelNote>{subtitle}</PanelNote>}
     </header>
   );
 }
@@ -93,7 +90,7 @@ const MISSING_TEXT = {
   none: '',
   server: 'This server does not exist in this run.',
   client: 'This client does not exist at this point in the run.',
-  message: 'This message is no longer in flight.',
+  message: 'This message has not been sent yet at this point in the run.',
   link: 'This network link does not exist in this run.',
   entry: 'This entry is no longer in any log.',
   event: 'This event is no longer in the recorded history.',
@@ -139,6 +136,9 @@ export const PanelTable = ({ columnHeaders, className, children }: TableProps) =
 export const TextButton = ({ className, ...props }: ComponentProps<'button'>) => (
   <button type="button" className={cx(styles.lineButton, className)} {...props} />
 );
+
+/** A button that looks like a link, for a question or another secondary action. */
+export const LinkButton = (props: ComponentProps<'button'>) => <TextButton className={styles.link} {...props} />;
 
 interface EventButtonProps extends ComponentProps<'button'> {
   readonly timeText: string;

@@ -11,7 +11,7 @@ import {
 import type { EventId, Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type Explanation, type CausalLink } from '../../../store/index.ts';
-import { TextButton, EventButton, PanelSection } from '../shared/parts.tsx';
+import { LinkButton, EventButton, PanelSection } from '../shared/parts.tsx';
 import styles from './why.module.css';
 
 const labels = {
@@ -23,30 +23,38 @@ const labels = {
 /** How many steps are shown initially: the first cause and the last few. */
 const INITIAL_STEPS = 5;
 
+/** Hiding a single step would save no space, because a button takes its place. */
+function countHiddenSteps(causeCount: number, extraStepCount: number): number {
+  const excess = causeCount + extraStepCount - INITIAL_STEPS;
+  return excess > 1 ? excess : 0;
+}
+
 interface ChainProps {
   readonly causes: readonly CausalLink[];
-  /** A heading for when the panel's title doesn't describe the chain, or '' for none. */
-  readonly title?: string;
   /** The event in the chain that the user has jumped to, or -1 for none. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
+  /** A list item that ends the chain after the explained event. */
+  readonly children?: ReactNode;
 }
 
 /** Lists the causes of an event in order, ending with the event itself. */
-export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainProps) {
+export function CausalChain({ causes, currentEvent, onJump, children }: ChainProps) {
   const [isExpanded, setIsExpanded] = useState(false);
   // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
   const hiddenCount =
-    isExpanded || causes.some(({ linkKind }) => linkKind === 'client') ? 0 : Math.max(0, causes.length - INITIAL_STEPS);
-  const lastIndex = causes.length - 1;
+    isExpanded || causes.some(({ linkKind }) => linkKind === 'client')
+      ? 0
+      : countHiddenSteps(causes.length, children ? 1 : 0);
+  const lastIndex = children ? -1 : causes.length - 1;
   const steps = causalChainText(causes);
-  const list = (
-    <ol aria-label={title || labels.chain}>
+  return (
+    <ol aria-label={labels.chain}>
       {causes.map((link, i) => {
         if (i > 0 && i <= hiddenCount)
           return i === 1 ? (
             <li key="more" className={styles.more}>
-              <TextButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</TextButton>
+              <LinkButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</LinkButton>
             </li>
           ) : null;
         const { text, mark } = steps[i]!;
@@ -60,26 +68,11 @@ export function CausalChain({ causes, title = '', currentEvent, onJump }: ChainP
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
-            <NarrationText parts={text} showsTermBullets />
+            <NarrationText parts={text} />
           </Step>
         );
       })}
-    </ol>
-  );
-  return title ? <PanelSection title={title}>{list}</PanelSection> : list;
-}
-
-/** The number of steps in the short chain. */
-const SHORT_CHAIN_STEPS = 4;
-
-/** The last few causes, by headline only. The Why? tab has the full chain. */
-export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
-  const lastCause = causes.at(-1);
-  return (
-    <ol aria-label={labels.chain}>
-      {causes.slice(-SHORT_CHAIN_STEPS).map((link) => (
-        <EventStep key={link.row.id} row={link.row} isExplained={link === lastCause} onJump={onJump} />
-      ))}
+      {children}
     </ol>
   );
 }
@@ -110,7 +103,7 @@ export function Consequences({ explanation: { effects, inFlight }, now, currentE
             name={plainText(inFlightText(message, now))}
             onJump={() => actions.select({ kind: 'message', message: message.message })}
           >
-            <NarrationText parts={inFlightText(message, now)} showsTermBullets />
+            <NarrationText parts={inFlightText(message, now)} />
           </Step>
         ))}
       </ol>
@@ -118,7 +111,7 @@ export function Consequences({ explanation: { effects, inFlight }, now, currentE
   );
 }
 
-interface EventStepProps extends Pick<StepProps, 'isCurrent' | 'isExplained'> {
+interface EventStepProps extends Pick<StepProps, 'isCurrent'> {
   readonly row: EventRow;
   readonly onJump: (event: EventId) => void;
 }
@@ -134,7 +127,7 @@ function EventStep({ row, onJump, ...flags }: EventStepProps) {
       onJump={() => onJump(row.id)}
       {...flags}
     >
-      <NarrationText parts={headline} showsTermBullets />
+      <NarrationText parts={headline} />
     </Step>
   );
 }
@@ -154,7 +147,7 @@ interface StepProps {
 /** One step of a chain, as a button that jumps to it. */
 function Step({ timeText, mark, isCurrent = false, isExplained = false, name, onJump, children }: StepProps) {
   return (
-    <li className={styles.step} data-itself={isExplained || undefined}>
+    <li className={styles.step}>
       <EventButton
         timeText={timeText}
         mark={markerFor(mark, isExplained)}

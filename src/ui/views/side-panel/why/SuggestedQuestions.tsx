@@ -1,9 +1,16 @@
 import { useMemo } from 'react';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
-import { Button } from '../../../kit/controls/index.ts';
 import { hasWorkingLeader, whyQuestionText } from '../../../../narration/index.ts';
-import { actions, useStore, type Explanation, type ExplanationQuery, type State } from '../../../store/index.ts';
-import styles from './why.module.css';
+import {
+  actions,
+  useStore,
+  type Explanation,
+  type ExplanationQuery,
+  type ServerState,
+  type State,
+} from '../../../store/index.ts';
+import { LinkButton } from '../shared/parts.tsx';
+import { pendingCommitSubject, roleQuestion } from './why-subject.ts';
 
 /** Whether the cluster lacks a leader that can reach a majority. */
 const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);
@@ -48,6 +55,12 @@ function selectWaitingClient({ playing, servers, clientOperations }: State): num
   return clientOperations.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
 }
 
+/** Returns the selected server if Why? explains its commitIndex instead of its role. */
+function selectLeaderWithPendingCommit(state: State): ServerState | undefined {
+  const server = state.selection.kind === 'server' ? state.servers[state.selection.server] : undefined;
+  return server && pendingCommitSubject(state, server) ? server : undefined;
+}
+
 interface Props {
   /** The question that is already being answered. */
   readonly currentQuestion: ExplanationQuery | null;
@@ -63,6 +76,7 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const nonVoter = useStore(selectNonVoter);
   const outOfSyncServer = useStore(selectOutOfSyncServer);
   const waitingClient = useStore(selectWaitingClient);
+  const busyLeader = useStore(selectLeaderWithPendingCommit);
   const questions = useMemo(() => {
     const [server, index] = unsentEntry.split(' ').map(Number);
     // `about` selects the question. 'unsent' asks why a leader cannot send an entry, 'change' what a membership change
@@ -77,12 +91,22 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
     return queries;
   }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
   const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
-  return questions
+  const links = questions
     .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'operationPending'))
     .map((question) => (
-      <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>
+      <LinkButton key={question.about} onClick={() => actions.askWhy(question)}>
         <NarrationText parts={whyQuestionText(question)} />
-      </Button>
+      </LinkButton>
     ));
+  return (
+    <>
+      {busyLeader && currentQuestion === null && (
+        <LinkButton onClick={() => actions.askWhy({ about: 'role', server: busyLeader.id })}>
+          {roleQuestion(busyLeader)}
+        </LinkButton>
+      )}
+      {links}
+    </>
+  );
 }

@@ -1,7 +1,5 @@
-import { Button } from '../../../kit/controls/index.ts';
 import { actions, type ModelCheckPreset, type Explanation, type Selection, useStore } from '../../../store/index.ts';
-import { PanelSection } from './parts.tsx';
-import styles from './parts.module.css';
+import { LinkButton, PanelSection } from './parts.tsx';
 
 type Suggestion = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
 
@@ -15,7 +13,7 @@ const entryLostSuggestion = ({ index, term }: { readonly index: number; readonly
 ];
 
 /** Returns model checker questions about the selection, or otherwise about what the explanation says didn't happen. */
-function suggestionsFor(selection: Selection, explanation?: Explanation): readonly Suggestion[] {
+function suggestionsFor(selection: Selection, explanation: Explanation | null): readonly Suggestion[] {
   if (selection.kind === 'entry') return [entryLostSuggestion(selection)];
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'winsElection', server: selection.server }]];
@@ -32,31 +30,21 @@ function suggestionsFor(selection: Selection, explanation?: Explanation): readon
   );
 }
 
-const buttonsOf = (suggestions: readonly Suggestion[]) => (
-  <div className={styles.commands}>
-    {suggestions.map(([label, question]) => (
-      <Button key={label} onClick={() => actions.openModelChecker({ question })}>
-        {label}
-      </Button>
-    ))}
-  </div>
-);
-
-/** Buttons that open the model checker with a question about the selection or the current explanation. */
-export function ModelCheckerButton({ explanation }: { readonly explanation?: Explanation }) {
-  const suggestions = suggestionsFor(
-    useStore((state) => state.selection),
-    explanation,
+/** Links that open the model checker, with general questions and one about the selection or its explanation. */
+export function ModelCheckerSection({ explanation }: { readonly explanation: Explanation | null }) {
+  const selection = useStore((state) => state.selection);
+  return (
+    <PanelSection
+      title="Can this happen?"
+      note="The model checker explores the possible orders of events, starting from the current state."
+    >
+      <ul>
+        {[...GENERAL_SUGGESTIONS, ...suggestionsFor(selection, explanation)].map(([label, question]) => (
+          <li key={label}>
+            <LinkButton onClick={() => actions.openModelChecker({ question })}>{label}</LinkButton>
+          </li>
+        ))}
+      </ul>
+    </PanelSection>
   );
-  return suggestions.length > 0 && buttonsOf(suggestions);
 }
-
-/** General model checker questions, shown at the end of the Why? tab. */
-export const ModelCheckerSection = () => (
-  <PanelSection
-    title="Can this happen?"
-    note="The model checker explores the possible orders of events, starting from the current state."
-  >
-    <div className={styles.suggestions}>{buttonsOf(GENERAL_SUGGESTIONS)}</div>
-  </PanelSection>
-);

@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react';
+import { cx, IconButton, icons } from '../../../kit/controls/index.ts';
+import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import { actions } from '../../../store/index.ts';
+import styles from './fields.module.css';
+
+interface Props {
+  readonly glyph?: ReactNode;
+  readonly title: ReactNode;
+  /** A short description that follows the title on the same line, such as "Leader of term 1". */
+  readonly description?: string;
+  /** Whether a short panel hides the heading, because its tab names the selection. */
+  readonly isNamedByTab?: boolean;
+}
+
+/** Names the selection, with a button that clears it. */
+export function DetailsHeading({ glyph, title, description, isNamedByTab = false }: Props) {
+  return (
+    <header className={cx(styles.heading, isNamedByTab && styles.namedByTab)}>
+      {glyph}
+      <h2>
+        {title} {description && <span className={styles.description}>{description}</span>}
+      </h2>
+      <IconButton
+        className={styles.clear}
+        label="Clear the selection"
+        variant="quiet"
+        onClick={({ currentTarget }) => {
+          // The button disappears with the selection, so the surrounding scroll area takes the focus.
+          focusPassively(currentTarget.closest<HTMLElement>('[tabindex]'));
+          actions.select({ kind: 'none' });
+        }}
+      >
+        <icons.Cross />
+      </IconButton>
+    </header>
+  );
+}

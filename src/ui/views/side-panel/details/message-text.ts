@@ -1,0 +1,107 @@
+/** The text that describes a message and what has become of it. */
+import { formatClock } from '../../../../narration/index.ts';
+import type { MessageKind } from '../../../../sim/state/types.ts';
+import type { MessageDetail, MessageRecord } from '../../../store/index.ts';
+import { sidePanelText } from '../shared/text.ts';
+
+export const MESSAGE_NAMES: Readonly<Record<MessageRecord['type'], string>> = {
+  RequestVoteRequest: 'RequestVote',
+  RequestVoteResponse: 'RequestVote reply',
+  AppendEntriesRequest: 'AppendEntries',
+  AppendEntriesResponse: 'AppendEntries reply',
+  InstallSnapshotRequest: 'InstallSnapshot',
+  InstallSnapshotResponse: 'InstallSnapshot reply',
+  PreVoteRequest: 'PreVote',
+  PreVoteResponse: 'PreVote reply',
+  TimeoutNowRequest: 'TimeoutNow',
+  ReadIndexRequest: 'ReadIndex',
+  ReadIndexResponse: 'ReadIndex reply',
+  ClientRequest: 'Client request',
+  ClientAnswer: 'Client response',
+};
+
+/** What each kind of reply says about its request: as a label, and as the action in "Why did S3 …?". */
+const VERDICTS: Readonly<Partial<Record<MessageKind, { readonly label: string; readonly action: string }>>> = {
+  voteGranted: { label: 'Vote granted', action: 'grant its vote' },
+  voteRefused: { label: 'Vote denied', action: 'reject the request' },
+  preVoteGranted: { label: 'Pre-vote granted', action: 'grant its pre-vote' },
+  preVoteRefused: { label: 'Pre-vote denied', action: 'reject the request' },
+  stored: { label: 'Success', action: 'accept the request' },
+  mismatch: { label: 'Rejected', action: 'reject the request' },
+  oldTerm: { label: 'Rejected', action: 'reject the request' },
+  readIndexGranted: { label: 'Success', action: 'accept the request' },
+  readIndexRefused: { label: 'Rejected', action: 'reject the request' },
+};
+
+const STATUS_LABELS: Readonly<Record<MessageRecord['status'], string>> = {
+  inFlight: 'In flight',
+  willBeLost: 'In flight',
+  held: 'Held',
+  queued: 'Queued',
+  delivered: 'Delivered',
+  dropped: 'Dropped',
+  loss: 'Lost',
+  cut: 'Lost',
+  down: 'Lost',
+};
+
+const isLost = ({ status }: MessageRecord): boolean => ['loss', 'cut', 'down', 'dropped'].includes(status);
+
+/** The id 0 stands for the message's client. */
+const endpointName = (id: number, { client = 1 }: MessageRecord): string =>
+  id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
+
+export const routeText = (message: MessageRecord): string =>
+  `from ${endpointName(message.from, message)} to ${endpointName(message.to, message)}`;
+
+/** Returns the outcome of a request that has been answered, and otherwise the message's status. */
+export function statusLabel({ message, reply }: MessageDetail): string {
+  const verdict = reply !== null && reply.id !== message.id ? VERDICTS[reply.kind] : undefined;
+  return verdict?.label ?? STATUS_LABELS[message.status];
+}
+
+/** Returns text such as "Sent at 0.610 s, delivered at 0.628 s". */
+export function timesText(message: MessageRecord): string {
+  const end = `${formatClock(Number.isFinite(message.endAt) ? message.endAt : 0)} s`;
+  const receiver = endpointName(message.to, message);
+  const endTexts: Record<MessageRecord['status'], string> = {
+    inFlight: `arrives at ${end}`,
+    willBeLost: `will be lost at ${end}`,
+    held: 'held until you deliver it',
+    queued: `waiting since ${end} for ${receiver} to resume`,
+    delivered: `delivered at ${end}`,
+    dropped: `dropped at ${end}`,
+    loss: `lost in the network at ${end}`,
+    cut: `lost on a cut link at ${end}`,
+    down: `lost because ${receiver} was down`,
+  };
+  return `Sent at ${formatClock(message.sentAt)} s, ${endTexts[message.status]}`;
+}
+
+/** Says where the reply to a request is, or why there is none. */
+export function replyStatusText({ message, reply, isReplyAwaitingDisk }: MessageDetail): string {
+  if (isReplyAwaitingDisk) return 'The reply is waiting for a disk write';
+  if (reply === null) {
+    if (isLost(message)) return 'None, because the request was lost';
+    return message.status === 'delivered' ? 'No reply has been sent' : 'No reply yet';
+  }
+  if (isLost(reply)) return 'The reply was lost';
+  if (reply.status === 'delivered') return `The reply arrived at ${formatClock(reply.endAt)} s`;
+  return `The reply is ${STATUS_LABELS[reply.status].toLowerCase()}`;
+}
+
+/**
+ * Returns the most useful question about a message, with the event that answers it. Returns null if nothing has
+ * happened to the message since it was sent.
+ */
+export function questionAboutMessage({
+  message,
+  request,
+  reply,
+}: MessageDetail): { readonly question: string; readonly event: number } | null {
+  const verdict = reply && VERDICTS[reply.kind];
+  const { endEventId: event } = message;
+  if (isLost(message) && event >= 0) return { question: 'What happened to this message?', event };
+  if (verdict && request) return { question: `Why did S${request.to} ${verdict.action}?`, event: request.endEventId };
+  return event < 0 ? null : { question: `What did ${endpointName(message.to, message)} do with this message?`, event };
+}

@@ -1,0 +1,18 @@
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { actions, type EventDetail, type ServerState, useStore } from '../../../store/index.ts';
+
+const fetchLastEventDetail = (): Promise<EventDetail | null> => {
+  const last = useStore.getState().eventCount - 1;
+  return last < 0 ? Promise.resolve(null) : actions.fetchEventDetail(last);
+};
+
+/**
+ * Returns the server's state before the last event, so that changed fields can be highlighted however the user got
+ * here. Returns the current state during playback, or if the last event didn't involve this server.
+ */
+export function usePreviousServerState(server: ServerState): ServerState {
+  const last = useStore((state) => state.eventCount - 1);
+  const playing = useStore((state) => state.playing);
+  const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : 'last');
+  return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
+}

@@ -1,0 +1,34 @@
+import { configurationKnownTo, quorumOf, quorumRows } from '../../../../narration/index.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import type { ServerState } from '../../../store/index.ts';
+
+const GROUP_SUFFIXES = { all: '', old: ' in C_old', new: ' in C_new' } as const;
+
+interface VoteTally {
+  /** Returns text such as "has 1, needs 3". */
+  readonly describeVotes: (server: ServerState) => string;
+  /** The size of a quorum: "3", or "2 in C_old and 2 in C_new". */
+  readonly quorumText: string;
+}
+
+/** Counts votes in the configuration that a server uses. In joint consensus, each group needs its own majority (JC-1). */
+export function useVoteTally(id: number): VoteTally {
+  const state = useStoreFields('membership', 'serverCount', 'disabledRules');
+  const { configuration } = configurationKnownTo(state, id);
+  const groupsOf = (voters: readonly number[]) =>
+    quorumRows(configuration, voters).map(({ group, agreeingServers, members }) => ({
+      suffix: GROUP_SUFFIXES[group],
+      voteCount: agreeingServers.length,
+      needed: quorumOf({ serverCount: members.length, disabledRules: state.disabledRules }),
+    }));
+  return {
+    // `votes` is indexed by server id, and 1 means granted.
+    describeVotes: ({ votes }) =>
+      groupsOf(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])))
+        .map(({ voteCount, needed, suffix }) => `has ${voteCount}${suffix}, needs ${needed}`)
+        .join('; '),
+    quorumText: groupsOf([])
+      .map(({ needed, suffix }) => `${needed}${suffix}`)
+      .join(' and '),
+  };
+}

@@ -1,0 +1,63 @@
+/** Chooses the question that Why? answers. */
+import { range } from 'd3';
+import { whyQueryFor } from '../../../components/why-query.ts';
+import { entryAt } from '../../../geometry/logs/cells.ts';
+import { plainText, whyQuestionText } from '../../../../narration/index.ts';
+import type { ExplanationQuery, ServerState, State } from '../../../store/index.ts';
+import { LATEST_KEY_EVENT } from './explanation.ts';
+
+export interface WhySubject {
+  readonly question: string;
+  readonly query: ExplanationQuery | typeof LATEST_KEY_EVENT;
+}
+
+/** A question about the selected message, and the event that answers it. */
+export interface MessageQuestion {
+  readonly question: string;
+  readonly event: number;
+}
+
+const ROLE_PHRASES = {
+  leader: 'a leader',
+  follower: 'a follower',
+  candidate: 'a candidate',
+  preCandidate: 'a pre-candidate',
+} as const;
+
+/** Returns the user's question, a question about the selection, or the latest key event, in that order of priority. */
+export function whySubjectOf(state: State, messageQuestion: MessageQuestion | null): WhySubject {
+  const { explanationQuery, selection, servers } = state;
+  const query = explanationQuery ?? whyQueryFor(selection);
+  if (query === null) return { question: 'Latest key event', query: LATEST_KEY_EVENT };
+  if (query.about === 'message' && messageQuestion !== null)
+    return { question: messageQuestion.question, query: { about: 'event', event: messageQuestion.event } };
+  const server = query.about === 'role' ? servers[query.server] : undefined;
+  if (server === undefined) return { question: plainText(whyQuestionText(query)), query };
+  return (
+    (explanationQuery === null ? pendingCommitSubject(state, server) : null) ?? {
+      question: roleQuestion(server),
+      query,
+    }
+  );
+}
+
+export const roleQuestion = ({ id, role, status }: ServerState): string =>
+  `Why is S${id} ${status === 'up' ? ROLE_PHRASES[role] : status}?`;
+
+/**
+ * Asks why a leader's commitIndex is behind its log. Returns null if it isn't, and during playback, when the question
+ * would come and go with every write.
+ */
+export function pendingCommitSubject({ playing, logs }: State, server: ServerState): WhySubject | null {
+  const { id, role, status, commitIndex, lastIndex } = server;
+  if (playing || role !== 'leader' || status !== 'up' || lastIndex === commitIndex) return null;
+  // A leader commits older entries through one from its own term, so that entry is the one that it waits for.
+  const pending = range(Math.max(commitIndex + 1, logs.first), logs.last + 1).map((index) => entryAt(logs, id, index));
+  const entry = pending.find((candidate) => candidate?.term === server.currentTerm) ?? pending[0];
+  return entry
+    ? {
+        question: `Why is commitIndex still ${commitIndex}?`,
+        query: { about: 'entry', server: id, index: entry.index, term: entry.term },
+      }
+    : null;
+}
