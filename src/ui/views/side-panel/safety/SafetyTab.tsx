@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { selectHasViolation, showFirstViolation } from '../../../components/violations.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button } from '../../../kit/controls/index.ts';
@@ -26,6 +27,7 @@ import styles from './SafetyTab.module.css';
 const labels = {
   allHold: (events: string) =>
     `All five safety properties hold. They are checked after every event (${events} so far).`,
+  showViolation: 'Show the violation in the run',
   ok: 'holds',
   times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
@@ -50,6 +52,7 @@ export function SafetyTab() {
   const disabledRules = useStore((state) => state.disabledRules);
   // Used as a key, so that switching branches scrolls back to the verdict at the top.
   const branch = useStore((state) => state.branch);
+  const hasViolation = useStore(selectHasViolation);
   return (
     // Without violations, the tab may contain nothing focusable, so it takes the focus itself for keyboard scrolling.
     <TabScrollArea key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
@@ -66,6 +69,7 @@ export function SafetyTab() {
         </Conflicts>
       )}
       {violations.length > 0 && <LinearizabilitySection />}
+      {hasViolation && <Button onClick={showFirstViolation}>{labels.showViolation}</Button>}
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
           const violationCount = violations.filter(({ check }) => check === id).length;
