@@ -48,6 +48,8 @@ export interface Lesson {
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
   readonly steps: readonly LessonStep[];
+  /** Set if the text refers to the timeline's rows, which are closed in a short window. */
+  readonly opensTimeline?: true;
   /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quizItemIds: readonly string[];
 }
@@ -77,6 +79,8 @@ export interface LessonStep {
   /** Jumps to `startMarker` instead of playing there, to skip a long and uninteresting part of the run. */
   readonly jumpsToMarker?: boolean;
   readonly highlight?: readonly LessonHighlight[];
+  /** The control that the step's text or task mentions. The page draws a ring around it. */
+  readonly pointsAt?: TourTarget;
   /** The view to show. The default is the previous step's view, or `timeline` in the first step. */
   readonly view?: LessonView;
   /** A prediction that the student must make before the run continues. */
@@ -99,6 +103,18 @@ export interface LessonStep {
 }
 
 export type LessonView = 'timeline' | 'spaceTime' | 'logs';
+
+/** `overview` is the strip in the playback controls that shows the whole run, and `learn` is the link to that page. */
+export type TourTarget =
+  | 'play'
+  | 'message'
+  | 'leader'
+  | 'crashedServer'
+  | 'write'
+  | 'logs'
+  | 'overview'
+  | 'share'
+  | 'learn';
 
 export type LessonHighlight =
   | { readonly kind: 'server'; readonly server: ServerId }

@@ -3,6 +3,7 @@ import { cx } from '../../kit/controls/index.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import { TourPointer } from '../../components/tour/TourPointer.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
 import { useLessonKeys } from '../../views/lesson-player/use-lesson-keys.ts';
@@ -36,6 +37,7 @@ export function LessonLayout() {
       style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
       <OutcomeAnnouncement />
+      <TourPointer />
     </PlaygroundFrame>
   );
 }

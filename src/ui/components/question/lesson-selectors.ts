@@ -1,6 +1,6 @@
 /** Selectors for the open lesson. Each returns the same object for as long as the selected data is unchanged. */
-import type { LessonPhase } from '../../../content/lessons/player.ts';
-import type { LessonStep, LessonHighlight } from '../../../content/lessons/types.ts';
+import { type LessonPhase, viewOfStep } from '../../../content/lessons/player.ts';
+import type { LessonStep, LessonHighlight, LessonView } from '../../../content/lessons/types.ts';
 import type { OpenLesson, State } from '../../store/index.ts';
 
 export const selectLesson = (state: State): OpenLesson | null => state.lesson;
@@ -8,10 +8,8 @@ export const selectLessonPhase = (state: State) => state.lesson?.position.phase 
 
 export const currentLessonStep = ({ lesson, position }: OpenLesson): LessonStep => lesson.steps[position.step]!;
 
-/** Returns the view that the current step asks for. A step that names no view keeps the previous step's view. */
-export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<LessonStep['view']> {
-  return lesson.steps.slice(0, position.step + 1).findLast(({ view }) => view !== undefined)?.view ?? 'timeline';
-}
+/** Returns the view that the current step asks for. */
+export const preferredViewOf = ({ lesson, position }: OpenLesson): LessonView => viewOfStep(lesson, position.step);
 
 /**
  * The phases between asking a question and explaining its answer. The student predicts ('asking'), watches the

@@ -37,6 +37,7 @@ import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
 import type { LessonState, OpenLesson } from './state.ts';
+import { createStepView } from './step-view.ts';
 import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
@@ -107,8 +108,7 @@ export function createLessonPlayer({
   let loadRunByName: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
   /** The votes of each show of hands, by "lesson/step index", so that stepping back by mistake doesn't lose them. */
   const handCountsByStep = new Map<string, readonly number[]>();
-  /** The user's choice of timeline or space-time diagram, which is restored when the lesson closes. */
-  let savedHistoryView: State['historyView'] | null = null;
+  const stepView = createStepView(store, branchActions);
   /**
    * The scenario's run with all of its branches, which is restored on leaving, because a lesson has only one branch.
    */
@@ -167,19 +167,10 @@ export function createLessonPlayer({
         handCounts: phase === 'movingToStep' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
       },
     });
-    if (phase === 'movingToStep') applyStepView(lesson, position.step);
+    if (phase === 'movingToStep') stepView.show(lesson, position.step);
     if (isFromScenario) return;
     const hasEnded = phase === 'ended';
     progress.recordStep(lesson.id, (hasEnded ? lesson.steps[0]! : step).id, hasEnded);
-  }
-
-  /** Switches to the view that the step prefers, and ends any branch comparison. */
-  function applyStepView({ steps }: Lesson, step: number): void {
-    const { historyView, comparedBranch } = getState();
-    savedHistoryView ??= historyView;
-    const preferredView = steps.slice(0, step + 1).findLast((candidate) => candidate.view !== undefined)?.view;
-    setState({ historyView: preferredView === 'spaceTime' ? 'spaceTime' : 'timeline' });
-    if (comparedBranch !== 0) branchActions.compareWithBranch(0);
   }
 
   function afterArriving({ steps }: Lesson, position: LessonPosition): void {
@@ -230,8 +221,8 @@ export function createLessonPlayer({
     loadRunByName = null;
     savedRun = null;
     handCountsByStep.clear();
-    setState({ lesson: null, ...(savedHistoryView && { historyView: savedHistoryView }) });
-    savedHistoryView = null;
+    setState({ lesson: null });
+    stepView.restore();
   }
 
   function releaseRun(): void {

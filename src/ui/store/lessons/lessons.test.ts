@@ -213,7 +213,7 @@ test('a lesson still holds the run at its question after a worker crash', async 
 describe('links', () => {
   test.each([
     ['lesson/one-leader-per-tern', 'Did you mean “one-leader-per-term”?'],
-    ['lesson/zzz', 'There is no lesson named “zzz”. Open Lessons to see the full list.'],
+    ['lesson/zzz', 'There is no lesson named “zzz”. Open Learn to see the full list.'],
     ['lesson/', 'is not a valid lesson link. Valid links look like #lesson/losing-a-leader'],
   ])('the invalid link %s shows an error', async (hash, expectedMessage) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));

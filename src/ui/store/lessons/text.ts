@@ -1,7 +1,7 @@
 /** Notices and errors about lessons and quiz questions. */
 export const lessonText = {
   unknownLesson: (id: string, suggestion: string | undefined) =>
-    `There is no lesson named “${id}”. ${suggestion === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${suggestion}”?`}`,
+    `There is no lesson named “${id}”. ${suggestion === undefined ? 'Open Learn to see the full list.' : `Did you mean “${suggestion}”?`}`,
   unknownStep: (id: string, suggestion: string | undefined) =>
     `This lesson has no step named “${id}”, so it will start from the beginning.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
   simulationStopped:

@@ -7,11 +7,14 @@ import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText } from '../../components/question/text.ts';
+import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
 import { BranchComparison } from '../side-panel/details/BranchComparison.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';
+import { LessonDetails } from './LessonDetails.tsx';
+import { LessonHeader } from './LessonHeader.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
 import { ExplanationPhase } from './ExplanationPhase.tsx';
 import { requestPanelFocus, takePanelFocusRequest } from './pending-focus.ts';
@@ -55,18 +58,21 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
+      <LessonHeader openLesson={openLesson} />
       <div ref={scroller} className={styles.scroller}>
         <div className={styles.body}>
-          <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
+          <h3 ref={heading} tabIndex={-1} className={styles.kicker}>
             {headingText(openLesson)}
-          </h2>
+          </h3>
           <Phase key={positionKey} openLesson={openLesson} step={step}>
             <RuleCard />
             {step.compareWithEnabled && comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
+            <LessonDetails />
           </Phase>
         </div>
       </div>
+      {phase === 'doingTask' && <SelectionActions />}
       <Announcement openLesson={openLesson} />
     </aside>
   );

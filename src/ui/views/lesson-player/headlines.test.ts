@@ -3,7 +3,7 @@ import { startLesson, type LessonPhase } from '../../../content/lessons/player.t
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { cluster, server, partitionInto } from '../../../narration/testing/clusters.ts';
 import type { State } from '../../store/index.ts';
-import { spoilerFreeHeadline } from './headlines.ts';
+import { lessonHeadline, spoilerFreeHeadline } from './headlines.ts';
 
 const lesson: Lesson = {
   id: 'minority',
@@ -86,4 +86,12 @@ test("while a question is open, the headline hides the cluster's status and any 
       });
   expect(spoilerFreeHeadline(stateAt(1, 'movingToStep', true)).isViolation).toBe(false);
   expect(spoilerFreeHeadline(stateAt(1, 'explaining', true)).isViolation).toBe(true);
+});
+
+test('next to the lesson panel, the status appears only once the answer is submitted, and never an unexplained violation', () => {
+  for (const phase of ['movingToStep', 'asking', 'observing'] as const)
+    expect(lessonHeadline(stateAt(1, phase)).text).not.toContain('S1');
+  expect(lessonHeadline(stateAt(1, 'watching')).text).toContain('S1');
+  expect(lessonHeadline(stateAt(1, 'watching', true))).toMatchObject({ text: 'Watch the cluster', isViolation: false });
+  expect(lessonHeadline(stateAt(1, 'explaining', true)).isViolation).toBe(true);
 });

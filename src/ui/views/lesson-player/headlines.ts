@@ -1,5 +1,5 @@
 /** The headline text for lessons and presentations. */
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { headlineOf } from '../../../narration/index.ts';
 import type { State } from '../../store/index.ts';
 import { lessonPlayerText } from './text.ts';
@@ -10,7 +10,7 @@ type HeadlineText = State['headline'];
  * Describes only the state of the cluster. Notes about the manual clock and the recording are omitted, because an
  * audience doesn't need them.
  */
-export function runStatusHeadline(state: State): HeadlineText {
+function runStatusHeadline(state: State): HeadlineText {
   const { lesson, branch, branches, isManualClock, recordedEnd, clock } = state;
   return headlineOf({
     ...state,
@@ -23,7 +23,7 @@ export function runStatusHeadline(state: State): HeadlineText {
 }
 
 /**
- * Like `runStatusHeadline`, but shows only the lesson's title and step until a question is explained, because the
+ * The headline of a presentation. It shows only the lesson's title and step until a question is explained, because the
  * status could reveal the answer.
  */
 export function spoilerFreeHeadline(state: State): HeadlineText {
@@ -31,6 +31,23 @@ export function spoilerFreeHeadline(state: State): HeadlineText {
   if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);
   const { steps, title } = lesson.lesson;
   const { step } = lesson.position;
-  const term = Math.max(0, ...state.servers.slice(1).map(({ currentTerm }) => currentTerm));
-  return { term, text: title, detail: lessonPlayerText.stepCounter(step + 1, steps.length), isViolation: false };
+  const detail = lessonPlayerText.stepCounter(step + 1, steps.length);
+  return { term: latestTerm(state), text: title, detail, isViolation: false };
 }
+
+/**
+ * The headline next to the lesson panel. While an answer's outcome plays, it reports the status without the supporting
+ * sentence, unless the status is a violation that has not been explained yet.
+ */
+export function lessonHeadline(state: State): HeadlineText {
+  const status = runStatusHeadline(state);
+  if (selectShowsVerdicts(state)) return status;
+  const phase = selectLessonPhase(state);
+  if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
+  const { hiddenStatus } = lessonPlayerText;
+  const text = phase === 'asking' || phase === 'observing' ? hiddenStatus[phase] : hiddenStatus.playing;
+  return { term: latestTerm(state), text, detail: hiddenStatus.reason, isViolation: false };
+}
+
+const latestTerm = ({ servers }: State): number =>
+  Math.max(0, ...servers.slice(1).map(({ currentTerm }) => currentTerm));

@@ -2,9 +2,8 @@
 import { useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { isCompleteAnswer } from '../../../content/lessons/grading.ts';
-import { actions, useStore, type State } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { answerText } from '../../components/question/answers.ts';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
@@ -12,7 +11,6 @@ import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { ShowOfHands } from './ShowOfHands.tsx';
 import { requestPanelFocus } from './pending-focus.ts';
 import { AnswerInput } from './AnswerInput.tsx';
-import { runStatusHeadline } from './headlines.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
@@ -94,30 +92,14 @@ function continueRun(): void {
   if (!useStore.getState().isManualClock) actions.play();
 }
 
-/**
- * Selects the status text to show during playback. To avoid spoilers, it is empty before a question is asked, and for a
- * safety violation that has not been explained yet.
- */
-const selectText = (state: State) => {
-  const { text, isViolation: hasViolation } = runStatusHeadline(state);
-  if (selectShowsVerdicts(state)) return text;
-  return hasViolation || state.lesson?.position.phase === 'movingToStep' ? '' : text;
-};
-
-/** Shows the cluster's status during playback, because the lesson's title has replaced the usual headline. */
+/** Says what the run is playing toward, and repeats the user's answer for comparison. */
 export function PlayingPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
   const { phase, answer } = position;
-  const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
   const isApproaching = phase === 'movingToStep';
   return (
     <>
-      {text !== '' && (
-        <p className={styles.now}>
-          <SubscriptText text={text} />
-        </p>
-      )}
-      <p className={styles.note}>
+      <p className={styles.text}>
         {isApproaching
           ? lessonPlayerText.approaching
           : phase === 'watching'

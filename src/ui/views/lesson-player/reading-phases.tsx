@@ -43,15 +43,15 @@ export function ReadingPhase({
   );
 }
 
-/** Explains the latest key event, as the Why? tab does outside of lessons. */
+/** Explains the latest key event, as the Details tab does outside of lessons. */
 function LatestExplanation() {
   const explanation = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
   if (!explanation) return null;
-  // `data-story` makes the layout hide the logs, which leaves room for the explanation. -1 highlights no event.
+  // -1 highlights no event.
   return (
-    <section className={styles.proof} aria-labelledby="why" data-story="">
+    <section className={styles.proof} aria-labelledby="why">
       <h3 id="why">{lessonPlayerText.why}</h3>
-      <p className={styles.note}>{lessonPlayerText.whyTabHint}</p>
+      <p className={styles.note}>{lessonPlayerText.whyHint}</p>
       <ExplanationView
         explanation={explanation}
         currentEvent={-1}

@@ -1,5 +1,4 @@
 import { pluralize } from '../../../narration/index.ts';
-import { manualCopyHint } from '../../hooks/use-copy.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 
 const server = (id: number) => `S${id}`;
@@ -19,18 +18,21 @@ export const lessonPlayerText = {
     ended: 'Lesson complete',
   } satisfies Record<LessonPhase, string>,
 
-  title: (number: number, title: string) => (number > 0 ? `Lesson ${number}: ${title}` : title),
+  /** The headline while the cluster's status could give away an answer. */
+  hiddenStatus: {
+    playing: 'Watch the cluster',
+    asking: 'Make a prediction',
+    observing: 'What happened?',
+    reason: 'The summary of the cluster is hidden for now, because it could give away the answer.',
+  },
+
+  place: (topic: string, number: number) => `${topic}, lesson ${number}`,
   stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
   steps: 'Lesson steps',
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
     `Step ${step}${isCurrent ? ', current step' : isReached ? '' : ', not reached yet'}`,
   present: 'Present',
-  lessons: 'Lessons',
-  link: 'Copy link',
-  linkField: 'Link to this step',
-  copied: 'Link copied',
-  manualCopyHint,
-  menu: 'Lesson menu',
+  lessons: 'All lessons',
   leave: 'Exit lesson',
   leaveQuestion: 'Exit question',
   next: 'Continue',
@@ -93,7 +95,7 @@ export const lessonPlayerText = {
 
   done: 'Done',
   why: 'Why?',
-  whyTabHint: 'After the tour, the Why? tab gives an explanation like this for anything that you select.',
+  whyHint: 'The Details tab of the Playground gives an explanation like this for anything that you select.',
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
@@ -106,9 +108,7 @@ export const lessonPlayerText = {
     `This is lesson ${position} of ${total} in the lesson plan “${title}”.`,
   restart: 'Try again',
 
-  stage: 'Cluster',
-  logs: 'Logs',
-  view: 'View',
+  details: 'Details',
   close: 'Close',
 
   eventsSinceAnswer: 'Events since you submitted your answer:',

@@ -173,7 +173,7 @@ export const leadershipTransfer: Lesson = {
       text: 'Now try it yourself, with all rules turned on. S1 is the leader of term 3, and S2 is down.',
       highlight: [{ kind: 'server', server: 1 }],
       task: {
-        instruction: 'Right-click or long-press S1. Choose “Transfer leadership”, and then choose the target server.',
+        instruction: 'Select S1 and choose More. Choose “Transfer leadership”, and then choose the target server.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'You can also select S1 and press Shift+T. If the simulation is paused, press Play.',
         because: 'S1 sent TimeoutNow to the target, which started an election immediately and won it.',

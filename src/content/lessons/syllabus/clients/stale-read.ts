@@ -17,6 +17,7 @@ export const staleRead: Lesson = {
     'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +
     'preventing stale reads before you continue. Allow 8 minutes. Next: ReadIndex and reads through the log.',
   runs: { main: { scenario: 'stale-read' } },
+  opensTimeline: true,
   steps: [
     {
       id: 'bars',
@@ -191,7 +192,7 @@ export const staleRead: Lesson = {
       highlight: [{ kind: 'server', server: 4 }],
       task: {
         instruction:
-          'Right-click or long-press S4 and choose “Read here”. Select the read mode “Local read (any server)”, ' +
+          'Select S4, and choose More and then “Read here”. Select the read mode “Local read (any server)”, ' +
           'send the read, and let the run play.',
         completedWhen: { condition: 'notLinearizable', args: {} },
         hint: 'Send the read before S3’s next heartbeat tells S4 that x=2 is committed. If you are too late, go back one step.',

@@ -177,9 +177,9 @@ export const failureRecovery: Lesson = {
       view: 'timeline',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
-        instruction: 'Double-click or double-tap S4, the leader, to crash it.',
+        instruction: 'Select S4, the leader, and choose Crash.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
-        hint: 'Double-click S4 to crash it. If the simulation is paused, press Play.',
+        hint: 'You can also double-click S4 to crash it. If the simulation is paused, press Play.',
       },
     },
     {

@@ -6,8 +6,8 @@ import tourRun from './tour.json?raw';
 export const tour: Lesson = {
   id: TOUR_ID,
   topic: 'first-steps',
-  title: 'Two-minute tour',
-  goal: 'Run a cluster, crash a server, write a value, step back in time and share a link.',
+  title: '2-minute tour',
+  goal: 'Run a cluster, crash a server, write a value, and read a message and a log.',
   misconception: '',
   minutes: 2,
   sections: [],
@@ -16,32 +16,42 @@ export const tour: Lesson = {
   steps: [
     {
       id: 'first-election',
-      text: 'These five servers form a Raft cluster, and they all start as followers. The ring around each server is its election timer. When a server’s timer expires, that server asks the other servers to elect it leader.',
+      text: 'These five servers form a Raft cluster, and they all start as followers. The ring around each server is its election timer. When the timer expires, that server asks the others to elect it leader.',
       startMarker: 'start',
+      pointsAt: 'play',
       task: {
         instruction: 'Press Play, and watch until a leader is elected.',
         // `server: 0` matches any server.
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'The Play button is below the cluster. You can also press the space bar.',
         because:
-          'One server’s election timer expired, and a majority of the servers voted for that server. The dash in the new leader’s log is a no-op: an entry that starts the leader’s term and changes no data.',
-      },
-    },
-    {
-      id: 'crash',
-      text: 'A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
-      task: {
-        instruction: 'Double-click or double-tap the leader to crash it.',
-        completedWhen: { condition: 'serverCrashes', args: { server: 0 } },
-        hint: 'You can also select the leader and press C.',
-        because:
-          'A crashed server sends no messages. When the leader crashes, the followers stop receiving its heartbeats, the regular messages that reset their election timers.',
+          'One server’s election timer expired, and a majority of the servers voted for that server. A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
       },
       claims: ['terms-only-grow'],
     },
     {
+      id: 'message',
+      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select a message to read its fields, such as `term` and `entries`.',
+      startMarker: 'elected',
+      jumpsToMarker: true,
+      pointsAt: 'message',
+    },
+    {
+      id: 'crash',
+      text: 'Selecting a server shows its state and what you can do to it.',
+      pointsAt: 'leader',
+      task: {
+        instruction: 'Select the leader, and choose Crash.',
+        completedWhen: { condition: 'serverCrashes', args: { server: 0 } },
+        hint: 'The leader has a crown. You can also double-click the leader, or select it and press C.',
+        because:
+          'A crashed server sends no messages. When the leader crashes, the followers stop receiving its heartbeats, the regular messages that reset their election timers.',
+      },
+    },
+    {
       id: 'new-leader',
       text: 'Without heartbeats from the leader, a follower’s election timer expires. That follower starts a new term and requests votes from the other servers.',
+      pointsAt: 'play',
       task: {
         instruction: 'Press Play again, and watch until a new leader is elected.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
@@ -54,16 +64,19 @@ export const tour: Lesson = {
     {
       id: 'restart',
       text: 'Any three of the five servers form a majority, so the cluster keeps working while one server is down.',
+      pointsAt: 'crashedServer',
       task: {
-        instruction: 'Double-click or double-tap the crashed server to restart it.',
+        instruction: 'Select the crashed server, and choose Restart.',
         completedWhen: { condition: 'serverRestarts', args: { server: 0 } },
-        hint: 'You can also select the crashed server and press C. A server restarts as a follower.',
-        because: 'The server had saved its term, its vote and its log to disk, so it restarts with all three intact.',
+        hint: 'You can also double-click the crashed server, or select it and press C.',
+        because:
+          'The server had saved its term, its vote and its log to disk, so it restarts as a follower with all three intact.',
       },
     },
     {
       id: 'write',
-      text: 'Clients send their writes to the leader. The leader replicates each write to the followers, and responds to the client once a majority of the servers has stored the write.',
+      text: 'Clients send their writes to the leader, which replicates each write to the followers. On a small screen, Write is under Tools.',
+      pointsAt: 'write',
       task: {
         instruction: 'Choose Write, send x=1, and watch the leader replicate it.',
         // `clientHears` is the condition that a client receives a response.
@@ -74,16 +87,26 @@ export const tour: Lesson = {
       },
     },
     {
+      id: 'log',
+      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. A filled entry is committed, and a dashed one is not. The vertical bar is the server’s `commitIndex`: the last entry that the server knows is committed.',
+      view: 'logs',
+      pointsAt: 'logs',
+    },
+    {
       id: 'back',
-      text: 'The timeline records every event. To go back a few events, drag along the timeline or press the left arrow key.',
+      text: 'The run records every event. To go back in time, drag along the strip in the playback controls, or press the left arrow key.',
+      view: 'timeline',
+      pointsAt: 'overview',
     },
     {
       id: 'share',
       text: 'You can link to any point in a run. After the tour, use the Share button at the top of the page to get a link to what you see.',
+      pointsAt: 'share',
     },
     {
       id: 'go-on',
-      text: 'You can undo every action, so feel free to experiment. The first lesson explains why a service keeps its data on several servers.',
+      text: 'You can undo every action, so feel free to experiment. Learn lists all lessons, and the first one explains why a service keeps its data on several servers.',
+      pointsAt: 'learn',
     },
   ],
   quizItemIds: [],

@@ -167,7 +167,7 @@ export const addingAServer: Lesson = {
       text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       highlight: [{ kind: 'server', server: 2 }],
       task: {
-        instruction: 'Press Shift+I, or choose “Membership” below the cluster view. Then choose “Add a server”.',
+        instruction: 'Open Tools and choose “Membership”, or press Shift+I. Then choose “Add a server”.',
         completedWhen: { condition: 'commits', args: { server: 2, index: 4 } },
         hint: 'If the simulation is paused, press Play so that the new server can catch up.',
         because:

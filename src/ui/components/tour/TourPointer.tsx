@@ -1,0 +1,48 @@
+import { useEffect, useRef } from 'react';
+import { useStore } from '../../store/index.ts';
+import styles from './TourPointer.module.css';
+import { selectTourTargets } from './targets.ts';
+
+/** The space between the ring and its target, and the least space between the ring and the window's edge, in pixels. */
+const GAP = 4;
+const MARGIN = 2;
+/** A target that is closer than this to the top of the window gets its arrow from below. */
+const ARROW_ROOM = 80;
+
+/**
+ * Draws a ring and an arrow at the control that the tour's step mentions. It is only visual, because the step's text
+ * names the control too.
+ */
+export function TourPointer() {
+  const selectors = useStore(selectTourTargets);
+  const ring = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (selectors === '') return undefined;
+    // A target can appear late or move without any event, as a message does, so it is measured on every frame.
+    let frame = requestAnimationFrame(function follow() {
+      if (ring.current) placeRing(ring.current, findVisibleBox(selectors.split('\n')));
+      frame = requestAnimationFrame(follow);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [selectors]);
+  return selectors !== '' && <div ref={ring} className={styles.ring} aria-hidden="true" data-tour-pointer="" hidden />;
+}
+
+function findVisibleBox(selectors: readonly string[]): DOMRect | undefined {
+  return selectors
+    .flatMap((selector) => [...document.querySelectorAll(selector)])
+    .map((element) => element.getBoundingClientRect())
+    .find(({ width, height }) => width > 0 && height > 0);
+}
+
+function placeRing(ring: HTMLElement, box: DOMRect | undefined): void {
+  ring.toggleAttribute('hidden', box === undefined);
+  if (box === undefined) return;
+  const left = Math.max(MARGIN, box.left - GAP);
+  const top = Math.max(MARGIN, box.top - GAP);
+  const width = Math.min(window.innerWidth - MARGIN, box.right + GAP) - left;
+  const height = Math.min(window.innerHeight - MARGIN, box.bottom + GAP) - top;
+  Object.assign(ring.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
+  // A whole view is easy to find, and an arrow would cover its neighbors.
+  ring.dataset['arrow'] = height > 2 * ARROW_ROOM ? 'none' : top < ARROW_ROOM ? 'below' : 'above';
+}

@@ -1,0 +1,37 @@
+/** Shows the views that a lesson's step asks for, and restores the user's own choice of views afterward. */
+import { viewOfStep } from '../../../content/lessons/player.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { BranchActions } from '../commands/branches.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+
+export interface StepView {
+  /** Also clears the selection and ends any branch comparison, because both belong to the previous step. */
+  show(lesson: Lesson, step: number): void;
+  restore(): void;
+}
+
+export function createStepView(
+  { getState, setState }: SliceStore<ViewState>,
+  branchActions: Pick<BranchActions, 'compareWithBranch'>,
+): StepView {
+  let userViews: Pick<ViewState, 'historyView' | 'isTimelineExpanded' | 'phoneView'> | null = null;
+  return {
+    show(lesson, step) {
+      const { historyView, isTimelineExpanded, phoneView, comparedBranch } = getState();
+      userViews ??= { historyView, isTimelineExpanded, phoneView };
+      const view = viewOfStep(lesson, step);
+      setState({
+        historyView: view === 'spaceTime' ? 'spaceTime' : 'timeline',
+        phoneView: view === 'logs' ? 'logs' : 'stage',
+        selection: { kind: 'none' },
+        ...(lesson.opensTimeline && { isTimelineExpanded: true }),
+      });
+      if (comparedBranch !== 0) branchActions.compareWithBranch(0);
+    },
+    restore() {
+      if (userViews !== null) setState(userViews);
+      userViews = null;
+    },
+  };
+}

@@ -1,0 +1,97 @@
+import { useState } from 'react';
+import { useSyllabus } from '../../components/question/use-syllabus.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { IconButton, icons, useTooltip } from '../../kit/controls/index.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import styles from './LessonHeader.module.css';
+import { requestPanelFocus } from './pending-focus.ts';
+import { lessonPlayerText } from './text.ts';
+
+/** The top of the lesson panel: the lesson's title, its progress, and the buttons to present or leave it. */
+export function LessonHeader({ openLesson }: { readonly openLesson: OpenLesson }) {
+  const { lesson, position, isFromScenario } = openLesson;
+  const hasSteps = lesson.steps.length > 1;
+  const placeInSyllabus = usePlaceInSyllabus(openLesson);
+  return (
+    <div className={styles.header}>
+      <div className={styles.text}>
+        <h2>
+          <SubscriptText text={lesson.title} />
+        </h2>
+        <p>
+          {placeInSyllabus !== '' && <span className={styles.place}>{placeInSyllabus} · </span>}
+          {hasSteps && <span>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>}
+        </p>
+      </div>
+      <IconButton
+        variant="quiet"
+        className={styles.present}
+        label={lessonPlayerText.present}
+        onClick={actions.startPresentation}
+      >
+        <icons.Screen />
+      </IconButton>
+      <IconButton
+        variant="quiet"
+        label={isFromScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
+        onClick={actions.leaveLesson}
+      >
+        <icons.Cross />
+      </IconButton>
+      {hasSteps && <StepList openLesson={openLesson} />}
+    </div>
+  );
+}
+
+/** Returns text such as "Log replication, lesson 2", or '' for a lesson that is not in the syllabus. */
+function usePlaceInSyllabus({ lesson }: OpenLesson): string {
+  const syllabus = useSyllabus();
+  const topic = syllabus?.topics.find(({ id }) => id === lesson.topic);
+  const index = syllabus?.lessons
+    .filter((other) => other.topic === lesson.topic)
+    .findIndex(({ id }) => id === lesson.id);
+  return topic === undefined || index === undefined || index < 0 ? '' : lessonPlayerText.place(topic.title, index + 1);
+}
+
+/** A button for each step. Only reached steps can be opened, so that skipping ahead cannot reveal an answer. */
+function StepList({ openLesson: { lesson, position } }: { readonly openLesson: OpenLesson }) {
+  const progress = useStore((state) => state.progress.lessons)[lesson.id];
+  const savedStep = progress?.done
+    ? lesson.steps.length - 1
+    : lesson.steps.findIndex(({ id }) => id === progress?.step);
+  const [furthestVisit, setFurthestVisit] = useState({ lesson: lesson.id, step: 0 });
+  const furthestStep = Math.max(savedStep, position.step, furthestVisit.lesson === lesson.id ? furthestVisit.step : 0);
+  if (furthestVisit.lesson !== lesson.id || furthestVisit.step < furthestStep)
+    setFurthestVisit({ lesson: lesson.id, step: furthestStep });
+  return (
+    <ol className={styles.steps} aria-label={lessonPlayerText.steps}>
+      {lesson.steps.map(({ id }, i) => (
+        <li key={id} data-reached={i <= furthestStep || undefined} data-current={i === position.step || undefined}>
+          <StepButton step={i} isCurrent={i === position.step} isReached={i <= furthestStep} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function StepButton(props: { readonly step: number; readonly isCurrent: boolean; readonly isReached: boolean }) {
+  const { step, isCurrent, isReached } = props;
+  const name = lessonPlayerText.step(step + 1, isCurrent, isReached);
+  const { handlers, tooltipElement } = useTooltip(name);
+  const goToStep = () => {
+    requestPanelFocus();
+    actions.goToLessonStep(step);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        aria-label={name}
+        aria-current={isCurrent ? 'step' : undefined}
+        {...handlers}
+        {...(isReached ? { onClick: goToStep } : { 'aria-disabled': true })}
+      />
+      {tooltipElement}
+    </>
+  );
+}
