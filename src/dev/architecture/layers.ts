@@ -57,6 +57,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'lesson-player': ['side-panel'],
   projector: ['lesson-player', 'side-panel'],
   share: ['print'],
+  'side-panel': ['scenario'],
   stage: ['scenario'],
   teach: ['print'],
   timeline: ['branches'],

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readPreference, savePreference } from '../components/preferences.ts';
 import { createGame } from '../store/model-checker/game.ts';
+import { browserEnvironment } from '../store/browser-environment.ts';
 import { browserPresentationEnvironment } from '../store/presentation/environment.ts';
 import { parseTalkTimer } from '../store/presentation/messages.ts';
 import { readStoredRun } from '../store/run/stored-run.ts';
@@ -92,7 +93,10 @@ const CHECKS: Readonly<Record<string, Check>> = {
   panelWidth: (_, text) => expect(readPreference('panelWidth')).toBe(text),
   choicesOpen: () => expect(readPreference('choicesOpen')).toBe('true'),
   teachersNote: () => expect(readPreference('teachersNote')).toBe('folded'),
-  tourOffered: () => expect(readPreference('tourOffered')).toBe('answered'),
+  tourOffered(_, text) {
+    vi.stubGlobal('window', { localStorage: storageOf({ 'raftarium.tourOffered': text }) });
+    expect(browserEnvironment.isFirstVisit()).toBe(false);
+  },
   // `wall`, `talk` and `place` are a presentation's name, timer and position.
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.

@@ -1,5 +1,5 @@
 /** Small UI preferences that are kept in `localStorage`. If storage is unavailable, they are not remembered. */
-type Preference = 'teachersNote' | 'panelWidth' | 'choicesOpen' | 'tourOffered';
+type Preference = 'teachersNote' | 'panelWidth' | 'choicesOpen';
 
 const keyOf = (name: Preference): string => `raftarium.${name}`;
 
@@ -20,7 +20,7 @@ export function savePreference(name: Preference, choice: string): void {
 }
 
 /** Reads a value from `localStorage`. Returns null if the key is missing or storage is unavailable. */
-export function readStoredValue(key: string): string | null {
+function readStoredValue(key: string): string | null {
   try {
     return localStorage.getItem(key);
   } catch {

@@ -141,7 +141,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   // Scenarios
   const scenarios = createScenarios({ store, environment, notices, storage, session, runs, policy });
   // Edits a scenario's story: its notes and questions.
-  const storyEditor = createStoryEditor({ store, notices, playback });
+  const storyEditor = createStoryEditor({ store, notices, session, playback });
 
   // Lessons
   const progress = createProgressTracker({ store, storage });

@@ -112,12 +112,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
         : questionMoment && { stopAt: questionMoment };
       void session.request({ ...request, ...guidance }).then((reply) => {
         if (!reply?.ok) clock.abandonRequest();
-        else if (
-          live.playing &&
-          hasReachedStop(reply.value, questionMoment) &&
-          remainingDwell(environment.realTime()) === 0
-        )
-          pause();
+        else if (live.playing && hasReached(questionMoment, reply.value.events, reply.value.now)) pauseAtQuestion();
+        else if (live.playing && hasReachedStop(reply.value) && remainingDwell(environment.realTime()) === 0) pause();
       });
     },
     getSpeed(elapsedMs, realTime) {
@@ -154,15 +150,21 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   /** Playback pauses at a scenario's next question, so that the user can answer it. An embed shows no questions. */
   function findQuestionToStopAt(): Moment | null {
     const state = store.getState();
-    if (!live.playing || state.embedded || state.scenario === null) return null;
+    if (!live.playing || guidedPlayback !== null || state.embedded || state.scenario === null) return null;
     // The state lags behind the frames during playback.
     return findNextQuestionMoment({ ...state, eventCount: previousEventCount, clock: previousFrameTime });
   }
 
-  /** Whether the frame has reached the lesson's target, the lesson's playback limit or the scenario's question. */
-  function hasReachedStop({ events, now, heldAt }: Frame, questionMoment: Moment | null): boolean {
+  /** The Details tab holds the question. */
+  function pauseAtQuestion(): void {
+    pause();
+    store.setState({ panelTab: 'details', panelOpen: true });
+  }
+
+  /** Whether the frame has reached the lesson's target or its playback limit. */
+  function hasReachedStop({ events, now, heldAt }: Frame): boolean {
     // `heldAt` is the playback limit, which hides the events after an open question.
-    return [heldAt, guidedPlayback?.stopAt, questionMoment].some((end) => hasReached(end, events, now));
+    return [heldAt, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
   }
   const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
 

@@ -7,6 +7,7 @@ import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PlaybackActions } from '../playback/playback.ts';
+import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
 import { getBranchStory } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
@@ -28,11 +29,12 @@ const EMPTY_QUESTION: ScenarioQuestion = { text: '', answers: [EMPTY_ANSWER, EMP
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly notices: Notices;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly playback: Pick<PlaybackActions, 'pause'>;
 }
 
-export function createStoryEditor({ store, notices, playback }: Dependencies): StoryEditorActions {
-  const { getState, setState, subscribe } = store;
+export function createStoryEditor({ store, notices, session, playback }: Dependencies): StoryEditorActions {
+  const { getState, setState } = store;
 
   /** Makes the story a custom one and applies the change. Only the steps on the current branch are kept. */
   function editStory(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
@@ -63,17 +65,12 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
     notices.show('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
-  /** Pauses playback and waits until it has stopped, so that the clock is exact. */
+  /** Pauses playback and waits for the frame in flight, which would otherwise move the run past the new step. */
   async function pauseAndWait(): Promise<void> {
+    const wasPlaying = getState().playing;
     playback.pause();
-    if (!getState().playing) return;
-    await new Promise<void>((resolve) => {
-      const unsubscribe = subscribe(({ playing }) => {
-        if (playing) return;
-        unsubscribe();
-        resolve();
-      });
-    });
+    // The worker replies in order, so any request serves as the barrier.
+    if (wasPlaying) await session.request({ type: 'getStateHash' });
   }
 
   return {

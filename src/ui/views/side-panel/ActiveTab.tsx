@@ -2,13 +2,13 @@ import { type PanelTab, useStore } from '../../store/index.ts';
 import { ScenarioPanel } from '../scenario/ScenarioPanel.tsx';
 import { DetailsTab } from './details/DetailsTab.tsx';
 import { EventsTab } from './events/EventsTab.tsx';
-import { NotesTab } from './notes/NotesTab.tsx';
+import { NotesEditor } from './notes/NotesEditor.tsx';
 import { SafetyTab } from './safety/SafetyTab.tsx';
 import { SettingsTab } from './settings/SettingsTab.tsx';
 
 function DetailsWithNotes() {
   const isNotesEditorOpen = useStore((state) => state.isNotesEditorOpen);
-  return <DetailsTab>{isNotesEditorOpen ? <NotesTab /> : <ScenarioPanel />}</DetailsTab>;
+  return <DetailsTab>{isNotesEditorOpen ? <NotesEditor /> : <ScenarioPanel />}</DetailsTab>;
 }
 
 const TAB_CONTENTS = {

@@ -1,4 +1,5 @@
 import { type ReactNode, useId } from 'react';
+import { PageLink } from '../../components/page/PageLink.tsx';
 import { startTour } from '../../components/tour/first-visit.ts';
 import { cx, IconButton, icons } from '../../kit/controls/index.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
@@ -20,12 +21,12 @@ export function Welcome() {
           <button type="button" className={cx(styles.choice, styles.primary)} onClick={startTour}>
             <ChoiceLabel icon={<icons.Play />} {...welcomeText.tour} />
           </button>
-          <button type="button" className={styles.choice} onClick={() => actions.setPage('learn')}>
-            <ChoiceLabel icon={<icons.Play />} {...welcomeText.lessons} />
-          </button>
-          <button type="button" className={styles.choice} onClick={() => actions.setPage('quiz')}>
-            <ChoiceLabel icon={<icons.Play />} {...welcomeText.practice} />
-          </button>
+          <PageLink page="learn" className={styles.choice}>
+            <ChoiceLabel icon={<icons.Book />} {...welcomeText.lessons} />
+          </PageLink>
+          <PageLink page="practice" className={styles.choice}>
+            <ChoiceLabel icon={<icons.CheckCircle />} {...welcomeText.practice} />
+          </PageLink>
         </div>
         <IconButton variant="quiet" className={styles.close} label={welcomeText.close} onClick={actions.closeWelcome}>
           <icons.Cross />

@@ -1,28 +1,24 @@
-import { useEffect, useId, useRef, type ReactNode } from 'react';
-import styles from './NotesTab.module.css';
+import { useId, type ReactNode } from 'react';
+import styles from './NotesEditor.module.css';
 
 /** A labeled text area that grows with its content. */
 export function NoteField(props: {
   readonly label: string;
   readonly value: string;
   readonly maxLength: number;
-  /** Whether the field takes the focus when it mounts. */
-  readonly focusOnMount?: boolean;
+  /** Lets the editor find the field that gets the focus after a step is added. */
+  readonly name?: 'note' | 'question';
   readonly children?: ReactNode;
   readonly onChange: (text: string) => void;
 }) {
-  const { label, value, maxLength, focusOnMount = false, children, onChange } = props;
-  const field = useRef<HTMLTextAreaElement>(null);
+  const { label, value, maxLength, name, children, onChange } = props;
   const id = useId();
-  useEffect(() => {
-    if (focusOnMount) field.current?.focus();
-  }, [focusOnMount]);
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       <div className={styles.line}>
         <textarea
-          ref={field}
+          name={name}
           id={id}
           rows={1}
           value={value}

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import type { ScenarioAnswer, ScenarioQuestion } from '../../../../formats/scenario/types.ts';
 import { useCopy } from '../../../hooks/use-copy.ts';
 import { useShareLink } from '../../../hooks/use-share-link.ts';
@@ -7,7 +7,7 @@ import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
 import { actions, type StoryStep, whyQuestionIncomplete } from '../../../store/index.ts';
 import { PanelNote } from '../shared/parts.tsx';
 import { NoteField } from './NoteField.tsx';
-import styles from './NotesTab.module.css';
+import styles from './NotesEditor.module.css';
 import { notesText } from './text.ts';
 
 /** Edits a step's note, or its question and answers. Every change is saved immediately. */
@@ -20,14 +20,12 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
     updateQuestion({
       answers: question.answers.map((answer, i) => (i === position ? { ...answer, ...changes } : answer)),
     });
-  // A step that was just added gets the focus, so that the user can start typing.
-  const [isNew] = useState(note === '' && (question === null || question.text === ''));
   const noteField = (
     <NoteField
       label={question ? notesText.introduction : notesText.noteLabel}
       value={note}
       maxLength={STORY_LIMITS.note}
-      focusOnMount={isNew && !question}
+      name="note"
       onChange={(text) => actions.updateStoryStep(stepIndex, { note: text })}
     />
   );
@@ -41,7 +39,7 @@ export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readon
             label={notesText.questionLabel}
             value={question.text}
             maxLength={STORY_LIMITS.question}
-            focusOnMount={isNew}
+            name="question"
             onChange={(text) => updateQuestion({ text })}
           />
           {question.answers.map((answer, i) => (

@@ -1,6 +1,7 @@
-/** The text of the Teach tab, where users add notes and questions to a run. */
+/** The text of the editor in which users add notes and questions to a run. */
 export const notesText = {
   title: 'Notes and questions',
+  close: 'Close notes and questions',
   at: (clock: string) => `at ${clock} s`,
   addNote: 'Add a note',
   addQuestion: 'Add a question',

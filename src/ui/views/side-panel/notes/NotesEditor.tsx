@@ -1,32 +1,48 @@
-import { Button, cx } from '../../../kit/controls/index.ts';
+import { useEffect, useRef, useState } from 'react';
+import { Button, cx, IconButton, icons } from '../../../kit/controls/index.ts';
 import { formatClock } from '../../../../narration/index.ts';
 import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { SaveAsScenario } from '../../../components/sharing/SaveAsScenario.tsx';
 import { goToStoryStep, useScenarioStory } from '../../../hooks/use-scenario-story.ts';
-import { TextButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
-import styles from './NotesTab.module.css';
+import { TextButton, PanelSection } from '../shared/parts.tsx';
+import styles from './NotesEditor.module.css';
 import { StepForm } from './StepForm.tsx';
 import { NoteField } from './NoteField.tsx';
 import { notesText } from './text.ts';
 
-/**
- * The Teach tab, where a user adds notes and questions to the run. The step at the current time is open for editing.
- */
-export function NotesTab() {
+type StepKind = 'note' | 'question';
+
+/** Lets the user add notes and questions to the run. The step at the current time is open for editing. */
+export function NotesEditor() {
   const scenario = useStore((state) => state.scenario);
   const events = useStore((state) => state.eventCount);
   const clock = formatClock(useStore((state) => state.clock));
   const { steps, stepIndex: currentStepIndex } = useScenarioStory();
+  const root = useRef<HTMLElement>(null);
+  // The focus must leave the Add button, because otherwise the text that the user types would trigger shortcuts.
+  const [addedStep, setAddedStep] = useState<{ readonly kind: StepKind } | null>(null);
+  useEffect(() => {
+    if (addedStep) root.current?.querySelector<HTMLElement>(`textarea[name=${addedStep.kind}]`)?.focus();
+  }, [addedStep]);
+  const addStep = (kind: StepKind) => void actions.addStoryStep(kind).then(() => setAddedStep({ kind }));
   return (
-    <TabScrollArea className={styles.notes}>
-      <PanelSection title={notesText.title} note={notesText.at(clock)}>
-        <div className={styles.row}>
-          <Button onClick={() => void actions.addStoryStep('question')}>{notesText.addQuestion}</Button>
-          <Button onClick={() => void actions.addStoryStep('note')}>{notesText.addNote}</Button>
+    <section ref={root} className={styles.notes} aria-label={notesText.title}>
+      <div>
+        <div className={styles.head}>
+          <h2>
+            {notesText.title} <small>{notesText.at(clock)}</small>
+          </h2>
+          <IconButton variant="quiet" label={notesText.close} onClick={actions.closeNotesEditor}>
+            <icons.Cross />
+          </IconButton>
         </div>
-        {steps.length === 0 && <PanelNote size="body">{notesText.none}</PanelNote>}
-      </PanelSection>
+        <div className={styles.row}>
+          <Button onClick={() => addStep('question')}>{notesText.addQuestion}</Button>
+          <Button onClick={() => addStep('note')}>{notesText.addNote}</Button>
+        </div>
+        {steps.length === 0 && <p className={styles.introduction}>{notesText.none}</p>}
+      </div>
       <ol className={styles.steps}>
         {steps.map((step, i) => {
           // Steps after the current one are either in the future or on another branch.
@@ -61,6 +77,6 @@ export function NotesTab() {
           </div>
         </PanelSection>
       )}
-    </TabScrollArea>
+    </section>
   );
 }

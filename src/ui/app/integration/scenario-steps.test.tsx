@@ -1,0 +1,49 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { focusedElement, press } from '../../testing/input.ts';
+import { button, clock, openCluster, playbackControls, region, tab } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const options = () => within(region('Scenario')).getByRole('list', { name: 'Answers' });
+
+async function playToQuestion(): Promise<void> {
+  await renderApp('#split-vote');
+  await user.click(tab(/^Events/));
+  await user.click(button('Play', playbackControls()));
+  await waitUntil(() => expect(button('Play', playbackControls())).toBeVisible());
+}
+
+test('playback pauses at a question and shows it, and an answer explains every option', async () => {
+  await playToQuestion();
+  const time = clock();
+  await user.click(within(options()).getAllByRole('button')[0]!);
+  expect(focusedElement()).toHaveTextContent(/^(Correct|Not quite)$/);
+  expect(within(options()).getAllByRole('listitem')[0]).toHaveTextContent('Your answer');
+  expect(within(options()).getByRole('img', { name: 'Correct' })).toBeVisible();
+  await user.click(button('Continue', region('Scenario')));
+  await waitUntil(() => expect(clock()).not.toBe(time));
+});
+
+test('a teacher can show the answer without choosing one, and Escape hides it again', async () => {
+  await playToQuestion();
+  await user.click(button('Show answer'));
+  expect(options()).not.toHaveTextContent('Your answer');
+  expect(within(options()).getByRole('img', { name: 'Correct' })).toBeVisible();
+  await press('Escape');
+  expect(within(options()).queryByRole('img')).toBeNull();
+});
+
+test('adding a question moves the focus to its text, also during playback and at an existing note', async () => {
+  await openCluster();
+  await press('q', 'Space');
+  await waitUntil(() => expect(clock()).not.toBe('0.000 s'));
+  await user.click(button('Add a note'));
+  await user.keyboard('See S1');
+  await user.click(button('Add a question'));
+  await user.keyboard('Who wins?');
+  expect(screen.getByRole('textbox', { name: 'Your question' })).toHaveValue('Who wins?');
+  expect(screen.getByRole('textbox', { name: /^Introduction/ })).toHaveValue('See S1');
+  await user.click(button('Close notes and questions'));
+  expect(region('Scenario')).toHaveTextContent('Who wins?');
+});

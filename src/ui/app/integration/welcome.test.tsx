@@ -1,0 +1,88 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { press } from '../../testing/input.ts';
+import { button, dialog, headline, logSummary, queryButton } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const welcome = () => screen.queryByRole('complementary', { name: 'Welcome to Raftarium' });
+const lesson = () => screen.getByRole('complementary', { name: 'Lesson' });
+
+test('a first visit shows a running cluster and few controls, until the user selects a server', async () => {
+  await renderApp('');
+  expect(welcome()).toBeVisible();
+  expect(headline()).toBe('S1 is the leader of term 1');
+  expect(button('Pause')).toBeVisible();
+  const views = [screen.getByLabelText('Servers and messages'), ...screen.queryAllByRole('grid')];
+  const controls = ['button', 'link', 'slider', 'tab', 'combobox']
+    .flatMap((role) => screen.queryAllByRole(role))
+    .filter((control) => !views.some((view) => view.contains(control)));
+  expect(controls.length).toBeLessThanOrEqual(22);
+  await waitUntil(() => expect(logSummary(5)).toContain('last log index 4'));
+
+  await renderApp('');
+  expect(welcome(), 'watching does not close the welcome').toBeVisible();
+  await press('2');
+  expect(welcome()).toBeNull();
+  expect(screen.getByRole('tab', { name: /^Details/ })).toBeVisible();
+
+  await renderApp('');
+  expect(welcome()).toBeNull();
+  expect(queryButton(/^Continue/), 'the demo is not the user’s work').toBeNull();
+});
+
+test.each([
+  ['Lessons', 'Basics'],
+  ['Exam practice', 'Practice'],
+])('%s opens its page and closes the welcome', async (name, heading) => {
+  await renderApp('');
+  await user.click(within(welcome()!).getByRole('link', { name: new RegExp(`^${name}`) }));
+  expect(headline()).toBe(heading);
+  await press('Escape');
+  expect(welcome()).toBeNull();
+});
+
+test('a link, stored progress or a declined tour from an earlier release skips the welcome', async () => {
+  await renderApp('#cluster?seed=1&servers=5');
+  expect(welcome()).toBeNull();
+  for (const [key, value] of Object.entries({ tourOffered: 'answered', done: '["figure-8"]' })) {
+    localStorage.clear();
+    localStorage.setItem(`raftarium.${key}`, value);
+    await renderApp('');
+    expect(welcome()).toBeNull();
+  }
+});
+
+test('the tour can be finished with the controls that it names', async () => {
+  const expectStep = (text: string) => waitUntil(() => expect(lesson()).toHaveTextContent(text));
+  const finishTask = async () => {
+    await expectStep('Done:');
+    await user.click(button('Continue', lesson()));
+  };
+  await renderApp('');
+  await user.click(button(/^2-minute tour/));
+  await expectStep('Press Play');
+  await user.click(button('Play'));
+  await finishTask();
+
+  await expectStep('Select a message');
+  await press('m');
+  expect(within(lesson()).getByRole('region', { name: 'Details' })).toHaveTextContent('prevLogIndex');
+  await user.click(button('Continue', lesson()));
+
+  await press('1');
+  await user.click(button(/^Crash/, lesson()));
+  await finishTask();
+  await user.click(button('Play'));
+  await finishTask();
+  await press('1');
+  await user.click(button(/^Restart/, lesson()));
+  await finishTask();
+
+  await user.click(button(/^Write/));
+  await user.click(button(/^Send/, dialog()));
+  await finishTask();
+  await expectStep('Each row is one server’s log');
+  for (const name of ['Continue', 'Continue', 'Continue', 'Finish']) await user.click(button(name, lesson()));
+  await expectStep('Lesson complete');
+});
