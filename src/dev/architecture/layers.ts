@@ -58,7 +58,6 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   projector: ['lesson-player', 'side-panel'],
   share: ['print'],
   'side-panel': ['scenario'],
-  stage: ['scenario'],
   teach: ['print'],
   timeline: ['branches'],
 };

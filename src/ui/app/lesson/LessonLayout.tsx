@@ -12,7 +12,6 @@ import { Transport } from '../../views/transport/Transport.tsx';
 import { focusPlay } from '../frame/first-control.ts';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 import styles from './LessonLayout.module.css';
-import { LessonTransport } from './LessonTransport.tsx';
 
 /** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
@@ -29,7 +28,7 @@ export function LessonLayout() {
       headline={<LessonHeadline />}
       panelKind="lesson"
       panel={<LessonPanel />}
-      transport={phase === 'doingTask' ? <Transport /> : <LessonTransport />}
+      transport={<Transport />}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // Set while a question is open, so that the style sheet hides whatever would reveal the answer.

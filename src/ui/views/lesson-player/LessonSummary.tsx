@@ -3,7 +3,7 @@ import { correctExplanation, gradeOption } from '../../../formats/multiple-choic
 import { Button } from '../../kit/controls/index.ts';
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
-import { useAsyncResult } from '../../components/page/OverlayPage.tsx';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 import { AnswerVerdict, MisconceptionNote } from '../../components/question/AnswerVerdict.tsx';

@@ -25,28 +25,3 @@ export const scenarioPanelText = {
   rules: 'Rules:',
   sections: 'Read more:',
 } as const;
-import { questionText } from '../../components/question/text.ts';
-
-export const scenarioStripText = {
-  region: 'Scenario',
-  subtitle: (number: number, servers: number) =>
-    [number > 0 ? `Scenario ${number}` : '', pluralize(servers, 'server', 'servers')].filter(Boolean).join(' · '),
-  /** The position among the steps that have a note or a question, such as "3 of 9". */
-  stepCounter: (stepNumber: number, total: number) => `${Math.max(0, stepNumber)} of ${total}`,
-  stepCounterLabel: (stepNumber: number, total: number) =>
-    stepNumber === 0 ? `Before step 1 of ${total}` : `Step ${stepNumber} of ${total}`,
-  beforeFirstStep: (total: number) => `This scenario has ${pluralize(total, 'step', 'steps')}.`,
-  /** Precedes a note when the run is replayed with different rules than the note was written for. */
-  replayNotice: 'You are replaying this scenario with different rules. Original note:',
-  branchedOff: 'You have branched off from the scenario.',
-  previous: 'Previous step',
-  next: 'Next step',
-  back: 'Back to the scenario',
-  show: 'Show answer',
-  hide: 'Hide answer',
-  options: 'Options',
-  letter: questionText.optionLetter,
-  answers: 'Answers',
-  correct: 'Correct',
-  incorrect: 'Incorrect',
-} as const;
