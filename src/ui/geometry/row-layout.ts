@@ -1,8 +1,8 @@
 /** Computes the rows of the timeline: one for each server, and a few for clients. */
 import type { ServerId } from '../../raft/core/types.ts';
 
-/** A phone's timeline has no labels, and a presentation's has no time axis. */
-export type ScreenClass = 'desktop' | 'phone' | 'presentation';
+/** A tablet's timeline has no branch list. On a phone and in a presentation, it has no time axis either. */
+export type ScreenClass = 'desktop' | 'tablet' | 'phone' | 'presentation';
 
 export interface RowLayout {
   readonly screen: ScreenClass;
@@ -18,6 +18,8 @@ export interface RowLayout {
   /** The number of client rows below the server rows. `clientRowHeight` is the height of each. */
   readonly clientRowCount: number;
   readonly clientRowHeight: number;
+  /** The part of `axisHeight` that holds the legend of the client rows; 0 if there is no legend. */
+  readonly legendHeight: number;
   /** The total height of the header, the visible server rows, the client rows and the axis. */
   readonly height: number;
 }
@@ -45,24 +47,23 @@ export function rowLayout(
   clientCount = 0,
 ): RowLayout {
   const withoutClients = serverRows(serverCount, screen, availableHeight);
-  if (clientCount === 0) return { ...withoutClients, clientRowCount: 0, clientRowHeight: 0 };
+  if (clientCount === 0) return { ...withoutClients, clientRowCount: 0, clientRowHeight: 0, legendHeight: 0 };
+  const { headerHeight, visibleRowCount } = withoutClients;
   const isRoomy = screen === 'desktop' && availableHeight >= TIGHT_HEIGHT;
-  const clients = clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
-  const clientRow = isRoomy && clients < MAX_CLIENT_ROWS ? CLIENT_ROW_HEIGHT : SMALL_CLIENT_ROW_HEIGHT;
+  const clientRowCount =
+    clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
+  const clientRowHeight = isRoomy && clientRowCount === 1 ? CLIENT_ROW_HEIGHT : SMALL_CLIENT_ROW_HEIGHT;
+  const legendHeight = isRoomy ? LEGEND_HEIGHT : 0;
   // Shrink the server rows before taking any height from the cluster view.
-  const { headerHeight, axisHeight, visibleRowCount } = withoutClients;
-  const minRow = Math.min(
-    withoutClients.rowHeight,
-    isRoomy || visibleRowCount === 1 ? MIN_ROW_HEIGHT : MIN_TIGHT_ROW_HEIGHT,
+  const fixedHeight = headerHeight + clientRowCount * clientRowHeight + withoutClients.axisHeight + legendHeight;
+  const rowHeight = Math.max(
+    Math.min(withoutClients.rowHeight, MIN_TIGHT_ROW_HEIGHT),
+    Math.floor((withoutClients.height - fixedHeight) / visibleRowCount),
   );
-  const rowHeight = Math.max(minRow, withoutClients.rowHeight - Math.ceil((clients * clientRow) / visibleRowCount));
-  return {
-    ...withoutClients,
-    rowHeight,
-    clientRowCount: clients,
-    clientRowHeight: clientRow,
-    height: headerHeight + visibleRowCount * rowHeight + clients * clientRow + axisHeight,
-  };
+  const neededHeight = fixedHeight + visibleRowCount * rowHeight;
+  const height = Math.max(withoutClients.height, neededHeight);
+  const axisHeight = withoutClients.axisHeight + legendHeight + height - neededHeight;
+  return { ...withoutClients, rowHeight, clientRowCount, clientRowHeight, legendHeight, axisHeight, height };
 }
 
 /**
@@ -74,12 +75,13 @@ const TIGHT_CLIENT_ROWS = 2;
 const MAX_CLIENTS_ALWAYS_SHOWN = 3;
 const CLIENT_ROW_HEIGHT = 36;
 const SMALL_CLIENT_ROW_HEIGHT = 27;
+const LEGEND_HEIGHT = 16;
 
 /** Returns the combined height of the server rows and the client rows. */
 export const allRowsHeight = ({ height, headerHeight, axisHeight }: RowLayout): number =>
   height - headerHeight - axisHeight;
 
-type ServerRowSizes = Omit<RowLayout, 'clientRowCount' | 'clientRowHeight'>;
+type ServerRowSizes = Omit<RowLayout, 'clientRowCount' | 'clientRowHeight' | 'legendHeight'>;
 
 function serverRows(serverCount: number, screen: ScreenClass, availableHeight: number): ServerRowSizes {
   const count = Math.max(1, serverCount);
@@ -102,6 +104,7 @@ function serverRows(serverCount: number, screen: ScreenClass, availableHeight: n
         { headerHeight: 26, axisHeight: 0, gutterWidth: 92 },
         count <= 5 ? PROJECTOR_TIMELINE_HEIGHT : MAX_PROJECTOR_TIMELINE_HEIGHT,
       );
+    case 'tablet':
     case 'desktop': {
       const isTight = availableHeight < TIGHT_HEIGHT;
       const margins = {
@@ -146,8 +149,8 @@ export const BRANCH_HEIGHT = 28;
 const MAX_BRANCHES = 4;
 
 /**
- * Returns the height of the branch list. The list is shown only if the run has several branches, and not on a phone
- * or in a presentation.
+ * Returns the height of the branch list. The list is shown only if the run has several branches, and only on a desktop,
+ * because its rows are too small to touch.
  */
 export function branchListHeight(branchCount: number, screen: ScreenClass): number {
   const isShown = branchCount > 1 && screen === 'desktop';

@@ -52,10 +52,18 @@ export const useTimelineHeight = (): number =>
 /** Whether the window is as narrow as a phone in portrait orientation. */
 export const useIsNarrowWindow = (): boolean => useWindowValue(() => window.innerWidth < 600, false);
 
+const SCREEN_CLASS_BY_LAYOUT: Readonly<Record<Layout, ScreenClass>> = {
+  wide: 'desktop',
+  medium: 'desktop',
+  short: 'tablet',
+  tablet: 'tablet',
+  phone: 'phone',
+};
+
 /** Returns the form in which the timeline is drawn. */
 export function useScreenClass(): ScreenClass {
-  const isPhone = useLayout() === 'phone';
-  return useStore((state) => state.presenting) ? 'presentation' : isPhone ? 'phone' : 'desktop';
+  const layout = useLayout();
+  return useStore((state) => state.presenting) ? 'presentation' : SCREEN_CLASS_BY_LAYOUT[layout];
 }
 
 export const useLogsPlacement = (): 'ownPage' | 'panelFooter' | null => 'ownPage';

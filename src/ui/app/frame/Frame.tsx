@@ -1,4 +1,4 @@
-import { type CSSProperties, type HTMLAttributes, type ReactNode, useLayoutEffect } from 'react';
+import { type CSSProperties, type HTMLAttributes, type ReactNode } from 'react';
 import { cx } from '../../kit/controls/index.ts';
 import { useTimelineHeight } from '../../hooks/use-screen.ts';
 import { branchListHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';
@@ -46,7 +46,6 @@ export function Frame({
   className,
   ...rest
 }: Props) {
-  useAppearance();
   const mode = useKeyboard(shortcuts);
   return (
     <div className={cx(styles.frame, kind && styles[kind], className)} {...rest}>
@@ -61,19 +60,6 @@ export function Frame({
       <Notices autoDismiss={autoDismiss} />
     </div>
   );
-}
-
-/** Sets the theme and motion attributes on the root element, where the design tokens read them. */
-function useAppearance(): void {
-  const theme = useStore((state) => state.theme);
-  const reducedMotion = useStore((state) => state.reducedMotion);
-  useLayoutEffect(() => {
-    const { dataset } = document.documentElement;
-    if (theme === 'system') delete dataset['theme'];
-    else dataset['theme'] = theme;
-    if (reducedMotion) dataset['motion'] = 'reduced';
-    else delete dataset['motion'];
-  }, [theme, reducedMotion]);
 }
 
 const renderRegions = (regions: FrameRegions) =>

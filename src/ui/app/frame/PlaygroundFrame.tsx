@@ -7,7 +7,7 @@ import {
   logsPlacementOf,
   STACKED_LOGS_HEIGHT,
 } from '../../geometry/frame-layout.ts';
-import { useIsTimelineOpen, useWindowSize } from '../../hooks/use-screen.ts';
+import { useIsTimelineOpen, useScreenClass, useWindowSize } from '../../hooks/use-screen.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -48,7 +48,7 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
   const isCovered = isSheet && panelSize === 'full';
   const showsSpaceTime = historyView === 'spaceTime';
   const showsTimeline = useIsTimelineOpen() && !showsSpaceTime && !isCovered;
-  const timeline = useTimelineSize(layout === 'phone' ? 'phone' : 'desktop');
+  const timeline = useTimelineSize(useScreenClass());
 
   const sheetHeight =
     panelSize === 'collapsed' ? COLLAPSED_SHEET_HEIGHT : halfSheetHeight(windowSize, panelKind === 'lesson');

@@ -15,9 +15,7 @@ const ITEMS = [
  * information.
  */
 export function BarLegend() {
-  return (
-    <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow={false} />
-  );
+  return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow />;
 }
 
 interface LegendProps {

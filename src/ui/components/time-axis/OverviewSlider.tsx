@@ -12,24 +12,20 @@ interface OverviewSliderProps extends TimeSlider {
   readonly getPositions: () => Readonly<Record<(typeof MOVING_PARTS)[number], number>>;
   /** `previousX` is null when the pointer is pressed. */
   readonly onDrag: (x: number, previousX: number | null) => void;
-  /** Lets a lesson cover everything after the playhead. */
-  readonly canHideFuture?: boolean;
   /** The drawing of the run. */
   readonly children: ReactNode;
 }
 
 /** The whole run under a time axis, with the playhead and a frame around the visible range. It is a slider through time. */
 export function OverviewSlider(props: OverviewSliderProps) {
-  const { width, frameWidth, getPositions, onDrag, canHideFuture = false, children, ...slider } = props;
+  const { width, frameWidth, getPositions, onDrag, children, ...slider } = props;
   const { frame: frameRef, now: playheadRef } = useTranslateX(MOVING_PARTS, getPositions);
   const drag = useSliderDrag(onDrag);
   return (
     <div className={styles.overview} style={{ width }} {...timeSliderProps(slider)} {...drag}>
       {children}
-      {!canHideFuture && <i ref={playheadRef} className={styles.playhead} />}
+      <i ref={playheadRef} className={styles.playhead} />
       <i ref={frameRef} className={styles.frame} style={{ width: frameWidth }} />
-      {/* The cover is attached to the playhead, and it must hide the frame too. */}
-      {canHideFuture && <i ref={playheadRef} className={styles.playhead} data-now="" />}
     </div>
   );
 }

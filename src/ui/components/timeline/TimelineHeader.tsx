@@ -11,6 +11,7 @@ import {
   headerLabelSpan,
 } from '../../geometry/timeline/header.ts';
 import { actionName, configurationText, serversText } from '../../../narration/index.ts';
+import type { Configuration } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
@@ -192,12 +193,25 @@ function addedServersLabel({ at, kind, name }: TimelineMark, tiles: readonly Tim
 const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
   kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'command' && !isFault(name, args);
 
+/** Returns the paper's name for a configuration during a joint consensus change, and otherwise lists its members. */
+export function configurationLabel(configuration: Configuration, previous: Configuration | undefined): string {
+  const { configurationNames: names } = timelineText;
+  // Only a joint configuration has `outgoing` voters, which are C_old.
+  if (configuration.outgoing.length > 0) return names.joint;
+  const hasVoters = (ids: readonly number[]) => String(ids) === String(configuration.voters);
+  if (previous && previous.outgoing.length > 0) {
+    if (hasVoters(previous.voters)) return names.new;
+    // The joint entry was overwritten, so the change is undone.
+    if (hasVoters(previous.outgoing)) return names.old;
+  }
+  return timelineText.configuration(configurationText(configuration));
+}
+
 /** Builds a header item for each configuration change. */
 const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
-  configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
+  configurationSpansOf(tiles).flatMap(({ at, configuration }, i, spans) => {
     if (at === 0) return [];
-    // Only a joint configuration has `outgoing` voters.
-    const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
+    const label = configurationLabel(configuration, spans[i - 1]?.configuration);
     // The shape matches a configuration entry in the logs.
     const shape = <path className={styles.configurationMark} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
     return [{ at, label, priority: 7, shape, isSmall: false }];

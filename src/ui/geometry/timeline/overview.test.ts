@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { overviewBands, overviewMarks, overviewSpan } from './overview.ts';
+import { candidacyBars, leaderBars, overviewMarks, overviewSpan, spacedBullets } from './overview.ts';
 import type { RoleSegment } from './role-bars.ts';
 
-// The overview is the strip that shows the whole run. `overviewBands` takes the segments, the end time and the scale in
+// The overview is the strip that shows the whole run. `leaderBars` takes the servers' tracks, the end time and the scale in
 // pixels per microsecond. The last argument of `overviewMarks` is that scale too.
 const segment = (at: number, role: RoleSegment['role'], term: number): RoleSegment => ({
   at,
@@ -24,65 +24,53 @@ describe('the overview’s time span', () => {
     expect(overviewSpan(1_010_000)).toBe(overviewSpan(1_100_000)));
 });
 
-describe('the overview’s bands', () => {
-  test('each cover one term, and the last ends with the run', () =>
-    expect(
-      overviewBands([segment(0, 'follower', 0), segment(100, 'leader', 1), segment(300, 'follower', 2)], 400, 1),
-    ).toEqual([
-      { x: 0, width: 100, term: 0, hasLeader: false },
-      { x: 100, width: 200, term: 1, hasLeader: true },
-      { x: 300, width: 100, term: 2, hasLeader: false },
-    ]));
+const track = (...segments: RoleSegment[]) => ({ segments: [segment(0, 'follower', 0), ...segments] });
 
-  test('leave no gaps, however many there are', () =>
-    fc.assert(
-      fc.property(fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 200 }), (gaps) => {
-        let at = 0;
-        const segments = [
-          segment(0, 'follower', 0),
-          ...gaps.map((gap, i) => segment((at += gap), i % 2 ? 'leader' : 'follower', i)),
-        ];
-        const bands = overviewBands(segments, at + 50, 0.1);
-        bands.forEach((band, i) => {
-          const next = bands[i + 1];
-          if (next) expect(band.x + band.width).toBeCloseTo(next.x, 6);
-        });
-        expect(bands.length).toBeLessThanOrEqual((at + 50) * 0.1 + 2);
-      }),
-    ));
+describe('a leader’s bar', () => {
+  test('lasts through a pause, and ends with a crash', () => {
+    const leader = segment(100, 'leader', 1);
+    const tracks = [track(leader, { ...leader, at: 150, status: 'paused' }, { ...leader, at: 300, status: 'down' })];
+    expect(leaderBars(tracks, 400, 1)).toEqual([{ x: 100, width: 200, term: 1, lane: 0, isOngoing: false }]);
+  });
+
+  test('moves aside while a stale leader and its successor both lead', () => {
+    const tracks = [track(segment(100, 'leader', 1)), track(segment(300, 'leader', 2))];
+    expect(leaderBars(tracks, 301, 1)).toMatchObject([
+      { term: 1, lane: -1, isOngoing: true },
+      { term: 2, lane: 1, isOngoing: true },
+    ]);
+  });
+
+  test('stays in the middle if the old leader steps down right after the election', () => {
+    const tracks = [track(segment(100, 'leader', 1), segment(302, 'follower', 2)), track(segment(300, 'leader', 2))];
+    expect(leaderBars(tracks, 400, 1).map(({ lane }) => lane)).toEqual([0, 0]);
+  });
+
+  test('has no term bullet if that would cover the next leader’s', () => {
+    const tracks = [track(segment(10, 'leader', 1), segment(50, 'leader', 2), segment(60, 'leader', 3))];
+    expect(spacedBullets(leaderBars(tracks, 400, 1), () => 10).map(({ term }) => term)).toEqual([1, 3]);
+  });
 });
+
+test('a candidate gets a bar for each term in which it campaigns', () =>
+  expect(candidacyBars([track(segment(100, 'candidate', 1), segment(300, 'candidate', 2))], 400, 1)).toMatchObject([
+    { x: 100, width: 200, term: 1 },
+    { x: 300, width: 100, term: 2 },
+  ]));
 
 test('merges overlapping marks of the same kind', () =>
   expect(
     overviewMarks(
       [
-        { at: 10, kind: 'write' },
-        { at: 11, kind: 'write' },
-        { at: 11, kind: 'fault' },
-        { at: 20, kind: 'write' },
+        { at: 10, kind: 'crash' },
+        { at: 11, kind: 'crash' },
+        { at: 11, kind: 'violation' },
+        { at: 20, kind: 'crash' },
       ],
       1,
     ),
   ).toEqual([
-    { x: 10, kind: 'write' },
-    { x: 11, kind: 'fault' },
-    { x: 20, kind: 'write' },
-  ]));
-
-test('spaces ordinary commands more widely than faults, and draws them underneath', () =>
-  expect(
-    overviewMarks(
-      [
-        { at: 10, kind: 'fault' },
-        // The kind 'act' is an ordinary command.
-        { at: 11, kind: 'act' },
-        { at: 15, kind: 'act' },
-        { at: 18, kind: 'act' },
-      ],
-      1,
-    ),
-  ).toEqual([
-    { x: 11, kind: 'act' },
-    { x: 18, kind: 'act' },
-    { x: 10, kind: 'fault' },
+    { x: 10, kind: 'crash' },
+    { x: 11, kind: 'violation' },
+    { x: 20, kind: 'crash' },
   ]));

@@ -1,4 +1,4 @@
-/** Lays out the overview, a single line that shows the terms and key events of the whole run. */
+/** Lays out the overview, a strip that shows the leaders and faults of the whole run. */
 import type { Term } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { RoleSegment } from './role-bars.ts';
@@ -13,49 +13,87 @@ export function overviewSpan(end: Micros, shortest: Micros = SHORTEST_SPAN): Mic
   return Math.round(shortest * 2 ** (step / STEPS_PER_DOUBLING));
 }
 
-interface OverviewBand {
+interface Track {
+  readonly segments: readonly RoleSegment[];
+}
+
+interface OverviewBar {
   readonly x: number;
   readonly width: number;
   readonly term: Term;
-  readonly hasLeader: boolean;
+  /** Whether the period lasts until the end of the run. */
+  readonly isOngoing: boolean;
 }
 
-/**
- * Returns a band for each period with one term and with or without a leader. A band that is narrower than a pixel is
- * merged into the previous band.
- */
-export function overviewBands(segments: readonly RoleSegment[], end: Micros, scale: number): readonly OverviewBand[] {
-  const bands: OverviewBand[] = [];
-  segments.forEach(({ at, role, term }, i) => {
-    const x = at * scale;
-    const endX = Math.min(end, segments[i + 1]?.at ?? end) * scale;
-    const hasLeader = role === 'leader';
-    const previousBand = bands.at(-1);
-    const isSame = previousBand !== undefined && previousBand.term === term && previousBand.hasLeader === hasLeader;
-    if (previousBand && (isSame || endX - x < 1))
-      bands[bands.length - 1] = { ...previousBand, width: Math.max(previousBand.width, endX - previousBand.x) };
-    else bands.push({ x, width: Math.max(0, endX - x), term, hasLeader });
-  });
-  return bands;
+export interface LeaderBar extends OverviewBar {
+  /** 0 is the middle of the strip. Leaders whose periods overlap, as in a partition, get the lanes -1 and 1. */
+  readonly lane: -1 | 0 | 1;
 }
 
-/**
- * The kinds of marks in the overview. Each has its own vertical position, so marks rarely overlap. 'act' is a command
- * that isn't a fault.
- */
-export type OverviewMarkKind = 'election' | 'fault' | 'act' | 'write' | 'commit' | 'violation';
+/** Returns a bar for each period in which a running or paused server has the role in one term, from left to right. */
+function barsOfRole(tracks: readonly Track[], role: RoleSegment['role'], end: Micros, scale: number): OverviewBar[] {
+  const bars: OverviewBar[] = [];
+  for (const { segments } of tracks) {
+    const continuesBar = (i: number, term: Term) =>
+      segments[i]?.role === role && segments[i].status !== 'down' && segments[i].term === term;
+    segments.forEach(({ at, term }, first) => {
+      if (!continuesBar(first, term) || continuesBar(first - 1, term)) return;
+      let next = first + 1;
+      while (continuesBar(next, term)) next++;
+      const width = Math.max(0, (segments[next]?.at ?? end) - at) * scale;
+      bars.push({ x: at * scale, width, term, isOngoing: next === segments.length });
+    });
+  }
+  return bars.sort((a, b) => a.x - b.x);
+}
+
+/** Returns the periods in which a server is a candidate. Periods that are narrower than a pixel are left out. */
+export const candidacyBars = (tracks: readonly Track[], end: Micros, scale: number): readonly OverviewBar[] =>
+  barsOfRole(tracks, 'candidate', end, scale).filter(
+    ({ width }, i, bars) => width >= 1 && bars[i - 1]?.x !== bars[i]!.x,
+  );
+
+/** A deposed leader usually steps down a moment after its successor wins. Such a short overlap needs no second lane. */
+const MIN_OVERLAP = 4;
+
+/** Returns the periods in which a server is the leader, including stale leaders. */
+export function leaderBars(tracks: readonly Track[], end: Micros, scale: number): readonly LeaderBar[] {
+  const bars: LeaderBar[] = [];
+  const endOf = ({ x, width }: OverviewBar) => x + width;
+  // The position of the bar that reaches farthest to the right.
+  let longest = -1;
+  for (const bar of barsOfRole(tracks, 'leader', end, scale)) {
+    const earlier = bars[longest];
+    const overlaps =
+      earlier !== undefined &&
+      ((earlier.isOngoing && bar.isOngoing) || Math.min(endOf(earlier), endOf(bar)) - bar.x >= MIN_OVERLAP);
+    if (overlaps && earlier.lane === 0) bars[longest] = { ...earlier, lane: -1 };
+    bars.push({ ...bar, lane: !overlaps ? 0 : earlier.lane === 1 ? -1 : 1 });
+    if (earlier === undefined || endOf(bar) >= endOf(earlier)) longest = bars.length - 1;
+  }
+  return bars;
+}
+
+/** Returns the bars that have room for a term bullet at their start. Where two would overlap, the later one is kept. */
+export function spacedBullets(bars: readonly LeaderBar[], halfWidthOf: (term: Term) => number): readonly LeaderBar[] {
+  const kept: LeaderBar[] = [];
+  for (const bar of bars.toReversed()) {
+    const next = kept.at(-1);
+    if (!next || next.x - bar.x >= halfWidthOf(next.term) + halfWidthOf(bar.term)) kept.push(bar);
+  }
+  return kept.reverse();
+}
+
+/** 'fault' is any fault other than a crash or a partition. */
+export type OverviewMarkKind = 'crash' | 'partition' | 'fault' | 'violation';
 
 interface OverviewMark {
   readonly x: number;
   readonly kind: OverviewMarkKind;
 }
 
-/**
- * The minimum distance between marks of one kind, in pixels. Ordinary commands are spaced more widely, to leave room
- * for faults.
- */
-const MARK_SPACING = 3;
-const COMMAND_SPACING = 7;
+/** The minimum distance between marks of one kind, in pixels. */
+const MARK_SPACING = 8;
 
 /** Positions the marks and drops those that are too close together. `scale` is in pixels per microsecond. */
 export function overviewMarks(
@@ -66,11 +104,9 @@ export function overviewMarks(
   const visibleMarks: OverviewMark[] = [];
   for (const { at, kind } of marks) {
     const x = at * scale;
-    const previousX = lastXByKind.get(kind);
-    if (previousX !== undefined && x - previousX < (kind === 'act' ? COMMAND_SPACING : MARK_SPACING)) continue;
+    if (x - (lastXByKind.get(kind) ?? -Infinity) < MARK_SPACING) continue;
     lastXByKind.set(kind, x);
     visibleMarks.push({ x, kind });
   }
-  // Ordinary commands come first, so that all other marks are drawn on top of them.
-  return [...visibleMarks.filter(({ kind }) => kind === 'act'), ...visibleMarks.filter(({ kind }) => kind !== 'act')];
+  return visibleMarks;
 }

@@ -1,5 +1,5 @@
 /**
- * The timeline's scroll position and zoom, shared with the branch rows above it and the overview below it. It changes with
+ * The timeline's scroll position and zoom, shared with the branch rows above it and the playback controls. It changes with
  * every pointer move, so it has its own zustand store, which doesn't wake the main store's subscribers.
  */
 import { create } from 'zustand';
@@ -10,6 +10,7 @@ import {
   type RunExtent,
   timelineLimits,
   type TimelineScale,
+  timelineScale,
 } from '../../geometry/timeline/viewport.ts';
 import { live, useStore } from '../index.ts';
 
@@ -20,11 +21,17 @@ interface TimelineViewport {
   readonly isScrolledAway: boolean;
   /** Increases when the user pans or zooms, so that subscribers can redraw. */
   readonly panZoomCount: number;
+  /** The scale of the timeline that is on the screen; null while the timeline is closed. */
+  readonly axis: TimelineScale | null;
+  /** The zoom level that `axis` has if the user doesn't zoom. */
+  readonly automaticZoomLevel: number;
 }
 export const useTimelineViewport = create<TimelineViewport>()(() => ({
   zoomLevel: 0,
   isScrolledAway: false,
   panZoomCount: 0,
+  axis: null,
+  automaticZoomLevel: 0,
 }));
 export const selectZoom = ({ zoomLevel }: TimelineViewport) => zoomLevel;
 export const selectIsScrolledAway = ({ isScrolledAway }: TimelineViewport) => isScrolledAway;
@@ -80,6 +87,20 @@ export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, n
     timelineLimits(getTimelineRunExtent().end, newScale),
   );
   recordMove(newScale, zoom);
+}
+
+/** Zooms the open timeline out by one step, or in for -1. */
+export function zoomTimelineAtPlayhead(steps: 1 | -1): void {
+  const { axis, automaticZoomLevel } = useTimelineViewport.getState();
+  if (axis === null) return;
+  const newAxis = timelineScale(axis.zoomLevel + steps, axis.width);
+  zoomTimeline(newAxis.zoomLevel - automaticZoomLevel, axis.originX, axis, newAxis);
+}
+
+/** Shares the timeline's scale with the playback controls, until the returned function is called. */
+export function publishTimelineAxis(axis: TimelineScale, automaticZoomLevel: number): () => void {
+  useTimelineViewport.setState({ axis, automaticZoomLevel });
+  return () => useTimelineViewport.setState({ axis: null });
 }
 
 /** Scrolls back to the playhead and follows it. */

@@ -1,11 +1,10 @@
-import { range } from 'd3';
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
-import { Button, useTooltip } from '../../kit/controls/index.ts';
+import { Button } from '../../kit/controls/index.ts';
 import { branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
-import { clampZoomLevel, heartbeatZoomLevel, ZOOM_LEVEL_SPANS } from '../../geometry/time-axis/zoom-steps.ts';
+import { clampZoomLevel, heartbeatZoomLevel } from '../../geometry/time-axis/zoom-steps.ts';
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
 import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -17,6 +16,7 @@ import {
   followPlayhead,
   getTimelineOrigin,
   panTimeline,
+  publishTimelineAxis,
   selectIsScrolledAway,
   selectZoom,
   useTimelineViewport,
@@ -30,10 +30,9 @@ import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
 import { useRowDrag, useTimelineWheel } from './use-timeline-pointer.ts';
 import { useTiles } from './use-tiles.ts';
-import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
-/** The margin to the right of the plot, which separates it from the logs. */
+/** The margin to the right of the plot. */
 const MARGIN = 20;
 /**
  * In a presentation, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
@@ -60,6 +59,7 @@ export const Timeline = memo(function Timeline() {
   const zoomLevel = clampZoomLevel(automaticZoomLevel + zoom);
   const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
   const axis = useMemo(() => timelineScale(zoomLevel, plotWidth, reservedWidth), [zoomLevel, plotWidth, reservedWidth]);
+  useEffect(() => publishTimelineAxis(axis, automaticZoomLevel), [axis, automaticZoomLevel]);
   const zoomBy = (steps: number, x: number) => {
     const newZoomLevel = clampZoomLevel(zoomLevel + steps);
     zoomTimeline(newZoomLevel - automaticZoomLevel, x, axis, timelineScale(newZoomLevel, plotWidth, reservedWidth));
@@ -110,12 +110,6 @@ export const Timeline = memo(function Timeline() {
         aria-label={timelineText.timeline}
         {...dragHandlers}
       >
-        <svg className={shapeStyles.still} aria-hidden="true" width="100%" height={layout.height}>
-          {range(1, layout.visibleRowCount).map((rowIndex) => {
-            const y = layout.headerHeight + rowIndex * layout.rowHeight;
-            return <line key={rowIndex} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
-          })}
-        </svg>
         <TimelinePlot
           rows={rows}
           axis={axis}
@@ -132,20 +126,9 @@ export const Timeline = memo(function Timeline() {
         )}
         <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={showsSideLetters} onFocusRingChange={setFocusRing} />
         <Clients layout={layout} axis={axis} />
-        {layout.axisHeight >= 20 && (
-          <div className={styles.zoom}>
-            <ZoomButton
-              label={timelineText.zoomOut}
-              iconPath="M4,8h8"
-              isDisabled={zoomLevel >= ZOOM_LEVEL_SPANS.length - 1}
-              onClick={() => onZoom(1, axis.originX)}
-            />
-            <ZoomButton
-              label={timelineText.zoomIn}
-              iconPath="M4,8h8M8,4v8"
-              isDisabled={zoomLevel <= 0}
-              onClick={() => onZoom(-1, axis.originX)}
-            />
+        {layout.legendHeight > 0 && (
+          <div className={styles.legend} style={{ left: layout.gutterWidth }}>
+            <BarLegend />
           </div>
         )}
       </section>
@@ -157,6 +140,8 @@ const ClientRows = lazyComponent(
   async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows,
   afterFirstPaint,
 );
+
+const BarLegend = lazyComponent(async () => (await import('../../components/client-bars/BarLegend.tsx')).BarLegend);
 
 function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: TimelineScale }) {
   const {
@@ -178,26 +163,6 @@ function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: 
       scale={axis.scale}
       getLeftEdgeTime={getLeftEdge}
     />
-  );
-}
-
-function ZoomButton(props: { label: string; iconPath: string; isDisabled: boolean; onClick: () => void }) {
-  const { label, iconPath, isDisabled, onClick } = props;
-  const { handlers, tooltipElement } = useTooltip(label);
-  return (
-    <>
-      <button
-        type="button"
-        aria-label={label}
-        {...handlers}
-        {...(isDisabled ? { 'aria-disabled': true } : { onClick })}
-      >
-        <svg width="16" height="16" fill="none" aria-hidden="true">
-          <path d={iconPath} stroke="currentColor" strokeWidth="2" />
-        </svg>
-      </button>
-      {tooltipElement}
-    </>
   );
 }
 

@@ -7,7 +7,8 @@ import { markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { RowHeader, type ServerRows, scrollRows } from '../../components/timeline/server-rows.tsx';
 import { commitsOf, headerMarksOf, lifelineSegmentsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
-import { type HighlightRing, useBranchBookmarks } from './overlays.tsx';
+import { useBranchBookmarks } from '../../hooks/use-branch-bookmarks.ts';
+import type { HighlightRing } from './overlays.tsx';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
@@ -105,7 +106,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
           >
             <RowHeader
               id={id}
-              isSmall={layout.rowHeight < 30 || ids.length > 5}
+              isSmall={layout.screen !== 'presentation' || layout.rowHeight < 30 || ids.length > 5}
               showsPartitionSide={showsSideLetters}
             />
           </span>

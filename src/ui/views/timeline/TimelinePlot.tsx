@@ -12,6 +12,7 @@ import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { useBranchBookmarks } from '../../hooks/use-branch-bookmarks.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { TimelineHeader, HeaderMarks } from '../../components/timeline/TimelineHeader.tsx';
 import type { ServerRows } from '../../components/timeline/server-rows.tsx';
@@ -31,14 +32,7 @@ import {
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
-import {
-  CausalChainOverlay,
-  TimelineCommitFlags,
-  ForkLine,
-  type HighlightRing,
-  HighlightRings,
-  useBranchBookmarks,
-} from './overlays.tsx';
+import { CausalChainOverlay, TimelineCommitFlags, ForkLine, type HighlightRing, HighlightRings } from './overlays.tsx';
 import {
   FutureRows,
   playheadFlagOffset,
@@ -150,7 +144,17 @@ export const TimelinePlot = memo(function TimelinePlot({
       ? null
       : { from: nowX - 2, to: nowX + playheadFlagOffset(flagMovesAside) + playheadFlagWidth(layout) };
   }, [pausedTime, originTime, scale, layout, flagMovesAside]);
-  const ruler = axisHeight >= 20 && <TimeTicks originTime={originTime} from={from} to={to} scale={scale} y={bottom} />;
+  const ruler = axisHeight >= 20 && (
+    <TimeTicks
+      originTime={originTime}
+      from={from}
+      to={to}
+      scale={scale}
+      y={bottom}
+      gridLineLength={bottom - headerHeight}
+      labelSide="below"
+    />
+  );
   const partitionBands = (
     <g transform={`translate(${x(from)} 0)`}>
       <PartitionBands bands={bands} from={from} to={to} scale={scale} rowHeight={rowHeight} />
@@ -166,6 +170,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       {...pointer}
       onDoubleClick={(event) => onZoomToHeartbeat(pointerPositionIn(event).x)}
       aria-hidden="true"
+      data-scrolls=""
     >
       <div className={styles.part} ref={strips.recordedClip} style={layerStyle}>
         <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
@@ -219,8 +224,8 @@ export const TimelinePlot = memo(function TimelinePlot({
       {headerHeight > 0 && <i className={styles.fadeLeft} style={{ top: 0, height: headerHeight }} />}
       {axisHeight >= 20 && (
         <>
-          <i className={styles.fadeLeft} style={{ top: bottom + 1, height: axisHeight }} />
-          <i className={styles.fadeRight} style={{ top: bottom + 1, height: axisHeight }} />
+          <i className={styles.fadeLeft} style={{ top: bottom + 4, height: axisHeight }} />
+          <i className={styles.fadeRight} style={{ top: bottom + 4, height: axisHeight }} />
         </>
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />

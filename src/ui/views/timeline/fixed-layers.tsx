@@ -86,19 +86,20 @@ interface Props {
 const FLAG_GAP = 13;
 /** Returns the x offset of the flag from the playhead. */
 export const playheadFlagOffset = (flagMovesAside: boolean): number => (flagMovesAside ? FLAG_GAP - 2 : -2);
-export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
+export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'presentation' ? 52 : 42);
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
 export function Playhead({ layout, elementRef, flagMovesAside }: Props) {
   const { headerHeight, screen, axisHeight, height } = layout;
-  const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 6 : 0);
+  const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 2 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
   const [x, width] = [playheadFlagOffset(flagMovesAside), playheadFlagWidth(layout)];
-  const [y, flagHeight] = screen === 'phone' ? [0, 19] : [1, 22];
+  const flagHeight = screen === 'presentation' ? 22 : 20;
+  const y = Math.max(1, (headerHeight - flagHeight) / 2 - 1);
   return (
     <div ref={elementRef} className={styles.nowLine}>
       <svg width="1" height={height}>
-        <path className={styles.now} d={gap > 0 ? `M${gap},2H0V${bottom}` : `M0,4V${bottom}`} />
+        <path className={styles.now} d={gap > 0 ? `M${gap},${y + 1}H0V${bottom}` : `M0,${y + 3}V${bottom}`} />
         {headerHeight > 0 && (
           <>
             <rect className={styles.flag} x={x} y={y} width={width} height={flagHeight} rx="3" />

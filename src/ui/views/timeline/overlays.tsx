@@ -9,7 +9,7 @@ import { textWidth } from '../../geometry/text-width.ts';
 import { layOutTileStrokes } from '../../geometry/timeline/strokes.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
-import { actions, type Bookmark, type ExplanationQuery, type State, useStore } from '../../store/index.ts';
+import { actions, type ExplanationQuery, type State, useStore } from '../../store/index.ts';
 import { leaderBarHalfHeight, timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { commitsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
@@ -165,11 +165,4 @@ export function useSelectedEventChain(): readonly EventRow[] | null {
     () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
     [explanation],
   );
-}
-
-/** Returns the user's bookmarks on the current branch. */
-export function useBranchBookmarks(): readonly Bookmark[] {
-  const bookmarks = useStore((state) => state.bookmarks);
-  const branch = useStore((state) => state.branch);
-  return useMemo(() => bookmarks.filter((item) => item.branch === branch), [bookmarks, branch]);
 }

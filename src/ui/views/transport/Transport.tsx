@@ -1,97 +1,79 @@
-import { SubscriptText } from '../../components/text/SubscriptText.tsx';
-import { Button, icons } from '../../kit/controls/index.ts';
+import { useRef } from 'react';
+import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { useIsTimelineOpen, useLayout } from '../../hooks/use-screen.ts';
+import { useSize } from '../../hooks/use-size.ts';
+import { Button, cx, icons } from '../../kit/controls/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { ClockDisplay, SpeedControl, StepButtons } from './time-controls.tsx';
-import { ClockSwitch, ManualClockControls } from './manual-clock.tsx';
-import { MoreButton, NextKeyEventButton } from './menus.tsx';
-import styles from './Transport.module.css';
+import { ClockSwitch, NextEventButton, RandomEventButton } from './manual-clock.tsx';
 import { transportText } from './text.ts';
+import { ClockDisplay, NextKeyEventButton, PlayButton, SpeedControl, StepButtons } from './time-controls.tsx';
+import styles from './Transport.module.css';
+import { TransportMenu } from './TransportMenu.tsx';
+import { selectIsGuided, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
-/** Whether there are recorded events after the current one. With the manual clock, only those can be played. */
-const selectIsReplaying = (state: State) => state.eventCount < state.recordedEnd.events;
+/** These share their code with the timeline, which the first paint doesn't need. */
+const loadTimelineControls = () => import('./timeline-controls.ts');
+const RunOverview = lazyComponent(async () => (await loadTimelineControls()).RunOverview, afterFirstPaint);
+const ZoomButtons = lazyComponent(async () => (await loadTimelineControls()).ZoomButtons, afterFirstPaint);
 
-/** The playback controls: play, step, the clock, the speed, undo and redo. */
+/** The bar's size in a 1366 px window, which is used until the bar has been measured. */
+const DEFAULT_SIZE = { width: 996, height: 60 };
+
+/** The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. */
 export function Transport() {
-  const manual = useStore((state) => state.isManualClock);
-  const isReplaying = useStore(selectIsReplaying);
+  const element = useRef<HTMLElement>(null);
+  const { width } = useSize(element, DEFAULT_SIZE);
+  const isTimelineOpen = useIsTimelineOpen();
+  const isManualClock = useStore((state) => state.isManualClock);
+  const isWaitingForChoice = useStore(selectIsWaitingForChoice);
+  const isGuided = useStore(selectIsGuided);
   const searchLabel = useStore((state) => state.timeSearch?.label ?? '');
+  const visible = visibleControls({
+    width,
+    isPhone: useLayout() === 'phone',
+    isWelcomeOpen: useStore((state) => state.isWelcomeOpen),
+    showsSpaceTime: useStore((state) => state.historyView === 'spaceTime'),
+    isTimelineOpen,
+    isManualClock,
+    isWaitingForChoice,
+    isGuided,
+  });
   return (
     <section
+      ref={element}
       id="transport"
       aria-label={transportText.transport}
       tabIndex={-1}
       className={styles.transport}
-      data-manual={manual || undefined}
+      data-density={visible.density}
     >
-      {(!manual || isReplaying) && <PlayButton />}
-      {manual && <ManualClockControls isReplaying={isReplaying} />}
+      {!isWaitingForChoice && <PlayButton />}
+      {isManualClock && !isGuided && <NextEventButton isPrimary={isWaitingForChoice} />}
+      {visible.randomEvent && <RandomEventButton />}
       <StepButtons />
-      {!manual && <NextKeyEventButton />}
+      {visible.nextKeyEvent && <NextKeyEventButton />}
       <ClockDisplay />
-      {(!manual || isReplaying) && <SpeedControl />}
-      <span className={styles.actions}>
-        {searchLabel !== '' ? (
-          <Searching label={searchLabel} />
-        ) : manual ? (
-          <ClockSwitch />
-        ) : (
-          <>
-            <UndoButton />
-            <RedoButton />
-            <SpaceTimeButton />
-          </>
-        )}
-        <MoreButton />
-      </span>
+      {visible.speed && <SpeedControl />}
+      {visible.clockSwitch && <ClockSwitch />}
+      <div className={styles.overview}>{searchLabel === '' ? <RunOverview /> : <Searching label={searchLabel} />}</div>
+      {visible.zoom && <ZoomButtons />}
+      {visible.timeline && <TimelineButton isOpen={isTimelineOpen} />}
+      {visible.menu && <TransportMenu visible={visible} isTimelineOpen={isTimelineOpen} />}
     </section>
   );
 }
 
-function PlayButton() {
-  const playing = useStore((state) => state.playing);
-  return (
-    <Button id="play" variant="primary" className={styles.play} onClick={actions.togglePlay}>
-      {playing ? <icons.Pause /> : <icons.Play />}
-      {playing ? transportText.pause : transportText.play}
-    </Button>
-  );
-}
-
-/** `undoLabel` is the complete label, such as "Undo crash S1". */
-function UndoButton() {
-  const label = useStore((state) => state.undoLabel);
-  const name = label || transportText.nothingToUndo;
-  return (
-    <Button className={styles.undo} unavailable={label === ''} aria-label={name} tooltip={name} onClick={actions.undo}>
-      <icons.Undo />
-      <span className={styles.actionName}>
-        <SubscriptText text={label || transportText.undo} />
-      </span>
-    </Button>
-  );
-}
-
-function RedoButton() {
-  const label = useStore((state) => state.redoLabel);
-  const name = label || transportText.nothingToRedo;
-  return (
-    <Button className={styles.redo} unavailable={label === ''} aria-label={name} tooltip={name} onClick={actions.redo}>
-      <icons.Redo />
-      <span className={styles.actionName}>
-        <SubscriptText text={label || transportText.menuItems.redo} />
-      </span>
-    </Button>
-  );
-}
-
-function SpaceTimeButton() {
-  const historyView = useStore((state) => state.historyView);
+function TimelineButton({ isOpen }: { readonly isOpen: boolean }) {
   return (
     <Button
-      className={styles.spaceTime}
-      onClick={() => actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline')}
+      variant="quiet"
+      className={cx(styles.timeline, styles.trailing)}
+      aria-expanded={isOpen}
+      onClick={() => actions.setTimelineExpanded(!isOpen)}
     >
-      {historyView === 'timeline' ? transportText.spaceTime : transportText.backToCluster}
+      {transportText.timeline}
+      <icons.ChevronDown />
     </Button>
   );
 }
@@ -106,9 +88,7 @@ function Searching({ label }: { readonly label: string }) {
       <span className={styles.searching} role="status">
         <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearchedDuration))}</span>
       </span>
-      <Button variant="primary" onClick={actions.cancelTimeSearch}>
-        {transportText.cancel}
-      </Button>
+      <Button onClick={actions.cancelTimeSearch}>{transportText.cancel}</Button>
     </>
   );
 }

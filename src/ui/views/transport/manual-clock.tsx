@@ -1,67 +1,59 @@
-import { Button, icons, ToggleGroup } from '../../kit/controls/index.ts';
+/** The playback controls that only the manual clock has. */
+import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, catalog, useStore, type NextEventChoice } from '../../store/index.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { InlineSelect } from './InlineSelect.tsx';
 import styles from './Transport.module.css';
 import { transportText } from './text.ts';
 
 /** The query takes no arguments, so any constant works as its key. */
 const QUERY_KEY = 'all';
 
-/** The controls for the manual clock. While `isReplaying`, recorded events follow, so Play is the primary button. */
-export function ManualClockControls({ isReplaying }: { readonly isReplaying: boolean }) {
-  const undoLabel = useStore((state) => state.undoLabel);
+/**
+ * Makes the selected event happen, or opens the list of possible events if none is selected. While recorded events
+ * follow, Play is the primary button, and this button appears only for a selected event.
+ */
+export function NextEventButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const choice = useSelectedChoice();
   const command = choice?.commands[0];
   const label = catalog.commands.find(({ id }) => id === command?.name)?.label;
+  if (command === undefined && !isPrimary) return null;
   return (
-    <>
-      {(command !== undefined || !isReplaying) && (
-        <Button
-          {...(isReplaying ? {} : ({ id: 'play', variant: 'primary' } as const))}
-          className={styles.play}
-          onClick={() => (command ? void actions.command(command.name, command.args) : showChoices())}
-        >
-          <icons.StepForward />
-          {label === undefined
-            ? transportText.choose
-            : choice === undefined || choice.subject.kind === 'message'
-              ? transportText.deliver
-              : transportText.commandAt(label, choice.subject.server)}
-        </Button>
-      )}
-      <Button
-        unavailable={undoLabel === ''}
-        aria-label={undoLabel || transportText.nothingToUndo}
-        tooltip={undoLabel || transportText.nothingToUndo}
-        onClick={actions.undo}
-      >
-        <icons.Undo />
-        <span className={styles.undoLabel}>{transportText.undo}</span>
-      </Button>
-      {!isReplaying && (
-        <Button className={styles.random} onClick={actions.takeRandomEvent}>
-          {transportText.randomChoice}
-        </Button>
-      )}
-    </>
+    <Button
+      {...(isPrimary && ({ id: 'play', variant: 'primary' } as const))}
+      className={styles.play}
+      onClick={() => (command ? void actions.command(command.name, command.args) : showChoices())}
+    >
+      <icons.StepForward />
+      <span className={styles.label}>
+        {label === undefined
+          ? transportText.choose
+          : choice === undefined || choice.subject.kind === 'message'
+            ? transportText.deliver
+            : transportText.commandAt(label, choice.subject.server)}
+      </span>
+    </Button>
   );
 }
 
-/** Switches between the automatic and manual clocks. The switch is a command, so it can be undone. */
-export function ClockSwitch() {
-  return (
-    <ToggleGroup
-      label={transportText.clock}
-      className={styles.clockSwitch}
-      choices={[
-        { value: 'auto', label: transportText.automaticClock },
-        { value: 'manual', label: transportText.manualClock },
-      ]}
-      value="manual"
-      onChange={(clock) => void actions.command('setClock', { clock })}
-    />
-  );
-}
+export const RandomEventButton = () => (
+  <Button variant="quiet" onClick={actions.takeRandomEvent}>
+    {transportText.menuItems.randomEvent}
+  </Button>
+);
+
+const AUTOMATIC_CLOCK = { value: 'auto', label: transportText.clocks.auto };
+const MANUAL_CLOCK = { value: 'manual', label: transportText.clocks.manual };
+
+/** Switches back to the automatic clock. The switch is a command, so it can be undone. */
+export const ClockSwitch = () => (
+  <InlineSelect
+    label={transportText.clock}
+    choices={[AUTOMATIC_CLOCK, MANUAL_CLOCK]}
+    current={MANUAL_CLOCK}
+    onChange={() => void actions.command('setClock', { clock: 'auto' })}
+  />
+);
 
 /** The list of possible next events is at the top of the Events tab. */
 const showChoices = () => actions.openPanel('events');

@@ -1,9 +1,69 @@
-/** The clock display, the speed picker and the step buttons. */
-import { icons, IconButton } from '../../kit/controls/index.ts';
+/** The Play button, the step buttons, the clock display and the speed picker. */
 import { formatClock } from '../../../narration/core/numbers.ts';
-import { actions, MANUAL_SPEEDS, SPEEDS, type State, useStore } from '../../store/index.ts';
-import styles from './Transport.module.css';
+import { selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { Button, icons, IconButton } from '../../kit/controls/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
+import { InlineSelect } from './InlineSelect.tsx';
+import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { transportText } from './text.ts';
+import styles from './Transport.module.css';
+import { selectIsGuided } from './visible-controls.ts';
+
+/** Whether the run has reached the point where a lesson holds it. */
+const selectIsAtLessonStop = (state: State) =>
+  selectIsGuided(state) &&
+  !state.playing &&
+  state.playbackLimit !== null &&
+  state.eventCount >= state.playbackLimit.events;
+
+export function PlayButton() {
+  const playing = useStore((state) => state.playing);
+  const isAtLessonStop = useStore(selectIsAtLessonStop);
+  const isQuestionOpen = useStore(selectLessonPhase) === 'asking';
+  return (
+    <Button
+      id="play"
+      variant="primary"
+      className={styles.play}
+      unavailable={isAtLessonStop}
+      tooltip={isAtLessonStop && isQuestionOpen ? transportText.answerFirst : ''}
+      onClick={actions.togglePlay}
+    >
+      {playing ? <icons.Pause /> : <icons.Play />}
+      <span className={styles.label}>{playing ? transportText.pause : transportText.play}</span>
+    </Button>
+  );
+}
+
+export const StepButtons = () => (
+  <>
+    <IconButton label={transportText.stepBack} variant="quiet" className={styles.step} onClick={actions.stepBack}>
+      <icons.StepBack />
+    </IconButton>
+    <IconButton label={transportText.step} variant="quiet" className={styles.step} onClick={actions.step}>
+      <icons.StepForward />
+    </IconButton>
+  </>
+);
+
+export const NextKeyEventButton = () => (
+  <Button
+    variant="quiet"
+    className={styles.nextKeyEvent}
+    aria-label={transportText.menuItems.nextKeyEvent}
+    tooltip={transportText.nextKeyEventTip}
+    onClick={actions.nextKeyEvent}
+  >
+    <icons.NextKeyEvent />
+    <span className={styles.longLabel}>{transportText.menuItems.nextKeyEvent}</span>
+  </Button>
+);
+
+/** Shows the simulated time. */
+export const ClockDisplay = () => (
+  <span className={styles.clock}>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
+);
 
 const selectActualSpeedText = (state: State) => {
   // A replay with the manual clock has no speed in simulated time.
@@ -13,52 +73,24 @@ const selectActualSpeedText = (state: State) => {
   return state.isTooSlow ? transportText.actualSpeed(state.speed, state.speedMode.speed) : '';
 };
 
-/** Shows the simulated time, and below it the actual speed if the speed picker doesn't show that. */
-export function ClockDisplay() {
-  return (
-    <span className={styles.clock}>
-      <span>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
-      <output className={styles.now}>{useStore(selectActualSpeedText)}</output>
-    </span>
-  );
-}
-
-/** The value of the Auto option, which adapts the speed to what is happening in the run. */
-const AUTO = 'follow';
-
-/** The speed picker. With the manual clock, it scales the pace of the replay instead, and Auto means 1x. */
+/** The speed picker, with the actual speed below it if that differs from the chosen one. */
 export function SpeedControl() {
-  const manual = useStore((state) => state.isManualClock);
-  const speedMode = useStore((state) => state.speedMode);
-  const manualSpeed = useStore((state) => state.manualSpeed);
-  const autoClockValue = speedMode.kind === 'auto' ? AUTO : speedMode.speed;
-  const manualValue = manualSpeed === 1 ? AUTO : manualSpeed;
+  const fields = useStoreFields('isManualClock', 'speedMode', 'manualSpeed');
+  const choices = speedChoices(fields.isManualClock);
   return (
-    <select
-      className={styles.speed}
-      aria-label={transportText.speed}
-      value={manual ? manualValue : autoClockValue}
-      onChange={({ currentTarget: { value } }) =>
-        value === AUTO ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
-      }
+    <InlineSelect
+      label={transportText.speed}
+      choices={choices}
+      current={currentSpeedChoice(fields)}
+      onChange={(value) => choices.find((choice) => choice.value === value)?.choose()}
     >
-      <option value={AUTO}>{transportText.auto}</option>
-      {(manual ? MANUAL_SPEEDS.filter((option) => option !== 1) : SPEEDS).map((speed) => (
-        <option key={speed} value={speed}>
-          {transportText.speedMultiplier(speed)}
-        </option>
-      ))}
-    </select>
+      <ActualSpeed isAuto={fields.speedMode.kind === 'auto'} />
+    </InlineSelect>
   );
 }
 
-export const StepButtons = () => (
-  <>
-    <IconButton label={transportText.stepBack} onClick={actions.stepBack}>
-      <icons.StepBack />
-    </IconButton>
-    <IconButton label={transportText.step} onClick={actions.step}>
-      <icons.StepForward />
-    </IconButton>
-  </>
+const ActualSpeed = ({ isAuto }: { readonly isAuto: boolean }) => (
+  <output className={styles.actualSpeed} data-auto={isAuto || undefined}>
+    {useStore(selectActualSpeedText)}
+  </output>
 );

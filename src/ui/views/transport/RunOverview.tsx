@@ -1,0 +1,99 @@
+import { memo, useCallback, useMemo, useRef } from 'react';
+import { timeSliderProps, useSliderDrag } from '../../components/time-axis/time-slider.ts';
+import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
+import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
+import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import { overviewSpan } from '../../geometry/timeline/overview.ts';
+import { leaderSegments, segmentAt } from '../../geometry/timeline/role-bars.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
+import { useSize } from '../../hooks/use-size.ts';
+import { actions, type State, type TimelineData, useStore } from '../../store/index.ts';
+import {
+  getLeftEdgeTime,
+  getTimelineOrigin,
+  getTimelineRunExtent,
+  panTimeline,
+  useTimelineViewport,
+} from '../../store/viewports/timeline.ts';
+import { OverviewBars, OverviewMarks } from './overview-layers.tsx';
+import styles from './RunOverview.module.css';
+import { transportText } from './text.ts';
+
+/** The size to use until the element has been measured. */
+const DEFAULT_SIZE = { width: 340, height: 44 };
+/** Pixels before the start of the run and after its end, so that a mark there is not cut in half. */
+const START_INSET = 12;
+const END_INSET = 22;
+const MIN_FRAME_WIDTH = 12;
+/** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
+const MANUAL_CLOCK_SPAN = 12_000;
+const MOVING_PARTS = ['future', 'frame', 'playhead'] as const;
+
+const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
+
+/**
+ * An overview of the whole run, which is also the page's time slider. It shows leaders, elections, faults, violations
+ * and bookmarks. While the timeline is open, a frame marks the time range that the timeline shows.
+ */
+export const RunOverview = memo(function RunOverview() {
+  const element = useRef<HTMLDivElement>(null);
+  const { width } = useSize(element, DEFAULT_SIZE);
+  const timeline = useWholeRunTimeline();
+  const span = useStore(selectSpan);
+  const axis = useTimelineViewport((viewport) => viewport.axis);
+  const plotWidth = Math.max(1, width - START_INSET - END_INSET);
+  const scale = plotWidth / span;
+  const frameWidth = axis ? Math.max(MIN_FRAME_WIDTH, (axis.width / axis.scale) * scale) : 0;
+  // A frame around most of the run says nothing, and would leave no place to seek by dragging.
+  const framedAxis = frameWidth < 0.8 * plotWidth ? axis : null;
+  const getPositions = useCallback(() => {
+    const { now, end } = getTimelineRunExtent();
+    const frameStart = framedAxis ? leftEdge(getTimelineOrigin(framedAxis), framedAxis) * scale : 0;
+    return {
+      future: Math.round(end * scale),
+      frame: Math.round(Math.max(-START_INSET, Math.min(plotWidth + END_INSET - frameWidth, frameStart))),
+      playhead: Math.round(now * scale),
+    };
+  }, [framedAxis, scale, plotWidth, frameWidth]);
+  const { future: futureRef, frame: frameRef, playhead: playheadRef } = useTranslateX(MOVING_PARTS, getPositions);
+  const drag = useDrag(framedAxis, scale, frameWidth);
+  return (
+    <div ref={element} className={styles.overview} data-tour="overview" {...useSlider(timeline)} {...drag}>
+      <div className={styles.plot} style={{ left: START_INSET }} aria-hidden="true">
+        <OverviewBars timeline={timeline} scale={scale} span={span} />
+        <i ref={futureRef} className={styles.future} />
+        <i ref={frameRef} className={styles.frame} hidden={framedAxis === null} style={{ width: frameWidth }} />
+        <OverviewMarks timeline={timeline} scale={scale} />
+        {/* A lesson covers everything to the right of `data-now`, so that the overview gives no answer away. */}
+        <i ref={playheadRef} className={styles.playhead} data-now="" />
+      </div>
+    </div>
+  );
+});
+
+/** Returns the slider's props, including text that names the leader at the current time. */
+function useSlider(timeline: TimelineData | null) {
+  const clock = useStore((state) => state.clock);
+  const end = useStore((state) => Math.max(state.recordedEnd.now, state.clock));
+  const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
+  // A segment is a period with the same leader and term. Its `server` is 0 if there is no leader.
+  const segment = segmentAt(leaders, clock);
+  const positionText = transportText.sliderPosition(clock, end, segment?.server ?? 0, segment?.term ?? 0);
+  return timeSliderProps({ label: transportText.time, clock, end, positionText });
+}
+
+/** A drag that starts inside the frame pans the timeline. Any other drag seeks. */
+function useDrag(framedAxis: TimelineScale | null, scale: number, frameWidth: number) {
+  const isPanning = useRef(false);
+  return useSliderDrag((pointerX, previousX) => {
+    const x = pointerX - START_INSET;
+    if (previousX === null) {
+      const frameStart = framedAxis ? getLeftEdgeTime(framedAxis) * scale : Infinity;
+      isPanning.current = x >= frameStart && x <= frameStart + frameWidth;
+    }
+    if (!isPanning.current) actions.seek(Math.max(0, Math.min(useStore.getState().recordedEnd.now, x / scale)));
+    else if (framedAxis && previousX !== null)
+      panTimeline(((pointerX - previousX) / scale) * framedAxis.scale, framedAxis);
+  });
+}

@@ -1,0 +1,52 @@
+import { type MouseEvent, useState } from 'react';
+import { IconButton, icons } from '../../kit/controls/index.ts';
+import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
+import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
+import { useStore } from '../../store/index.ts';
+import { type MenuContext, speedMenuItems, type TransportMenuItem, transportMenuItems } from './menu-items.ts';
+import { transportText } from './text.ts';
+import styles from './Transport.module.css';
+
+interface OpenMenu {
+  readonly label: string;
+  readonly items: readonly TransportMenuItem[];
+  readonly position: ViewportPoint;
+}
+
+/** The button at the end of the playback controls, and its menu. */
+export function TransportMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
+  const [menu, setMenu] = useState<OpenMenu | null>(null);
+  const open = ({ currentTarget }: MouseEvent) => {
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    const position = { x: left, y: bottom + 4 };
+    const openSpeedMenu = () =>
+      setMenu({ label: transportText.speed, items: speedMenuItems(useStore.getState()), position });
+    const items = transportMenuItems(useStore.getState(), { ...props, openSpeedMenu });
+    setMenu({ label: transportText.menu, items, position });
+  };
+  return (
+    <>
+      <IconButton
+        label={transportText.menu}
+        variant="quiet"
+        className={styles.trailing}
+        aria-haspopup="menu"
+        aria-expanded={menu !== null}
+        onClick={open}
+      >
+        <icons.Dots />
+      </IconButton>
+      {menu && (
+        <LazyMenu
+          key={menu.label}
+          {...menu}
+          onChoose={(id) => {
+            setMenu(null);
+            menu.items.find((item) => item.id === id)?.onSelect();
+          }}
+          onClose={() => setMenu(null)}
+        />
+      )}
+    </>
+  );
+}

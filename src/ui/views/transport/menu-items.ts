@@ -1,0 +1,93 @@
+/** The items of the playback controls' menu: actions that are too rare for a button, or whose button doesn't fit. */
+import type { MenuItem } from '../../kit/controls/Menu.tsx';
+import { actions, type State } from '../../store/index.ts';
+import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
+import { transportText } from './text.ts';
+import { selectIsGuided, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
+
+export interface TransportMenuItem extends MenuItem {
+  readonly onSelect: () => void;
+}
+
+export interface MenuContext {
+  readonly visible: VisibleControls;
+  readonly isTimelineOpen: boolean;
+  /** Replaces the menu with the list of speeds. */
+  readonly openSpeedMenu: () => void;
+}
+
+export function transportMenuItems(state: State, context: MenuContext): readonly TransportMenuItem[] {
+  const { visible, isTimelineOpen, openSpeedMenu } = context;
+  const isWaitingForChoice = selectIsWaitingForChoice(state);
+  const showsSpaceTime = state.historyView === 'spaceTime';
+  const speed = {
+    id: 'speed',
+    label: transportText.chooseSpeed(currentSpeedChoice(state).label),
+    onSelect: openSpeedMenu,
+  };
+  const timeline = menuItem(isTimelineOpen ? 'hideTimeline' : 'showTimeline', '', () =>
+    actions.setTimelineExpanded(!isTimelineOpen),
+  );
+  const viewItems = [
+    ...(visible.speed || isWaitingForChoice ? [] : [speed]),
+    ...(visible.timeline || showsSpaceTime ? [] : [timeline]),
+    showsSpaceTime
+      ? menuItem('backToCluster', 'E', () => actions.setHistoryView('timeline'))
+      : menuItem('spaceTime', 'E', () => actions.setHistoryView('spaceTime')),
+  ];
+  if (selectIsGuided(state)) return viewItems;
+  return [
+    ...(isWaitingForChoice && !visible.randomEvent ? [menuItem('randomEvent', '', actions.takeRandomEvent)] : []),
+    ...(visible.nextKeyEvent ? [] : [menuItem('nextKeyEvent', 'Shift + →', actions.nextKeyEvent)]),
+    ...viewItems,
+    ...navigationItems(),
+    ...editingItems(state),
+  ];
+}
+
+export const speedMenuItems = (state: State): readonly TransportMenuItem[] =>
+  speedChoices(state.isManualClock).map(({ value, label, choose }) => ({
+    id: value,
+    label: value === currentSpeedChoice(state).value ? transportText.currentSpeed(label) : label,
+    onSelect: choose,
+  }));
+
+const navigationItems = (): readonly TransportMenuItem[] => [
+  menuItem('previousKeyEvent', 'Shift + ←', actions.previousKeyEvent),
+  menuItem('nextMessage', 'Alt + Shift + →', actions.goToNextMessageArrival),
+  menuItem('previousMessage', 'Alt + Shift + ←', actions.goToPreviousMessageArrival),
+  menuItem('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
+  menuItem('goToTime', 'G', () => actions.openDialog('goToTime')),
+  menuItem('keyEvents', '', () => actions.openDialog('keyEvents')),
+];
+
+const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State): readonly TransportMenuItem[] => [
+  {
+    ...menuItem('redo', 'Ctrl + Shift + Z', actions.redo),
+    label: redoLabel || transportText.menuItems.redo,
+    disabledReason: redoLabel === '' ? transportText.nothingToRedo : '',
+  },
+  menuItem('notes', 'Q', () => actions.openPanel('notes')),
+  menuItem('bookmark', 'B', () => actions.addBookmark()),
+  {
+    ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
+    disabledReason: bookmarks.length === 0 ? transportText.noBookmarks : '',
+  },
+  {
+    ...menuItem('branches', '', () => actions.openDialog('branches')),
+    disabledReason: branches.length < 2 ? transportText.noBranches : '',
+  },
+  isManualClock
+    ? menuItem('automaticClock', '', () => void actions.command('setClock', { clock: 'auto' }))
+    : menuItem('manualClock', '', switchToManualClock),
+];
+
+/** Also opens the Events tab, which lists the possible next events. */
+function switchToManualClock(): void {
+  void actions.command('setClock', { clock: 'manual' });
+  actions.openPanel('events');
+}
+
+function menuItem(id: keyof typeof transportText.menuItems, key: string, onSelect: () => void): TransportMenuItem {
+  return { id, label: transportText.menuItems[id], shortcut: key === '' ? undefined : key, onSelect };
+}

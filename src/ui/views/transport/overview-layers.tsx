@@ -1,0 +1,111 @@
+/** The two drawings of the run's overview. The line of the run is at y = 0, and the run starts at x = 0. */
+import { memo, useMemo } from 'react';
+import type { Micros } from '../../../sim/state/types.ts';
+import {
+  candidacyBars,
+  leaderBars,
+  type OverviewMarkKind,
+  overviewMarks,
+  spacedBullets,
+} from '../../geometry/timeline/overview.ts';
+import { useBranchBookmarks } from '../../hooks/use-branch-bookmarks.ts';
+import { TermBulletShape, termBulletHalfWidth } from '../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { findCommand } from '../../components/commands/available-commands.ts';
+import { isFault, type TimelineData, type TimelineMark } from '../../store/index.ts';
+import styles from './RunOverview.module.css';
+
+interface Props {
+  readonly timeline: TimelineData | null;
+  /** Pixels per microsecond. */
+  readonly scale: number;
+}
+
+const BAR_HEIGHT = 10;
+const BULLET_RADIUS = 9;
+/** The distance of each of the two lanes from the line. Leaders whose periods overlap are drawn in different lanes. */
+const LANE_OFFSET = 8;
+
+/** Draws the periods of candidates and leaders. A period that hasn't ended extends to the end of `span`. */
+export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }: Props & { readonly span: Micros }) {
+  const tracks = timeline?.tracks ?? [];
+  return (
+    <svg className={styles.layer} width="1" height="1">
+      <path className={styles.line} d={`M0,0H${span * scale}`} />
+      {candidacyBars(tracks, span, scale).map(({ x, width, term }) => (
+        <path
+          key={`${x} ${term}`}
+          className={styles.candidacy}
+          data-term={termColorSlot(term)}
+          d={`M${x},0h${width}`}
+        />
+      ))}
+      {leaderBars(tracks, timeline?.to ?? 0, scale).map(({ x, width, term, lane, isOngoing }) => (
+        <rect
+          key={`${x} ${term} ${lane}`}
+          className={styles.leader}
+          data-term={termColorSlot(term)}
+          x={x}
+          y={lane * LANE_OFFSET - BAR_HEIGHT / 2}
+          width={isOngoing ? Math.max(width, span * scale - x) : width}
+          height={BAR_HEIGHT}
+        />
+      ))}
+    </svg>
+  );
+});
+
+/** Draws faults, violations, bookmarks, and the term at the start of each leader's bar. */
+export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Props) {
+  const bookmarks = useBranchBookmarks();
+  const { marks, bullets } = useMemo(() => {
+    const notableMarks = (timeline?.marks ?? []).flatMap((mark) => {
+      const kind = kindOf(mark);
+      return kind === null ? [] : [{ at: mark.at, kind }];
+    });
+    const bars = leaderBars(timeline?.tracks ?? [], timeline?.to ?? 0, scale);
+    return {
+      marks: overviewMarks(notableMarks, scale),
+      bullets: spacedBullets(bars, (term) => termBulletHalfWidth(term, BULLET_RADIUS, 0)),
+    };
+  }, [timeline, scale]);
+  return (
+    <svg className={styles.layer} width="1" height="1">
+      {marks.map(({ x, kind }) => {
+        const isNearBullet = bullets.some((bullet) => Math.abs(bullet.x - x) < 2 * BULLET_RADIUS - 3);
+        return (
+          <g key={`${kind} ${x}`} transform={`translate(${x} 0)`}>
+            {kind === 'crash' && isNearBullet ? MARK_SHAPES.fault : MARK_SHAPES[kind]}
+          </g>
+        );
+      })}
+      {bullets.map(({ x, term, lane }) => (
+        <TermBulletShape key={x} term={term} radius={BULLET_RADIUS} rimCount={0} x={x} y={lane * LANE_OFFSET} />
+      ))}
+      {bookmarks.map(({ id, moment: { now } }) => (
+        <path key={id} className={styles.bookmark} d={`M${now * scale - 3.5},-21h7v10l-3.5,-3.2l-3.5,3.2z`} />
+      ))}
+    </svg>
+  );
+});
+
+/** Returns null for the marks that only the timeline has room for, such as writes and snapshots. */
+function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
+  if (kind === 'violation') return kind;
+  if (kind !== 'command' || !isFault(name, args)) return null;
+  const glyph = findCommand(name)?.glyph;
+  return glyph === 'crash' || glyph === 'partition' ? glyph : 'fault';
+}
+
+const MARK_SHAPES = {
+  crash: (
+    <g className={styles.fault}>
+      <circle r="7" />
+      <path d="M-3,-3l6,6m0,-6l-6,6" />
+    </g>
+  ),
+  partition: <rect className={styles.partition} x="-3.5" y="-16" width="7" height="32" rx="1.5" />,
+  // A small cross above the bars.
+  fault: <path className={styles.fault} d="M-2.5,-21l5,5m0,-5l-5,5" />,
+  violation: <path className={styles.violation} d="M0,-8l8,8l-8,8l-8,-8z" />,
+} as const;

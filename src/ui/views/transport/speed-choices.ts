@@ -1,0 +1,29 @@
+/** The playback speeds that the user can choose. With the manual clock, they scale the pace of the replay instead. */
+import { actions, MANUAL_SPEEDS, SPEEDS, type State } from '../../store/index.ts';
+import { transportText } from './text.ts';
+
+export interface SpeedChoice {
+  readonly value: string;
+  readonly label: string;
+  readonly choose: () => void;
+}
+
+/** Auto adapts the speed to what is happening in the run. With the manual clock, it means 1×. */
+const AUTO: SpeedChoice = { value: 'auto', label: transportText.auto, choose: () => actions.setAutoSpeed() };
+
+const fixedChoice = (speed: number, isManualClock: boolean): SpeedChoice => ({
+  value: String(speed),
+  label: transportText.speedMultiplier(speed),
+  choose: () => (isManualClock ? actions.setManualSpeed(speed) : actions.setSpeed(speed)),
+});
+
+export function speedChoices(isManualClock: boolean): readonly SpeedChoice[] {
+  const speeds = isManualClock ? MANUAL_SPEEDS.filter((speed) => speed !== 1) : SPEEDS;
+  return [AUTO, ...speeds.map((speed) => fixedChoice(speed, isManualClock))];
+}
+
+export function currentSpeedChoice(state: Pick<State, 'isManualClock' | 'speedMode' | 'manualSpeed'>): SpeedChoice {
+  const { isManualClock, speedMode, manualSpeed } = state;
+  if (isManualClock) return manualSpeed === 1 ? AUTO : fixedChoice(manualSpeed, true);
+  return speedMode.kind === 'auto' ? AUTO : fixedChoice(speedMode.speed, false);
+}

@@ -1,0 +1,57 @@
+/** Decides which playback controls have a place in the bar. The bar's menu offers the ones that don't fit. */
+import { selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import type { State } from '../../store/index.ts';
+
+/** Whether a lesson is in control of the run, so that the user can watch but not change it. */
+export const selectIsGuided = (state: State): boolean =>
+  state.lesson !== null && selectLessonPhase(state) !== 'doingTask';
+
+/** Whether the manual clock has no recorded events left to play, so that the user must choose the next one. */
+export const selectIsWaitingForChoice = (state: State): boolean =>
+  state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectIsGuided(state);
+
+export interface TransportSituation {
+  /** The width of the bar, in pixels. */
+  readonly width: number;
+  readonly isPhone: boolean;
+  readonly isWelcomeOpen: boolean;
+  readonly isGuided: boolean;
+  readonly isManualClock: boolean;
+  readonly isWaitingForChoice: boolean;
+  readonly isTimelineOpen: boolean;
+  readonly showsSpaceTime: boolean;
+}
+
+export interface VisibleControls {
+  /** 'medium' shortens the labels, and 'compact' shows only icons. */
+  readonly density: 'full' | 'medium' | 'compact';
+  readonly nextKeyEvent: boolean;
+  readonly randomEvent: boolean;
+  readonly speed: boolean;
+  readonly clockSwitch: boolean;
+  readonly zoom: boolean;
+  readonly timeline: boolean;
+  readonly menu: boolean;
+}
+
+const MIN_WIDTH_FOR_CLOCK_SWITCH = 980;
+const FULL_WIDTH = 900;
+const MEDIUM_WIDTH = 680;
+const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
+
+export function visibleControls(situation: TransportSituation): VisibleControls {
+  const { width, isPhone, isWelcomeOpen, isGuided, isManualClock, isWaitingForChoice, showsSpaceTime } = situation;
+  const density = width >= FULL_WIDTH ? 'full' : width >= MEDIUM_WIDTH ? 'medium' : 'compact';
+  const isCompact = density === 'compact';
+  const hasTimelineButton = width >= MIN_WIDTH_FOR_TIMELINE_BUTTON && !showsSpaceTime;
+  return {
+    density,
+    nextKeyEvent: !isCompact && !isManualClock && !isWelcomeOpen && !isGuided,
+    randomEvent: isWaitingForChoice && density === 'full',
+    speed: !isCompact && !isWaitingForChoice,
+    clockSwitch: isWaitingForChoice && width >= MIN_WIDTH_FOR_CLOCK_SWITCH,
+    zoom: situation.isTimelineOpen && hasTimelineButton && !isPhone && !isWelcomeOpen,
+    timeline: hasTimelineButton,
+    menu: !isWelcomeOpen || isCompact,
+  };
+}
