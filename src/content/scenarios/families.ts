@@ -6,9 +6,10 @@ export type ScenarioFamily = readonly [main: string, ...variants: string[]];
 
 /** The scenarios of each topic, in teaching order. Every scenario of the library is listed exactly once. */
 export const SCENARIO_FAMILIES: Readonly<Record<SyllabusTopicId, readonly ScenarioFamily[]>> = {
-  'first-steps': [['normal-election'], ['log-replication']],
-  elections: [['split-vote'], ['random-timeouts'], ['leader-isolated']],
+  'first-steps': [['three-servers'], ['two-servers']],
+  elections: [['normal-election'], ['split-vote'], ['random-timeouts'], ['leader-isolated']],
   replication: [
+    ['log-replication'],
     ['slow-follower'],
     ['leader-crash-before-append', 'leader-crash-entry-survives', 'leader-crash-entry-lost'],
     ['figure-7', 'figure-7-skipping'],
@@ -23,7 +24,7 @@ export const SCENARIO_FAMILIES: Readonly<Record<SyllabusTopicId, readonly Scenar
     ['forgotten-entry'],
     ['commit-index-never-decreases', 'commit-index-falls'],
     ['whole-cluster-restart'],
-    ['three-servers', 'two-servers', 'four-servers'],
+    ['four-servers'],
   ],
   availability: [
     ['back-with-term-17', 'back-with-prevote'],

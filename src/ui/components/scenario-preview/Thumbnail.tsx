@@ -15,7 +15,7 @@ const HEIGHT = 102;
 const LOGS_WIDTH = 166;
 const LOGS_HEIGHT = 84;
 const MAX_CELL_PITCH = 25;
-const MIN_COLUMNS = 4;
+const MIN_COLUMNS = 3;
 const RING_RADIUS = 33;
 
 /** A small picture of a simulated run: each server's role and log. It is decorative, so it has no text. */
@@ -94,7 +94,8 @@ function ServerMark(props: {
 
 function Cell(props: { readonly cell: LogTableCell; readonly box: Parameters<typeof cutCornersPath>[0] }) {
   const { state, entry } = props.cell;
-  const attributes = { className: styles.cell, 'data-state': state, 'data-term': termColorSlot(entry?.term ?? 0) };
+  const look = entry?.isCommitStatusUnknown && state !== 'committed' ? 'starting' : state;
+  const attributes = { className: styles.cell, 'data-state': look, 'data-term': termColorSlot(entry?.term ?? 0) };
   return entry?.kind === 'configuration' ? (
     <path {...attributes} d={cutCornersPath(props.box)} />
   ) : (

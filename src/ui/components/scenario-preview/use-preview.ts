@@ -1,5 +1,7 @@
 /** Loads the previews of runs as their cards scroll into view, a few at a time, and caches them. */
+import { greatest } from 'd3';
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
+import { runNameOfStep } from '../../../content/lessons/player.ts';
 import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
 import { actions, type ScenarioPreview } from '../../store/index.ts';
 
@@ -11,14 +13,15 @@ export interface PreviewRequest {
   readonly labels: readonly string[];
 }
 
-/** Requests a preview of the lesson's first run, at one of the points where the lesson stops. */
-export function lessonPreviewRequest({ id, runs, steps }: Lesson): PreviewRequest {
-  const firstRun = Object.values(runs)[0]!;
+/** Requests a preview of the run that the lesson spends the most steps in, at one of the points where it stops. */
+export function lessonPreviewRequest(lesson: Lesson): PreviewRequest {
+  const stepsInRun = (run: string) => lesson.steps.filter((_, i) => runNameOfStep(lesson, i) === run);
+  const mainRun = greatest(Object.keys(lesson.runs), (run) => stepsInRun(run).length)!;
   return {
-    id: `lesson/${id}`,
+    id: `lesson/${lesson.id}`,
     // Only a lesson that was built from a shared link has an inline run, and such a lesson has no card.
-    source: firstRun as LessonRunSource,
-    labels: steps.flatMap(({ startMarker }) => startMarker ?? []),
+    source: lesson.runs[mainRun] as LessonRunSource,
+    labels: stepsInRun(mainRun).flatMap(({ startMarker }) => startMarker ?? []),
   };
 }
 

@@ -9,6 +9,7 @@ import { suggestNextLesson } from './lesson-progress.ts';
 import { SavedScenarioList } from './SavedScenarioList.tsx';
 import { learnText } from './text.ts';
 import { TopicContent } from './TopicContent.tsx';
+import styles from './Learn.module.css';
 
 /** The catalog of lessons and scenarios by topic. It also shows the page of the user's saved scenarios. */
 export function Learn() {
@@ -16,7 +17,7 @@ export function Learn() {
   const showsSaved = useStore((state) => state.page === 'savedScenarios');
   const topic = useStore((state) => (content && !showsSaved ? topicToShow(content, state) : null));
   return (
-    <Page title={showsSaved ? learnText.saved.title : learnText.documentTitle(topic?.title)}>
+    <Page className={styles.page} title={showsSaved ? learnText.saved.title : learnText.documentTitle(topic?.title)}>
       {content ? (
         <LearnLayout syllabus={content.syllabus} topic={topic}>
           {topic ? <TopicContent key={topic.id} topic={topic} {...content} /> : <SavedScenarioList />}

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import type { SyllabusTopic } from '../../../content/lessons/types.ts';
 import { actions, type Syllabus, useStore } from '../../store/index.ts';
@@ -22,11 +22,15 @@ const MIN_WIDTH_WITH_SIDEBAR = 900;
 /** Puts the list of topics beside the content, or a topic picker above it on a narrow screen. */
 export function LearnLayout({ syllabus, topic, children }: Props & { readonly children: ReactNode }) {
   const hasSidebar = useWindowValue(() => window.innerWidth >= MIN_WIDTH_WITH_SIDEBAR, true);
+  const layout = useRef<HTMLDivElement>(null);
+  // Each topic starts at its top.
+  useLayoutEffect(() => {
+    layout.current!.closest('main')!.scrollTop = 0;
+  }, [topic]);
   return (
-    <div className={styles.layout}>
+    <div ref={layout} className={styles.layout}>
       {hasSidebar && <TopicSidebar syllabus={syllabus} topic={topic} />}
-      {/* The key resets the scroll position. The picker has to keep the focus, and it is at the top anyway. */}
-      <div key={hasSidebar ? topic?.id : ''} className={styles.content}>
+      <div className={styles.content}>
         {hasSidebar ? (
           <div className={styles.header}>
             <h1>{(topic ?? learnText.saved).title}</h1>

@@ -15,28 +15,26 @@ import styles from './Teach.module.css';
 export function Teach() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
   return (
-    <Page title={teachText.title}>
-      <div className={styles.page}>
-        <div className={styles.header}>
-          <h1>{teachText.title}</h1>
-          <p>{teachText.sentence}</p>
-          {/* The single-file build has no manual next to it. */}
-          {!import.meta.env['VITE_SINGLE'] && (
-            <a href="manual/teaching.html" target="_blank">
-              {teachText.guide}
-            </a>
-          )}
-        </div>
-        {content ? (
-          <Columns content={content} />
-        ) : (
-          <PageLoadStatus
-            text={content === null ? teachText.failed : teachText.loading}
-            failed={content === null}
-            onRetry={retry}
-          />
+    <Page className={styles.page} title={teachText.title}>
+      <div className={styles.header}>
+        <h1>{teachText.title}</h1>
+        <p>{teachText.sentence}</p>
+        {/* The single-file build has no manual next to it. */}
+        {!import.meta.env['VITE_SINGLE'] && (
+          <a href="manual/teaching.html" target="_blank">
+            {teachText.guide}
+          </a>
         )}
       </div>
+      {content ? (
+        <Columns content={content} />
+      ) : (
+        <PageLoadStatus
+          text={content === null ? teachText.failed : teachText.loading}
+          failed={content === null}
+          onRetry={retry}
+        />
+      )}
     </Page>
   );
 }

@@ -42,7 +42,7 @@ export const teachText = {
   presentPlan: 'Present this plan',
 
   currentRun: 'Current run',
-  currentRunHint: 'Show the run in the Playground full screen, with large text for a projector.',
+  currentRunHint: 'Present the Playground full screen, with large text for a projector.',
   presentRun: 'Present the current run',
   qrCode: 'QR code',
   qrCodeHint: 'Students scan the QR code to open the same run on their phones.',

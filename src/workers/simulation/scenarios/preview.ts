@@ -36,11 +36,14 @@ function previewCurrentMoment(history: History): ScenarioPreview {
   return { logs: logs!, servers };
 }
 
-/** Counts the distinct logs and the distinct server states. */
-function varietyOf({ servers }: ScenarioPreview): number {
+/** Longer logs make a fuller picture, up to this many entries. */
+const PREFERRED_LOG_LENGTH = 4;
+
+/** Counts the distinct logs and server states, and adds the length of the longest log. */
+function varietyOf({ servers, logs }: ScenarioPreview): number {
   const logEnds = new Set(
     servers.map(({ lastIndex, lastTerm, snapshotIndex }) => [lastIndex, lastTerm, snapshotIndex].join()),
   );
   const states = new Set(servers.map(({ status, role, currentTerm }) => [status, role, currentTerm].join()));
-  return logEnds.size + states.size;
+  return logEnds.size + states.size + Math.min(logs.longestLogLength, PREFERRED_LOG_LENGTH);
 }
