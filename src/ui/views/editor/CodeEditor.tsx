@@ -38,7 +38,7 @@ export function CodeEditor(props: {
   const problemLines = new Set(problems.map(({ line }) => line).filter((line) => line > 0 && line <= lineCount));
   return (
     <div className={styles.code}>
-      <div className={styles.clip} aria-hidden="true">
+      <div className={styles.clip} aria-hidden="true" data-scrolls>
         <div ref={backdrop} className={styles.backdrop}>
           {[...problemLines].map((line) => (
             <span key={line} className={styles.mark} style={{ top: `calc(var(--line-height) * ${line - 1})` }} />

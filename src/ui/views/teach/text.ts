@@ -9,7 +9,7 @@ export const teachText = {
 
   plans: 'Ready-made plans',
   plansHint: 'Present a plan as is, or read its notes first.',
-  planFacts: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson', 'lessons')} · ${minutes} min`,
+  planFacts: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson', 'lessons')} · ${minutes}\u00a0min`,
   notes: 'Notes',
   notesFor: (title: string) => `Notes for ${title}`,
   present: 'Present',
