@@ -49,14 +49,14 @@ export function EntryBox(props: EntryBoxProps) {
       <span className={styles.text}>
         <b>{term}</b>
         {command !== '' && (
-          <span className={styles.command}>
+          <span>
             <SubscriptText text={command} />
           </span>
         )}
       </span>
       {willBeOverwritten && (
         <span className={styles.stop} data-stop="">
-          <FaultGlyph kind="circledCross" size={14} />
+          <FaultGlyph kind="circledCross" size={16} />
         </span>
       )}
     </span>

@@ -1,4 +1,4 @@
-/** Sizes the cells of the log table, and determines the text and state of each cell. */
+/** Determines the text and state of each cell of the log table. */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
 export interface LogEntryData {
@@ -37,54 +37,8 @@ export interface LogColumnLayout {
   readonly cellWidth: number;
 }
 
-const MIN_CELL_WIDTH = 44;
-export const MAX_CELL_WIDTH = 88;
-const TERM_ONLY_WIDTH = 34;
-export const CELL_GAP = 4;
-/**
- * The widths that make up a cell, in pixels: a digit of the term, a letter of the command, the gap between them, and
- * the padding.
- */
-const DIGIT_WIDTH = 8;
-const CHARACTER_WIDTH = 7.9;
-const TEXT_GAP = 6;
-const PADDING = 14;
-
-/**
- * Returns the width that a cell needs for its term and a command of `characterCount` characters. Pass 0 for a cell without a
- * command.
- */
-export function requiredCellWidth(term: Term, characterCount: number): number {
-  return (
-    String(term).length * DIGIT_WIDTH + (characterCount > 0 ? TEXT_GAP + characterCount * CHARACTER_WIDTH : 0) + PADDING
-  );
-}
-
-/**
- * Gives all columns the same width, from 44 to 88 px depending on the widest content, and then stretches them to fill
- * `availableWidth`.
- */
-export function columnLayout(
-  availableWidth: number,
-  entries: readonly LogEntryData[],
-  termsOnly: boolean,
-): LogColumnLayout {
-  let contentWidth = termsOnly ? TERM_ONLY_WIDTH : MIN_CELL_WIDTH;
-  for (const entry of entries)
-    contentWidth = Math.max(
-      contentWidth,
-      requiredCellWidth(entry.term, termsOnly ? 0 : widthInCharacters(shortEntryText(entry))),
-    );
-  // Round up to a multiple of 4 px, so that small changes in content rarely shift the columns.
-  const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(contentWidth / 4) * 4);
-  const columnCount = Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
-  const pitch = Math.floor((availableWidth + CELL_GAP) / columnCount);
-  return {
-    columnCount,
-    columnPitch: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP),
-    cellWidth: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP) - CELL_GAP,
-  };
-}
+/** The space between two cells, in pixels. */
+export const CELL_GAP = 5;
 
 /**
  * Shortens a command to fit in a cell: `x=4` becomes x4, `del x` −x, `x+1` x+, `get x` x?, and a no-op becomes a dash.

@@ -1,81 +1,91 @@
-/**
- * The column layout of the log table. Columns are wide if there is room, and narrow if that brings an old conflict or a
- * snapshot into view.
- */
+/** The column layout of the log table. As the logs grow, the cells narrow, then drop their commands, and then scroll. */
 import type { Index } from '../../../raft/core/types.ts';
-import {
-  CELL_GAP,
-  requiredCellWidth,
-  columnLayout,
-  type LogColumnLayout,
-  MAX_CELL_WIDTH,
-  fullEntryText,
-  widthInCharacters,
-  type LogWindowData,
-} from './cells.ts';
+import { textWidth } from '../text-width.ts';
+import { CELL_GAP, fullEntryText, type LogColumnLayout, type LogEntryData, type LogWindowData } from './cells.ts';
 
 export interface LogColumns extends LogColumnLayout {
   /** Whether cells show only the term, without the command. */
   readonly termsOnly: boolean;
-  /** Whether there is room for unabbreviated commands. */
-  readonly fitsFullCommands: boolean;
+  /** Returns the longest form of an entry's command that fits in a cell, or '' to show only the term. */
+  readonly commandOf: (entry: LogEntryData) => string;
 }
 
-/** The narrowest cell in which a term is legible, in pixels. */
-const MIN_TERM_CELL_WIDTH = 32;
-
 /**
- * Chooses the columns for the available width. `reservedWidth` is the space to keep free after the last entry, as long as the cells
- * don't need it. `hasSnapshot` is whether any log starts with a snapshot.
+ * When cells show commands. `ifAllFit` drops them before the logs scroll. `preferred` lets the logs scroll, and drops
+ * them only if that brings an old conflict or a snapshot into view.
  */
-export function logColumns(
-  availableWidth: number,
-  window: LogWindowData,
-  termsOnly: boolean,
-  { reservedWidth = 0, hasSnapshot = false } = {},
-): LogColumns {
+export type CommandPolicy = 'always' | 'preferred' | 'ifAllFit' | 'never';
+
+interface ColumnOptions {
+  readonly commands: CommandPolicy;
+  /** Whether the command is below the term instead of next to it. */
+  readonly isStacked?: boolean;
+  /** The pixels to keep free after the last entry, as long as the cells don't need them. */
+  readonly reservedWidth?: number;
+  /** Whether any log starts with a snapshot. */
+  readonly hasSnapshot?: boolean;
+}
+
+/** All lengths are in pixels. */
+const COMMAND_FONT_SIZE = 13;
+const DIGIT_WIDTH = 9;
+const TERM_PADDING = 12;
+/** A cell stretches up to `comfortable`, and grows up to `max` for a long command. */
+const CELL_WIDTHS = { stacked: { comfortable: 57, max: 96 }, inline: { comfortable: 66, max: 108 } };
+
+export function logColumns(availableWidth: number, window: LogWindowData, options: ColumnOptions): LogColumns {
+  const { commands, isStacked = false, reservedWidth = 0, hasSnapshot = false } = options;
   const { entries, longestLogLength } = window;
-  const standardLayout = columnLayout(availableWidth, entries, termsOnly);
-  if (termsOnly) return { ...standardLayout, termsOnly, fitsFullCommands: false };
-  const narrowColumnCount = countFittingColumns(
-    availableWidth,
-    Math.max(MIN_TERM_CELL_WIDTH, ...entries.map(({ term }) => requiredCellWidth(term, 0))),
+  const limits = CELL_WIDTHS[isStacked ? 'stacked' : 'inline'];
+  const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
+  const widthFor = (command: string) =>
+    Math.floor(textWidth(command.replace('_', ''), COMMAND_FONT_SIZE)) + (isStacked ? 3 : termWidth + 11);
+  const termCell = termWidth + TERM_PADDING;
+  const commandCell = Math.min(
+    limits.max,
+    Math.max(termCell, widthFor(NO_OP), ...entries.map((entry) => widthFor(commandVariants(entry)[0]!))),
   );
-  // Switch to narrow columns if only they reach back to the snapshot or to the first conflict.
+  const firstVisibleIndex = (cell: number) => longestLogLength - countFittingColumns(availableWidth, cell) + 1;
   const importantIndex = hasSnapshot ? 1 : firstConflictIndex(window);
-  if (
-    importantIndex < longestLogLength - standardLayout.columnCount + 1 &&
-    importantIndex >= longestLogLength - narrowColumnCount + 1
-  )
-    return {
-      ...stretchColumns(availableWidth, Math.min(narrowColumnCount, longestLogLength)),
-      termsOnly: true,
-      fitsFullCommands: false,
-    };
-  // Lay out at least as many columns as fit at the maximum cell width, so that the first few entries don't resize the
-  // cells.
-  const usableWidth = Math.max(
-    availableWidth - reservedWidth,
-    Math.min(availableWidth, longestLogLength * standardLayout.columnPitch),
+  const termsOnly = {
+    always: false,
+    preferred: importantIndex < firstVisibleIndex(commandCell) && importantIndex >= firstVisibleIndex(termCell),
+    ifAllFit: firstVisibleIndex(commandCell) > 1,
+    never: true,
+  }[commands];
+
+  const minCell = termsOnly ? termCell : commandCell;
+  const usedColumns = Math.max(1, longestLogLength);
+  const canReserve = reservedWidth > 0 && countFittingColumns(availableWidth - reservedWidth, minCell) >= usedColumns;
+  const usableWidth = availableWidth - (canReserve ? reservedWidth : 0);
+  // An empty column after the last entry shows where the next one goes.
+  const stretchedColumns = Math.min(countFittingColumns(usableWidth, minCell), usedColumns + (canReserve ? 0 : 1));
+  const cellWidth = Math.min(
+    Math.max(limits.comfortable, minCell),
+    Math.floor((usableWidth + CELL_GAP) / stretchedColumns) - CELL_GAP,
   );
-  const columns = Math.min(
-    standardLayout.columnCount,
-    Math.max(longestLogLength, countFittingColumns(usableWidth, MAX_CELL_WIDTH)),
-  );
-  const wideLayout = stretchColumns(usableWidth, columns);
-  const fitsFullCommands = entries.every(
-    (entry) => requiredCellWidth(entry.term, widthInCharacters(fullEntryText(entry))) <= wideLayout.cellWidth,
-  );
-  return { ...wideLayout, termsOnly: false, fitsFullCommands };
+  return {
+    columnCount: countFittingColumns(usableWidth, cellWidth),
+    columnPitch: cellWidth + CELL_GAP,
+    cellWidth,
+    termsOnly,
+    commandOf: (entry) => (termsOnly ? '' : (commandVariants(entry).find((text) => widthFor(text) <= cellWidth) ?? '')),
+  };
+}
+
+const NO_OP = 'no-op';
+
+/** Returns the ways to write an entry's command, longest first. A long write is named instead of being cut off. */
+function commandVariants(entry: LogEntryData): readonly string[] {
+  const text = fullEntryText(entry) || NO_OP;
+  if (entry.kind === 'configuration') return [text, 'config'];
+  const key = /^([^=]+)=/.exec(text)?.[1];
+  const duplicateMark = entry.duplicateOfIndex === undefined ? '' : '*';
+  return key === undefined ? [text] : [text, `set ${key}${duplicateMark}`, `set${duplicateMark}`];
 }
 
 const countFittingColumns = (availableWidth: number, cell: number): number =>
   Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
-
-function stretchColumns(availableWidth: number, columnCount: number): LogColumnLayout {
-  const columnPitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((availableWidth + CELL_GAP) / columnCount));
-  return { columnCount, columnPitch, cellWidth: columnPitch - CELL_GAP };
-}
 
 /**
  * Returns the lowest index in the window at which two logs have entries with different terms, or Infinity if there is

@@ -81,22 +81,20 @@ export function projectorColumns(
   const { entries, longestLogLength } = window;
   const termWidth =
     Math.max(1, ...entries.map((entry) => String(entry.term).length)) * termFontSize * LETTER_WIDTH_RATIO + PADDING;
-  const termsOnly = maxVisibleEntries === undefined && longestLogLength > MAX_ENTRIES_WITH_COMMANDS;
+  const isTooLong = maxVisibleEntries === undefined && longestLogLength > MAX_ENTRIES_WITH_COMMANDS;
   const maxColumns = Math.max(1, Math.floor((availableWidth + CELL_GAP) / (termWidth + CELL_GAP)));
-  const columnCount = termsOnly
+  const columnCount = isTooLong
     ? Math.min(maxColumns, longestLogLength)
     : (maxVisibleEntries ?? MAX_ENTRIES_WITH_COMMANDS);
   const stretchedPitch = Math.floor((availableWidth + CELL_GAP) / columnCount);
-  const columnPitch = termsOnly ? Math.min(stretchedPitch, MAX_TERM_CELL_WIDTH + CELL_GAP) : stretchedPitch;
+  const columnPitch = isTooLong ? Math.min(stretchedPitch, MAX_TERM_CELL_WIDTH + CELL_GAP) : stretchedPitch;
   const cellWidth = columnPitch - CELL_GAP;
   const fits = (text: string) =>
     termWidth + TEXT_GAP + widthInCharacters(text) * commandFontSize * LETTER_WIDTH_RATIO <= cellWidth;
-  return {
-    columnCount,
-    columnPitch,
-    cellWidth,
-    // A truncated command would be useless, so omit the commands unless all of them fit.
-    termsOnly: termsOnly || !entries.every((entry) => fits(shortEntryText(entry))),
-    fitsFullCommands: entries.every((entry) => fits(fullEntryText(entry))),
-  };
+  // A truncated command would be useless, so omit the commands unless all of them fit.
+  const termsOnly = isTooLong || !entries.every((entry) => fits(shortEntryText(entry)));
+  const fitsFullCommands = entries.every((entry) => fits(fullEntryText(entry)));
+  const commandOf: LogColumns['commandOf'] = (entry) =>
+    termsOnly ? '' : (fitsFullCommands && fullEntryText(entry)) || shortEntryText(entry);
+  return { columnCount, columnPitch, cellWidth, termsOnly, commandOf };
 }

@@ -1,8 +1,8 @@
 import type { RovingGrid } from '../../hooks/use-roving-grid.ts';
-import { CELL_GAP } from '../../geometry/logs/cells.ts';
+import { CELL_GAP, type LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { formatEntryRange } from '../../../narration/index.ts';
 import { columnIndexes } from '../../geometry/logs/table.ts';
-import styles from './Logs.module.css';
+import styles from './LogTable.module.css';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 
@@ -12,22 +12,24 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
   readonly drawnFirst: number;
   /** The log index at x = 0. */
   readonly originIndex: number;
-  readonly cellWidth: number;
-  readonly height: number;
+  readonly layout: LogColumnLayout;
+  /** Whether to number the empty column after the last entry. */
+  readonly hasSpareColumn: boolean;
 }
 
 /** The width of one digit, in pixels. */
 const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
-export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, cellProps }: IndexRowProps) {
+export function IndexRow({ visible, drawnFirst, originIndex, layout, hasSpareColumn, cellProps }: IndexRowProps) {
+  const { cellWidth } = layout;
   // `mergedColumnCount` is the number of columns at the left that summarize all earlier entries as one block.
   const { first: firstIndex, last: lastIndex, mergedColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   const firstColumn = mergedColumnCount > 0 ? 2 : 1;
   return (
-    <div role="row" className={styles.row} style={{ height }}>
+    <div role="row" className={styles.indexRow}>
       <span
         role="columnheader"
         className={styles.hiddenHead}
@@ -43,7 +45,6 @@ export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, 
           style={{
             left: xOfIndex(firstIndex - mergedColumnCount),
             width: mergedColumnCount * columnPitch - CELL_GAP,
-            height,
           }}
           aria-label={formatEntryRange(firstIndex - 1)}
           {...cellProps(0, 1)}
@@ -57,12 +58,17 @@ export function IndexRow({ visible, drawnFirst, originIndex, cellWidth, height, 
           role="columnheader"
           className={styles.index}
           data-last={index === lastIndex || undefined}
-          style={{ left: xOfIndex(index), width: cellWidth, height }}
+          style={{ left: xOfIndex(index), width: cellWidth }}
           {...(index < firstIndex ? { 'aria-hidden': true } : cellProps(0, index - firstIndex + firstColumn))}
         >
           {index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>}
         </span>
       ))}
+      {hasSpareColumn && (
+        <span className={styles.index} style={{ left: xOfIndex(lastIndex + 1), width: cellWidth }} aria-hidden="true">
+          {lastIndex + 1}
+        </span>
+      )}
     </div>
   );
 }

@@ -1,46 +1,45 @@
 import { type CSSProperties, memo, type MouseEvent, useRef } from 'react';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, entryAt } from '../../geometry/logs/cells.ts';
-import { actions, type State, useStore } from '../../store/index.ts';
+import type { LogRowLayout } from '../../geometry/logs/rows.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { type RovingCell, rovingCellOf, useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { IndexRow } from './IndexRow.tsx';
 import { LogRow } from './LogRow.tsx';
 import { scrollLogsTo, useLogScroll } from './use-log-scroll.ts';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
-import styles from './Logs.module.css';
+import styles from './LogTable.module.css';
 
 export interface LogGridProps {
   readonly visible: VisibleLogs;
   readonly serverIds: readonly number[];
   readonly layout: LogColumns;
-  readonly rowHeight: number;
-  /** The height of a cell in pixels. By default, it is derived from the row height. */
-  readonly cellHeight?: number;
+  readonly rows: LogRowLayout;
   readonly headerHeight: number;
   readonly left: number;
   readonly availableWidth: number;
   /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader?: number;
+  /** Whether to draw the line below applied entries. */
+  readonly showsApplied?: boolean;
+  /** Whether notes take the space after the last entry. */
+  readonly hasNotes?: boolean;
 }
-
-/** Whether to show if each log is on disk. That is useful only when disk writes wait for the user to complete them. */
-export const selectShowsDiskStatus = (state: State): boolean =>
-  state.isManualClock && state.network.settings.diskLatency > 0;
-/** The pixels reserved for "in memory, not on disk" after the last entry. */
-export const DISK_STATUS_WIDTH = 160;
 
 /** The strip's origin moves after this many entries, so that coordinates stay small even with a million entries. */
 const REBASE_INTERVAL = 1000;
 /** Leaves room for a commitIndex bar to the left of the first cell. */
 const MARGIN = CELL_GAP;
+/** Leaves room for a nextIndex pointer after the last cell. */
+const RIGHT_MARGIN = 12;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, serverIds, layout, rowHeight, headerHeight, left, availableWidth, leader = 0 } = props;
+  const { visible, serverIds, layout, rows, left, availableWidth, leader = 0, showsApplied = true, hasNotes = false } = props;
   // `mergedColumnCount` is the number of columns at the left into which all earlier entries are merged.
   const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
-  const { columnCount, columnPitch, cellWidth } = layout;
+  const { columnCount, columnPitch } = layout;
   /** All merged entries together count as one cell at the start of the row. */
   const prefixCells = mergedColumnCount > 0 ? 1 : 0;
   const cellCount = Math.max(0, last - first + 1) + prefixCells;
@@ -49,9 +48,6 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const isFastPlayback = useStore((state) => state.playing && state.speed > 1);
   // A snapshot block stays fixed at the left, so the entries after it jump instead of sliding.
   const shouldSlide = !isFastPlayback && snapshotIndexes.every((snapshotIndex) => snapshotIndex === 0);
-  const showsDiskStatus =
-    useStore(selectShowsDiskStatus) &&
-    availableWidth - (last - first + 1 + mergedColumnCount) * columnPitch > DISK_STATUS_WIDTH;
 
   const selectCell = (at: RovingCell) => {
     const server = serverIds[at.row - 1];
@@ -78,23 +74,16 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
   const drawnFirst = mergedColumnCount > 0 ? first : Math.max(window.first, first - 1);
-  const slideStyle = { transform: `translateX(${MARGIN - (first - mergedColumnCount - originIndex) * columnPitch}px)` };
-  const rowProps = {
-    visible,
-    drawnFirst,
-    originIndex,
-    layout,
-    leader,
-    hasDiskStatusColumn: showsDiskStatus,
-    height: rowHeight,
-    cellHeight: props.cellHeight ?? defaultCellHeight(rowHeight),
-  };
-  const sizeStyle = { '--cell-height': `${rowProps.cellHeight}px` };
+  const viewStart = (first - mergedColumnCount - originIndex) * columnPitch - MARGIN;
+  const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
+  const hasSpareColumn = last < columnCount && !hasNotes;
+  const viewWidth = availableWidth + MARGIN + RIGHT_MARGIN;
   return (
     <div
       ref={view}
       className={styles.view}
-      style={{ left: left - MARGIN, width: availableWidth + 2 * MARGIN } satisfies CSSProperties}
+      style={{ left: left - MARGIN, width: viewWidth }}
+      data-scrolls=""
       {...scrollHandlers}
     >
       <div
@@ -104,13 +93,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         aria-label={logsText.grid}
         className={styles.strip}
         data-slide={shouldSlide || undefined}
-        style={{ ...slideStyle, ...sizeStyle } as CSSProperties}
+        style={{ transform: `translateX(${-viewStart}px)`, '--view-start': `${viewStart}px`, '--view-width': `${viewWidth}px` } as CSSProperties}
         onClick={(event: MouseEvent) => {
           const clickedCell = rovingCellOf(event.target);
           if (clickedCell) selectCell(clickedCell);
         }}
       >
-        <IndexRow {...{ visible, drawnFirst, originIndex, cellWidth, height: headerHeight, cellProps }} />
+        <IndexRow {...{ visible, drawnFirst, originIndex, layout, cellProps }} hasSpareColumn={hasSpareColumn} />
         {serverIds.map((id, i) => (
           <LogRow
             key={id}
@@ -145,7 +134,3 @@ function lastIndexAfterKey(
   };
   return lastIndexByKey[key] ?? null;
 }
-
-/** Leaves room for the applied marker below the cell and a small gap above it. */
-const defaultCellHeight = (rowHeight: number): number =>
-  Math.min(30, Math.round(rowHeight * (rowHeight < 30 ? 0.62 : 0.667)));

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
 import { createEntryMarksSelector, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
@@ -7,18 +8,18 @@ import {
   CELL_GAP,
   type LogEntryData,
   entryAt,
-  shortEntryText,
   spokenEntryState,
-  fullEntryText,
   JOINT_ENTRY_NAMES,
 } from '../../geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
+import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
-import styles from './Logs.module.css';
+import styles from './LogTable.module.css';
+import { diskStatusLines, selectShowsDiskStatus } from './row-notes.ts';
 import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './snapshots.tsx';
-import { selectShowsStateMachines, storedValueText } from './StateMachineColumn.tsx';
+import { selectShowsStateMachines, storedValueText } from './side-column.ts';
 import { type LogProgress, useLogProgress } from './use-log-progress.ts';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
@@ -34,56 +35,56 @@ interface LogRowProps {
   /** The log index of the cell at x = 0 of the horizontally scrolling row. */
   readonly originIndex: number;
   readonly layout: LogColumns;
-  readonly height: number;
-  /** The height of a cell, in pixels. */
-  readonly cellHeight: number;
+  readonly rows: LogRowLayout;
   /** The leader whose nextIndex and matchIndex for this server are shown, or 0 for none. */
   readonly leader: number;
-  /** Whether to show the disk status after the last entry. */
-  readonly hasDiskStatusColumn: boolean;
+  readonly showsApplied: boolean;
 }
+
+/** In pixels. */
+const POINTER_HEIGHT = 12;
 
 const selectReplication = (leader: number, id: number) => (state: State) => {
   const { matchIndex, nextIndex } = (leader !== id ? state.servers[leader] : undefined) ?? {};
   return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
 };
 
-const selectDurability = (id: number) => (state: State) => {
+const selectDiskStatus = (id: number) => (state: State) => {
   const server = state.servers[id];
-  if (!server || server.status === 'down') return '';
-  return server.durable.lastIndexMatchingMemory < server.lastIndex ? logsText.inMemory : logsText.onDisk;
+  return server && server.status !== 'down' && selectShowsDiskStatus(state) ? diskStatusLines(server).join(' ') : '';
 };
 const selectIsHiddenByPerspective = (id: number) => (state: State) =>
   state.viewAsServer > 0 && state.viewAsServer !== id;
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, height, leader } = props;
+  const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, rows, leader } = props;
   const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, window);
-  const { commitIndex, lastApplied, status, isCommitUnsafe } = progress;
+  const { commitIndex, lastApplied, status, isCommitUnsafe, isShown } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
-  const diskStatus = useStore(selectDurability(id));
-  // A lesson's marks: "log" highlights the row, "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
+  // A lesson's marks: "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
   const marks = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
   const showsVerdicts = useStore(selectShowsVerdicts);
-  const showsDiskStatus = props.hasDiskStatusColumn && diskStatus !== '';
   const { columnPitch, cellWidth } = layout;
   const isDown = status === 'down';
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   const snapshotIndex = snapshotIndexes[id] ?? 0;
   const cells = logRowCells(logOfServer(window, id, snapshotIndex), { first: drawnFirst, last }, showsVerdicts);
+  const showsApplied = props.showsApplied && isShown;
+  // A pointer that has to overlap its cell moves to the corner, away from the text.
+  const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;
+  // Without a spare column, the pointer to the next entry goes in the margin.
+  const lastPointerX = xOfIndex(first - mergedColumnCount + layout.columnCount) + 1;
   const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
     <div
       role="row"
       className={styles.row}
-      style={{ height }}
       data-unknown={useStore(selectIsHiddenByPerspective(id)) || undefined}
-      data-lit={marks.includes('log') || undefined}
     >
       <span
         role="rowheader"
@@ -92,15 +93,10 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         tabIndex={tabIndexFor(0)}
         style={{ left: xOfIndex(first - mergedColumnCount) }}
       >
-        <RowName
-          id={id}
-          progress={progress}
-          snapshotIndex={snapshotIndex}
-          diskStatus={showsDiskStatus ? diskStatus : ''}
-        />
+        <RowName id={id} progress={progress} snapshotIndex={snapshotIndex} />
       </span>
       <LogPrefix
-        {...{ id, visible, originIndex, progress, snapshotIndex }}
+        {...{ id, visible, originIndex, progress, snapshotIndex, showsApplied }}
         gridPosition={`${rowNumber}:1`}
         tabIndex={tabIndexFor(1)}
       />
@@ -114,7 +110,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           tabIndex: tabIndexFor(column),
         };
         // A crashed server has lost lastApplied, so its applied markers are drawn as outlines.
-        const applied = index > lastApplied ? 'no' : isDown ? 'hollow' : 'yes';
+        const applied = index > lastApplied || !showsApplied ? 'no' : isDown ? 'hollow' : 'yes';
         const styleProps = {
           ...({ applied, isHighlighted: marks.includes(`hi ${index}`) } as const),
           selected:
@@ -138,7 +134,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             <MissingCell
               key={index}
               {...cellProps}
-              height={props.cellHeight}
+              height={rows.cellHeight}
               accessibleName={logsText.missing(index, id)}
             />
           );
@@ -156,15 +152,15 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               index <= lastApplied,
             )}
             term={entry.term}
-            command={commandText(entry, layout)}
+            command={layout.commandOf(entry)}
             isConfiguration={entry.kind === 'configuration'}
-            height={props.cellHeight}
+            height={rows.cellHeight}
             state={state}
           />
         );
       })}
       <IncomingSnapshotBar id={id} visible={visible} originIndex={originIndex} />
-      {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
+      {isShown && commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
           data-hollow={isDown || undefined}
@@ -173,15 +169,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         />
       )}
       {matchIndex >= first && matchIndex <= last && (
-        <i className={styles.match} style={{ left: xOfIndex(matchIndex) + cellWidth - 10 }} />
-      )}
-      {showsDiskStatus && (
-        <span className={styles.disk} style={{ left: xOfIndex(last + 1) + 10 }} aria-hidden="true">
-          {diskStatus}
-        </span>
+        <i className={styles.pointer} style={{ left: xOfIndex(matchIndex) + pointerOffset }}>
+          <IndexPointer kind="match" />
+        </i>
       )}
       {nextIndex >= first && nextIndex <= last + 1 && (
-        <i className={styles.next} style={{ left: xOfIndex(nextIndex) + 10 }} />
+        <i className={styles.pointer} style={{ left: Math.min(xOfIndex(nextIndex) + pointerOffset, lastPointerX) }}>
+          <IndexPointer kind="next" />
+        </i>
       )}
     </div>
   );
@@ -191,11 +186,11 @@ interface RowNameProps {
   readonly id: number;
   readonly progress: LogProgress;
   readonly snapshotIndex: number;
-  readonly diskStatus: string;
 }
 
 /** The row header for screen readers, which summarizes the server's log. */
-function RowName({ id, progress, snapshotIndex, diskStatus }: RowNameProps) {
+function RowName({ id, progress, snapshotIndex }: RowNameProps) {
+  const diskStatus = useStore(selectDiskStatus(id));
   const incomingSnapshot = useIncomingSnapshot(id);
   const members = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
@@ -219,9 +214,3 @@ const spokenContent = ({ kind, command, duplicateOfIndex, jointPhase }: LogEntry
     : duplicateOfIndex === undefined
       ? command
       : logsText.duplicateOf(duplicateOfIndex);
-
-/** Returns the longest form of the entry's command that fits in a column. */
-function commandText(entry: LogEntryData, { termsOnly, fitsFullCommands }: LogColumns): string {
-  if (termsOnly) return '';
-  return fitsFullCommands && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
-}

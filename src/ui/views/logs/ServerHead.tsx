@@ -1,25 +1,47 @@
-import { memo } from 'react';
+import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { createEntryMarksSelector } from '../../components/question/lesson-selectors.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
-import { type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
+import styles from './LogTable.module.css';
 
-const selectGlyph = (id: number) => (state: State) => {
-  const server = state.servers[id];
-  return [server?.role ?? 'follower', server?.status ?? 'up', server?.currentTerm ?? 0] as const;
+const selectHead = (id: number) => (state: State) => {
+  const { servers, selection, viewAsServer } = state;
+  const server = servers[id];
+  return {
+    role: server?.role ?? 'follower',
+    status: server?.status ?? 'up',
+    term: server?.currentTerm ?? 0,
+    membership: server?.nonVoterStatus,
+    isSelected: selection.kind === 'server' && selection.server === id,
+    // While the user views the cluster as another server, this server's role is unknown.
+    isUnknown: viewAsServer !== 0 && viewAsServer !== id,
+    // A lesson highlights a whole log with the mark "log".
+    isHighlighted: createEntryMarksSelector(id)(state).split(',').includes('log'),
+  };
 };
 
 interface ServerHeadProps {
   readonly id: number;
   readonly glyphSize: number;
-  readonly className: string | undefined;
+  /** Shown at the right end of the row. */
+  readonly children: ReactNode;
 }
 
-/** A row label for a log table that has no timeline: the server's role and id. */
-export const ServerHead = memo(function ServerHead({ id, glyphSize, className }: ServerHeadProps) {
-  const [role, status, term] = useStore(useShallow(selectGlyph(id)));
+/** The background of a server's row, with its role and id. The grid's row header is the equivalent for the keyboard. */
+export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
+  const { isSelected, isUnknown, isHighlighted, ...glyph } = useStore(useShallow(selectHead(id)));
   return (
-    <span className={className}>
-      <RoleGlyph role={role} status={status} term={term} size={glyphSize} />S{id}
-    </span>
+    <div className={styles.server} data-selected={isSelected || undefined} data-lit={isHighlighted || undefined}>
+      <span
+        className={styles.name}
+        role="presentation"
+        data-unknown={isUnknown || undefined}
+        onClick={() => actions.select({ kind: 'server', server: id })}
+      >
+        <RoleGlyph {...glyph} size={glyphSize} />S{id}
+      </span>
+      {children}
+    </div>
   );
-});
+}

@@ -82,7 +82,7 @@ export const MissingCell = memo(function MissingCell(props: GridCellProps & { re
   return (
     <div {...gridCell(props)} data-state="missing">
       <svg className={styles.box} aria-hidden="true">
-        <rect x="0.6" y="0.6" width={Math.max(0, props.width - 5.2)} height={props.height} rx="3" />
+        <rect x="0.6" y="0.6" width={Math.max(0, props.width - 1.2)} height={props.height - 1.2} rx="3" />
       </svg>
     </div>
   );

@@ -37,10 +37,11 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'gridPosition'
   readonly progress: LogProgress;
   /** The last index in the server's snapshot, or 0 if it has none. */
   readonly snapshotIndex: number;
+  readonly showsApplied: boolean;
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, ...cell }: LogPrefixProps) {
+export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, showsApplied, ...cell }: LogPrefixProps) {
   // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
@@ -50,7 +51,7 @@ export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, .
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
   // A crashed server's mark is 'hollow': the server applied the entries, but then lost its state machine.
-  const isApplied = lastHidden > 0 && lastApplied >= lastHidden;
+  const isApplied = showsApplied && lastHidden > 0 && lastApplied >= lastHidden;
   const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
   return (
     <>

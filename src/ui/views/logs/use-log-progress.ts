@@ -1,13 +1,20 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
-import { type LogWindow, type State, useStore } from '../../store/index.ts';
+import { type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
 
 export type LogProgress = ReturnType<typeof useLogProgress>;
 
+/**
+ * Whether to draw the commitIndex and lastApplied of a server with this status. A crash loses both, but after a safety
+ * violation their last values are part of the evidence.
+ */
+export const showsProgressOf = ({ violations }: State, status: ServerState['status']): boolean =>
+  status !== 'down' || violations.length > 0;
+
 const selectProgress = (id: number) => (state: State) => {
   const { commitIndex = 0, lastApplied = 0, lastIndex = 0, status = 'up' } = state.servers[id] ?? {};
-  return { commitIndex, lastApplied, lastIndex, status };
+  return { commitIndex, lastApplied, lastIndex, status, isShown: showsProgressOf(state, status) };
 };
 
 /** Returns a server's log indexes and status. `isCommitUnsafe` is true if its commitIndex covers an uncommitted entry. */

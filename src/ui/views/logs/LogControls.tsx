@@ -1,0 +1,57 @@
+import type { LogColumns } from '../../geometry/logs/columns.ts';
+import { Button, IconButton, icons } from '../../kit/controls/index.ts';
+import styles from './Logs.module.css';
+import { logsText } from './text.ts';
+import { scrollLogsTo } from './use-log-scroll.ts';
+import type { VisibleLogs } from './use-visible-logs.ts';
+
+interface LogControlsProps {
+  readonly visible: VisibleLogs;
+  readonly layout: LogColumns;
+  /** Whether there is room for only the two arrows. */
+  readonly isMinimal: boolean;
+  readonly onShowCommands: (isShown: boolean) => void;
+}
+
+/** The buttons for long logs: they bring back the commands, and scroll through the entries. */
+export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogControlsProps) {
+  const { columnCount, termsOnly } = layout;
+  const { last, mergedColumnCount, window } = visible;
+  const isScrollable = window.longestLogLength > columnCount;
+  const isAtEnd = last >= window.longestLogLength;
+  const pageSize = Math.max(1, columnCount - mergedColumnCount - 1);
+  return (
+    <span className={styles.controls}>
+      {!isMinimal && (
+        <Button variant="quiet" onClick={() => onShowCommands(termsOnly)}>
+          {termsOnly ? logsText.showCommands : logsText.hideCommands}
+        </Button>
+      )}
+      {isScrollable && (
+        <>
+          <IconButton
+            variant="quiet"
+            label={logsText.earlier}
+            unavailable={last <= columnCount}
+            onClick={() => scrollLogsTo(last - pageSize, columnCount)}
+          >
+            <icons.ChevronLeft />
+          </IconButton>
+          <IconButton
+            variant="quiet"
+            label={logsText.later}
+            unavailable={isAtEnd}
+            onClick={() => scrollLogsTo(last + pageSize, columnCount)}
+          >
+            <icons.ChevronRight />
+          </IconButton>
+        </>
+      )}
+      {isScrollable && !isMinimal && (
+        <Button variant="quiet" unavailable={isAtEnd} onClick={() => scrollLogsTo(Infinity, columnCount)}>
+          {logsText.newest}
+        </Button>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,83 @@
+/** Finds the marks that the logs currently show, so that the legend explains exactly those. */
+import { useShallow } from 'zustand/shallow';
+import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import type { LogColumns } from '../../geometry/logs/columns.ts';
+import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
+import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { snapshotBlockText } from './snapshots.tsx';
+import { showsProgressOf } from './use-log-progress.ts';
+import type { VisibleLogs } from './use-visible-logs.ts';
+
+/**
+ * The legend's items, in order. Among the entries, `open` is on less than a majority, `majority` is on a majority but
+ * not committed, and `removed` will be overwritten. `register` is the command that starts a client session.
+ */
+const LEGEND_ITEMS = [
+  ...(['committed', 'majority', 'open', 'removed', 'missing', 'configuration', 'snapshot', 'arriving'] as const),
+  ...(['commitIndex', 'applied', 'lostInCrash', 'match', 'next', 'noop', 'register', 'duplicate'] as const),
+];
+export type LegendItem = (typeof LEGEND_ITEMS)[number];
+
+export interface LegendSource {
+  readonly visible: VisibleLogs;
+  readonly layout: LogColumns;
+  readonly serverIds: readonly number[];
+  /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
+  readonly leader: number;
+  readonly showsApplied: boolean;
+}
+
+interface Legend {
+  /** Each item with the lowest term that is drawn in its style, which rarely changes while the run plays. */
+  readonly items: readonly { readonly item: LegendItem; readonly term: number }[];
+  /** Whether an entry is from the starting logs, so that nobody knows if it was committed. */
+  readonly hasUnknownCommitStatus: boolean;
+}
+
+const selectRowMarks =
+  ({ serverIds, visible, leader, showsApplied }: LegendSource) =>
+  (state: State): Partial<Record<LegendItem, boolean>> => {
+    const servers = serverIds.flatMap((id) => state.servers[id] ?? []).filter((s) => showsProgressOf(state, s.status));
+    const withBar = servers.filter(
+      ({ commitIndex }) => commitIndex >= Math.max(1, visible.first - 1) && commitIndex <= visible.last,
+    );
+    return {
+      commitIndex: withBar.length > 0,
+      lostInCrash: withBar.some(({ status }) => status === 'down'),
+      applied: showsApplied && servers.some(({ lastApplied }) => lastApplied >= visible.first),
+      arriving: serverIds.some((id) => findIncomingSnapshot(state, id) !== null),
+      match: leader > 0,
+      next: leader > 0,
+    };
+  };
+
+export function useLegend(source: LegendSource): Legend {
+  const { serverIds, visible, layout } = source;
+  // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
+  const showsVerdicts = useStore(selectShowsVerdicts);
+  const rowMarks = useStore(useShallow(selectRowMarks(source)));
+  const termByItem = new Map<LegendItem, number>();
+  const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.min(term, termByItem.get(item) ?? term));
+  let hasUnknownCommitStatus = false;
+  for (const id of serverIds) {
+    const snapshotIndex = visible.snapshotIndexes[id] ?? 0;
+    const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, visible.first) : null;
+    // A snapshot block needs a legend item only if it is too narrow for its `whole` label.
+    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).whole) add('snapshot');
+    const log = logOfServer(visible.window, id, snapshotIndex);
+    for (const { state, entry } of logRowCells(log, visible, showsVerdicts)) {
+      if (state !== 'covered') add(state, entry?.term);
+      if (!entry) continue;
+      const command = layout.commandOf(entry);
+      if (entry.isCommitStatusUnknown) hasUnknownCommitStatus = true;
+      if (entry.kind === 'configuration') add('configuration');
+      if (command === '–') add('noop');
+      if (command === 'reg') add('register');
+      if (command !== '' && entry.duplicateOfIndex !== undefined) add('duplicate');
+    }
+  }
+  const shownItems = LEGEND_ITEMS.filter((item) => rowMarks[item] ?? termByItem.has(item));
+  return { items: shownItems.map((item) => ({ item, term: termByItem.get(item) ?? 0 })), hasUnknownCommitStatus };
+}

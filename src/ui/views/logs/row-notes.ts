@@ -1,0 +1,58 @@
+/** The short notes next to the rows of the logs, which point out what matters about a log right now. */
+import { useMemo } from 'react';
+import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
+import { type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
+import { logsText } from './text.ts';
+
+export interface RowNote {
+  readonly lines: readonly string[];
+  /** 'selection' explains the selected message, and 'danger' is part of a safety violation. */
+  readonly tone?: 'selection' | 'danger';
+}
+
+/** The pixels that a note needs after the last entry. */
+export const ROW_NOTE_WIDTH = 92;
+
+/** Whether to show if each log is on disk. That is useful only when disk writes wait for the user to complete them. */
+export const selectShowsDiskStatus = (state: State): boolean =>
+  state.isManualClock && state.network.settings.diskLatency > 0;
+
+export const diskStatusLines = ({ durable, lastIndex }: ServerState): readonly string[] =>
+  durable.lastIndexMatchingMemory < lastIndex ? logsText.notes.inMemory : logsText.notes.onDisk;
+
+/** Matches the kinds of RequestVote, PreVote and their replies. */
+const VOTE_MESSAGE = /^(vote|preVote)/;
+
+/** Returns the two servers whose logs the selected vote message compares (§5.4.1), or none. */
+function comparedServers({ selection, messagesInFlight }: State): readonly number[] {
+  if (selection.kind !== 'message') return [];
+  const message = messagesInFlight.find(({ id }) => id === selection.message);
+  return message && VOTE_MESSAGE.test(message.kind) ? [message.from, message.to] : [];
+}
+
+function noteOf(state: State, server: ServerState, window: LogWindow): RowNote | null {
+  const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
+  if (state.viewAsServer !== 0 && state.viewAsServer !== id) return null;
+  if (comparedServers(state).includes(id))
+    return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
+  if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
+  if (state.violations.length > 0) {
+    const lines = logsText.notes.progress(commitIndex, lastApplied);
+    return hasUnsafeCommitIndex(window, id, commitIndex) ? { lines, tone: 'danger' } : { lines };
+  }
+  return selectShowsDiskStatus(state) ? { lines: diskStatusLines(server) } : null;
+}
+
+/** Returns the notes by server id. The map keeps its identity while the notes are unchanged. */
+export function useRowNotes(window: LogWindow): ReadonlyMap<number, RowNote> {
+  // The selector returns a string, so that equal notes compare as equal.
+  const json = useStore((state) =>
+    JSON.stringify(
+      state.servers.slice(1).flatMap((server) => {
+        const note = noteOf(state, server, window);
+        return note ? [[server.id, note]] : [];
+      }),
+    ),
+  );
+  return useMemo(() => new Map(JSON.parse(json) as [number, RowNote][]), [json]);
+}

@@ -1,0 +1,91 @@
+/**
+ * The column to the right of the log entries. After a membership change, it shows the configuration that each server
+ * uses. While client responses are checked, it shows a value from each server's state machine.
+ */
+import { range } from 'd3';
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { selectLinearizabilityConflict } from '../../components/clients/client-status.ts';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
+import { shortConfiguration } from '../../geometry/logs/cells.ts';
+import { firstThatFits, textWidth } from '../../geometry/text-width.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { logsText } from './text.ts';
+
+export interface SideColumn {
+  readonly kind: 'configuration' | 'stateMachine';
+  /** One cell for each server, starting with S1. An outdated configuration isn't strong. */
+  readonly cells: readonly { readonly text: string; readonly isStrong: boolean }[];
+  /** In pixels. */
+  readonly width: number;
+}
+
+/** Widths, as multiples of the font size. */
+const MIN_WIDTH = { configuration: 4.6, stateMachine: 3.4 };
+const MAX_TEXT_WIDTH = 7;
+const PADDING = 0.6;
+
+/** Whether to show the state machines. Configurations and the notes about a safety violation take priority. */
+export const selectShowsStateMachines = (state: State): boolean =>
+  state.clientVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
+
+/** Returns the key to show: the key of a linearizability violation, or otherwise the last key in a manual command. */
+const selectKey = (state: State): string =>
+  selectLinearizabilityConflict(state)?.offendingOperation.key ??
+  String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
+
+/**
+ * Returns a server's value for the shown key, such as `x=1`, or '' if it is unknown. A frame contains only the first
+ * keys of a large store.
+ */
+export function storedValueText(state: State, id: number): string {
+  const server = state.servers[id];
+  if (!server || server.status === 'down' || (state.viewAsServer !== 0 && state.viewAsServer !== id)) return '';
+  // The value could give away the answer to a lesson question.
+  if (!selectShowsVerdicts(state)) return '';
+  const key = selectKey(state);
+  // `store` has the key-value pairs that the worker sent, and `storeSize` is the total number of keys.
+  const pair = server.store.find(([name]) => name === key);
+  return pair?.join('=') ?? (server.store.length === server.storeSize ? logsText.noValue(key) : '');
+}
+
+const selectStoredValues = (state: State): readonly string[] | null =>
+  selectShowsStateMachines(state) ? range(1, state.serverCount + 1).map((id) => storedValueText(state, id)) : null;
+
+const selectChangedMembership = (state: State): State['membership'] | null =>
+  selectHasMembershipChanged(state) ? state.membership : null;
+
+/** Each server normally uses the latest configuration in its log, committed or not (MC-2). */
+function configurationCells(membership: State['membership']): SideColumn['cells'] {
+  const { configurationsInUse, configurationByServer } = membership;
+  const newestIndex = Math.max(...configurationsInUse.map(({ index }) => index));
+  return configurationByServer.slice(1).map((position, i) => {
+    const known = configurationsInUse[position];
+    const voterCount = known?.configuration.voters.length ?? 0;
+    const name = shortConfiguration(configurationName(membership, i + 1));
+    return {
+      text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, 1, true),
+      isStrong: known?.index === newestIndex && voterCount > 0,
+    };
+  });
+}
+
+/** Returns the side column for text of the given size, or null if there is none. */
+export function useSideColumn(fontSize = 13): SideColumn | null {
+  const membership = useStore(selectChangedMembership);
+  const storedValues = useStore(useShallow(selectStoredValues));
+  return useMemo(() => {
+    const kind = membership ? 'configuration' : 'stateMachine';
+    const cells = membership
+      ? configurationCells(membership)
+      : storedValues?.map((value) => ({
+          text: firstThatFits([value, logsText.longValue], MAX_TEXT_WIDTH, 1, true),
+          isStrong: true,
+        }));
+    if (!cells) return null;
+    // The minimum width already fits the names with subscripts, which the estimate would overstate.
+    const widths = cells.map(({ text }) => (text.startsWith('C_') ? 0 : textWidth(text, 1, true) + PADDING));
+    return { kind, cells, width: Math.ceil(fontSize * Math.max(MIN_WIDTH[kind], ...widths)) };
+  }, [membership, storedValues, fontSize]);
+}
