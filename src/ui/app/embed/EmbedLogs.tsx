@@ -1,12 +1,11 @@
 import { range } from 'd3';
 import { useMemo, useRef } from 'react';
-import { logColumns, type LogColumns } from '../../geometry/logs/columns.ts';
-import { CELL_GAP } from '../../geometry/logs/cells.ts';
-import { useStore, type LogWindow } from '../../store/index.ts';
+import { logColumns } from '../../geometry/logs/columns.ts';
+import { centeredRow } from '../../geometry/logs/rows.ts';
+import { useStore } from '../../store/index.ts';
 import { selectHasSnapshot, useVisibleLogs } from '../../views/logs/use-visible-logs.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { LogTable } from '../../views/logs/LogTable.tsx';
-import { ServerHead } from '../../views/logs/ServerHead.tsx';
 import styles from './EmbedLayout.module.css';
 import { embedText } from './text.ts';
 
@@ -18,14 +17,9 @@ const ROW_HEIGHT_LIMITS = { max: 46, min: 26 };
 /** Pixels for the index row above the cells, and for the server icon and id to their left. */
 const HEADER_HEIGHT = 22;
 const ROW_HEAD_WIDTH = 64;
-/** Horizontal padding around the term in a cell, in pixels. */
-const CELL_PADDING = 10;
-const DIGIT_WIDTH = 8;
-const SIDE_MARGINS = 18;
+const SIDE_MARGINS = 12;
 /** The minimum width, in pixels, for a snapshot's index range when the logs are next to the cluster. */
 const SNAPSHOT_WIDTH = 44;
-
-const renderHead = (id: number) => <ServerHead id={id} glyphSize={26} className={styles.head} />;
 
 /** The logs of all servers. Next to the cluster, entries show only their terms and not their commands. */
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
@@ -36,12 +30,8 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
-  // The third argument of `logColumns` would force the cells to show only terms.
   const layout = useMemo(
-    () =>
-      termsOnly
-        ? termColumns(availableWidth, logWindow.entries)
-        : logColumns(availableWidth, logWindow, false, { hasSnapshot }),
+    () => logColumns(availableWidth, logWindow, { commands: termsOnly ? 'never' : 'preferred', hasSnapshot }),
     [availableWidth, logWindow, termsOnly, hasSnapshot],
   );
   // `undefined` keeps the default font size.
@@ -50,29 +40,15 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
     ROW_HEIGHT_LIMITS.min,
     Math.min(ROW_HEIGHT_LIMITS.max, Math.floor((height - HEADER_HEIGHT) / serverCount)),
   );
+  const rows = useMemo(() => centeredRow(rowHeight, Math.min(30, rowHeight - 10)), [rowHeight]);
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible: visibleLogs, serverIds, layout, rowHeight, availableWidth, renderRowLabel: renderHead }}
-        className={styles.rows}
-        style={{ height: HEADER_HEIGHT + serverCount * rowHeight }}
+        {...{ visible: visibleLogs, serverIds, layout, rows, availableWidth }}
         headerHeight={HEADER_HEIGHT}
+        inset={12}
         left={ROW_HEAD_WIDTH}
       />
     </section>
   );
-}
-
-/** Returns columns that are just wide enough for the digits of the highest term. */
-function termColumns(availableWidth: number, entries: LogWindow['entries']): LogColumns {
-  const digits = String(Math.max(0, ...entries.map(({ term }) => term))).length;
-  const cellWidth = digits * DIGIT_WIDTH + CELL_PADDING;
-  const columnSpacing = cellWidth + CELL_GAP;
-  return {
-    columnCount: Math.max(1, Math.floor((availableWidth + CELL_GAP) / columnSpacing)),
-    columnPitch: columnSpacing,
-    cellWidth,
-    termsOnly: true,
-    fitsFullCommands: false,
-  };
 }

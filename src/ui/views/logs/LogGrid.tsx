@@ -36,7 +36,17 @@ const RIGHT_MARGIN = 12;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { visible, serverIds, layout, rows, left, availableWidth, leader = 0, showsApplied = true, hasNotes = false } = props;
+  const {
+    visible,
+    serverIds,
+    layout,
+    rows,
+    left,
+    availableWidth,
+    leader = 0,
+    showsApplied = true,
+    hasNotes = false,
+  } = props;
   // `mergedColumnCount` is the number of columns at the left into which all earlier entries are merged.
   const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
@@ -93,7 +103,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         aria-label={logsText.grid}
         className={styles.strip}
         data-slide={shouldSlide || undefined}
-        style={{ transform: `translateX(${-viewStart}px)`, '--view-start': `${viewStart}px`, '--view-width': `${viewWidth}px` } as CSSProperties}
+        style={
+          {
+            transform: `translateX(${-viewStart}px)`,
+            '--view-start': `${viewStart}px`,
+            '--view-width': `${viewWidth}px`,
+          } as CSSProperties
+        }
         onClick={(event: MouseEvent) => {
           const clickedCell = rovingCellOf(event.target);
           if (clickedCell) selectCell(clickedCell);

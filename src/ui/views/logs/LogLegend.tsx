@@ -1,5 +1,6 @@
 import { type CSSProperties, memo } from 'react';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
 import { cutCornersPath } from '../../geometry/logs/cut-corners.ts';
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
@@ -11,6 +12,7 @@ import { logsText } from './text.ts';
 interface LegendProps extends LegendSource {
   /** Two columns, or a line that wraps. `minimal` is a line without the empty cell, which explains itself. */
   readonly form: 'columns' | 'line' | 'minimal';
+  readonly linksToHelp?: boolean;
 }
 
 /** These items explain a text in a cell, so their label includes the mark. */
@@ -18,7 +20,7 @@ const TEXT_ITEMS: readonly LegendItem[] = ['noop', 'register', 'duplicate'];
 const CONFIGURATION_OUTLINE = cutCornersPath({ x: 0.7, y: 0.7, width: 20.6, height: 13.6 });
 
 /** The legend below the logs. It explains only the marks that are currently visible. */
-export const LogLegend = memo(function LogLegend({ form, ...source }: LegendProps) {
+export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ...source }: LegendProps) {
   const { items: allItems, hasUnknownCommitStatus } = useLegend(source);
   const items = form === 'minimal' ? allItems.filter(({ item }) => item !== 'missing') : allItems;
   const labelOf = (item: LegendItem): string => {
@@ -26,15 +28,17 @@ export const LogLegend = memo(function LogLegend({ form, ...source }: LegendProp
     return logsText.legend[item === 'open' && hasUnknownCommitStatus ? 'minority' : item];
   };
   const style = { '--line-count': Math.ceil(items.length / 2) } as CSSProperties;
-  return (
-    <p className={styles.legend} data-form={form} style={style}>
-      {items.map(({ item, term }) => (
-        <span key={item}>
-          {!TEXT_ITEMS.includes(item) && <Swatch item={item} term={term} />}
-          {labelOf(item)}
-        </span>
-      ))}
-    </p>
+  const children = items.map(({ item, term }) => (
+    <span key={item}>
+      {!TEXT_ITEMS.includes(item) && <Swatch item={item} term={term} />}
+      {labelOf(item)}
+    </span>
+  ));
+  const props = { className: styles.legend, 'data-form': form, style, children };
+  return linksToHelp ? (
+    <PageLink {...props} page="help" section="legend" title={logsText.openLegend} />
+  ) : (
+    <p {...props} />
   );
 });
 

@@ -81,11 +81,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
-    <div
-      role="row"
-      className={styles.row}
-      data-unknown={useStore(selectIsHiddenByPerspective(id)) || undefined}
-    >
+    <div role="row" className={styles.row} data-unknown={useStore(selectIsHiddenByPerspective(id)) || undefined}>
       <span
         role="rowheader"
         className={styles.hiddenHead}

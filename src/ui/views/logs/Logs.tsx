@@ -113,6 +113,8 @@ export const Logs = memo(function Logs() {
           <LogLegend
             {...{ visible, layout, serverIds, leader, showsApplied }}
             form={isMinimal ? 'minimal' : isCompact ? 'line' : 'columns'}
+            // The compact legend is too low for a touch target.
+            linksToHelp={!isCompact}
           />
         )}
         {isCompact && controls}

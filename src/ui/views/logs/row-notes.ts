@@ -1,7 +1,8 @@
 /** The short notes next to the rows of the logs, which point out what matters about a log right now. */
 import { useMemo } from 'react';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
-import { type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
+import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { actions, type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
 import { logsText } from './text.ts';
 
 export interface RowNote {
@@ -24,17 +25,16 @@ export const diskStatusLines = ({ durable, lastIndex }: ServerState): readonly s
 const VOTE_MESSAGE = /^(vote|preVote)/;
 
 /** Returns the two servers whose logs the selected vote message compares (§5.4.1), or none. */
-function comparedServers({ selection, messagesInFlight }: State): readonly number[] {
-  if (selection.kind !== 'message') return [];
-  const message = messagesInFlight.find(({ id }) => id === selection.message);
+function useComparedServers(): readonly number[] {
+  const messageId = useStore(({ selection }) => (selection.kind === 'message' ? selection.message : null));
+  const message = useWorkerQuery(actions.fetchMessage, messageId)?.message;
   return message && VOTE_MESSAGE.test(message.kind) ? [message.from, message.to] : [];
 }
 
-function noteOf(state: State, server: ServerState, window: LogWindow): RowNote | null {
+function noteOf(state: State, server: ServerState, window: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
   if (state.viewAsServer !== 0 && state.viewAsServer !== id) return null;
-  if (comparedServers(state).includes(id))
-    return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
+  if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
   if (state.violations.length > 0) {
     const lines = logsText.notes.progress(commitIndex, lastApplied);
@@ -45,11 +45,12 @@ function noteOf(state: State, server: ServerState, window: LogWindow): RowNote |
 
 /** Returns the notes by server id. The map keeps its identity while the notes are unchanged. */
 export function useRowNotes(window: LogWindow): ReadonlyMap<number, RowNote> {
+  const comparedServers = useComparedServers();
   // The selector returns a string, so that equal notes compare as equal.
   const json = useStore((state) =>
     JSON.stringify(
       state.servers.slice(1).flatMap((server) => {
-        const note = noteOf(state, server, window);
+        const note = noteOf(state, server, window, comparedServers.includes(server.id));
         return note ? [[server.id, note]] : [];
       }),
     ),

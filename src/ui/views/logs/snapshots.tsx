@@ -41,7 +41,15 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'gridPosition'
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
-export function LogPrefix({ id, visible, originIndex, progress, snapshotIndex, showsApplied, ...cell }: LogPrefixProps) {
+export function LogPrefix({
+  id,
+  visible,
+  originIndex,
+  progress,
+  snapshotIndex,
+  showsApplied,
+  ...cell
+}: LogPrefixProps) {
   // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;

@@ -44,7 +44,10 @@ export const logsText = {
     down: ['The log stays', 'on disk.'],
     lastEntry: (index: number, term: number) =>
       index === 0 ? ['Empty log'] : ['Last entry:', `index ${index}, term ${term}`],
-    progress: (commitIndex: number, lastApplied: number) => [`commitIndex ${commitIndex},`, `lastApplied ${lastApplied}`],
+    progress: (commitIndex: number, lastApplied: number) => [
+      `commitIndex ${commitIndex},`,
+      `lastApplied ${lastApplied}`,
+    ],
   },
   empty: 'No entries yet. Send a client write to add one.',
   earlier: 'Earlier entries',
@@ -77,6 +80,7 @@ export const logsText = {
   noEarlierEntries: (id: number) => `S${id} has no earlier entries.`,
   incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
     `A snapshot of ${entriesUpTo(lastIndex).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
+  openLegend: 'Open the full legend in Help',
   legend: {
     committed: 'Committed',
     majority: 'On a majority',
