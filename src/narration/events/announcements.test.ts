@@ -118,19 +118,19 @@ describe('accessible names', () => {
   test('describe a server’s role, term, votes and log', () => {
     const candidateS4 = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
     // The last two arguments are the quorum and the fraction of the election timeout that is left.
-    expect(serverAccessibleName(candidateS4, 3, 0.9)).toBe(
+    expect(serverAccessibleName(candidateS4, { serverCount: 5 }, 0.9)).toBe(
       'S4, candidate, term 4, 1 of 3 required votes, 90% of election timeout left, last log index 5, commitIndex 5.',
     );
-    expect(serverAccessibleName(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), 3, null)).toBe(
-      'S2, down, term 3, empty log.',
-    );
-    expect(serverAccessibleName(server(3, { currentTerm: 4, votedFor: 4, lastIndex: 1 }), 3, null)).toBe(
-      'S3, follower, term 4, voted for S4, last log index 1, commitIndex 0.',
-    );
+    expect(
+      serverAccessibleName(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), { serverCount: 5 }, null),
+    ).toBe('S2, down, term 3, empty log.');
+    expect(
+      serverAccessibleName(server(3, { currentTerm: 4, votedFor: 4, lastIndex: 1 }), { serverCount: 5 }, null),
+    ).toBe('S3, follower, term 4, voted for S4, last log index 1, commitIndex 0.');
   });
   test('describe the state of PreVote, CheckQuorum, leadership transfer and snapshots', () => {
     const preCandidate = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
-    expect(serverAccessibleName(preCandidate, 3, null)).toContain(
+    expect(serverAccessibleName(preCandidate, { serverCount: 5 }, null)).toContain(
       'S5, pre-candidate, term 3, 2 of 3 required pre-votes, empty log, commitIndex 0.',
     );
     const leader = server(1, {
@@ -139,7 +139,7 @@ describe('accessible names', () => {
       transferee: 2,
       outgoingSnapshots: [{ to: 3, last: 8, chunkNumber: 1, chunkCount: 4 }],
     });
-    expect(serverAccessibleName(leader, 3, 0.5)).toContain(
+    expect(serverAccessibleName(leader, { serverCount: 5 }, 0.5)).toContain(
       'recently heard from 4 servers (needs 3), transferring leadership to S2, sending snapshot chunk 1 of 4 to S3, 50% of election timeout left',
     );
   });

@@ -2,27 +2,34 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { type MessageView, type ServerView, votersFor } from './cluster-view.ts';
+import {
+  type ClusterView,
+  type MessageView,
+  quorumStatusForServer,
+  type ServerView,
+  votersFor,
+} from './cluster-view.ts';
 
 /**
- * `quorum` is the number of votes that a candidate needs. `timeoutFractionLeft` is null if the election timer is not
+ * `cluster` determines the quorum that the server needs. `timeoutFractionLeft` is null if the election timer is not
  * running.
  */
 export function serverAccessibleName(
   server: ServerView,
-  quorum: number,
+  cluster: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>,
   timeoutFractionLeft: number | null,
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
   const { id, role, status, currentTerm, votedFor } = server;
+  const count = (agreeingServers: readonly ServerId[]) => quorumStatusForServer(cluster, id, agreeingServers);
   const facts = [
     `S${id}`,
     nameParts.status[server.isPausedWithClockRunning ? 'stalled' : status],
     status === 'down' ? '' : nameParts.role[role],
     nameParts.term(currentTerm),
-    role === 'candidate' && status !== 'down' ? nameParts.votes(votersFor(server).length, quorum) : '',
-    role === 'preCandidate' ? nameParts.preVotes(votersFor(server).length, quorum) : '',
-    server.respondedServers ? nameParts.recentContact(server.respondedServers.length, quorum) : '',
+    role === 'candidate' && status !== 'down' ? nameParts.votes(count(votersFor(server)), 'vote') : '',
+    role === 'preCandidate' ? nameParts.votes(count(votersFor(server)), 'pre-vote') : '',
+    server.respondedServers ? nameParts.recentContact(count(server.respondedServers)) : '',
     server.transferee ? nameParts.transferring(server.transferee) : '',
     ...(server.outgoingSnapshots ?? []).map(({ to, chunkNumber, chunkCount }) =>
       nameParts.sendingChunk(to, chunkNumber, chunkCount),

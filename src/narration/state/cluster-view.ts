@@ -98,6 +98,8 @@ export interface MembershipView {
   readonly configurationsInUse: readonly { readonly index: Index; readonly configuration: Configuration }[];
   /** The membership change that the leader has been asked to make and has not finished. */
   readonly change?: ChangeView | null;
+  /** The phase of the change in progress: which configuration decides, and whether the change uses joint consensus. */
+  readonly step?: { readonly decidingConfiguration: 'old' | 'both' | 'new'; readonly isJoint: boolean } | null;
 }
 interface ChangeView {
   readonly leader: ServerId;

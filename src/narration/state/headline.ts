@@ -2,13 +2,13 @@
  * The headline: the most important thing to say about a state, with a supporting sentence. It claims only what follows
  * from the state, so it allows for replies that may be in flight.
  */
-import { allVotersIn } from '../../raft/core/configuration.ts';
+import { allVotersIn, isJoint } from '../../raft/core/configuration.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type QuorumStatus } from '../../sim/analysis/quorum-status.ts';
-import type { MessageKind } from '../../sim/state/types.ts';
 import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../sim/index.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
+import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
@@ -19,7 +19,6 @@ import {
   quorumStatusForServer,
   quorumStatusForCluster,
   type ClusterView,
-  isCut,
   isRuleDisabled,
   configurationKnownTo,
   type ServerView,
@@ -135,28 +134,6 @@ function overviewOf(view: ClusterView): Overview {
   };
 }
 
-/** Whether a candidate can win with the votes it has, those in flight, and those that reachable voters may yet grant. */
-function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
-  // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
-  // resumed and is about to process its queued messages.
-  const hasResumed = serversOf(view).some(
-    ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.clock,
-  );
-  if (view.omittedMessageCount > 0 || hasResumed || isRuleDisabled(view, 'countsLateVotes')) return true;
-  const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
-    view.messagesInFlight.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
-  const canGrantVote = (voter: ServerView) => {
-    const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
-    const mayVote = votedFor === 0 || isRuleDisabled(view, 'votesTwice');
-    const getsRequest = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
-    return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
-  };
-  const possibleVoters = serversOf(view).filter(
-    (voter) => votes[voter.id] === 1 || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
-  );
-  return hasQuorum(quorumStatusForServer(view, id, idsOf(possibleVoters)));
-}
-
 const headline = (term: Term, text: RichText, detail: RichText): Headline => ({
   term,
   text: plainText(text),
@@ -212,12 +189,11 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   // A leader with a majority matters more than a candidate that can't reach one.
   if (viableRivals.length === 0 && leader !== undefined && overview.reachesQuorum(leader)) return undefined;
 
-  if (isSplitVote(view, overview, term))
-    return headline(
-      term,
-      strings.splitVote(term),
-      strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server))),
-    );
+  // During joint consensus, one total for each candidate would suggest that a single majority decides.
+  const tallies = contenders.some(({ id }) => isJoint(configurationKnownTo(view, id).configuration))
+    ? strings.jointConsensusNote
+    : strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server)));
+  if (isSplitVote(view, overview, term)) return headline(term, strings.splitVote(term), tallies);
   const rivals = viableRivals.length > 0 ? viableRivals : contenders;
   const candidate = rivals[0]!;
   const detail = oldLeaderText(view, candidate, leader, strings);
@@ -225,7 +201,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
     return headline(
       term,
       strings.competingCandidates(idsOf(rivals), rivals.every(hasRequestedVotes)),
-      detail ?? strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server))),
+      detail ?? tallies,
     );
   const candidateText = hasRequestedVotes(candidate)
     ? strings.requestingVotes(candidate.id)
@@ -240,12 +216,21 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
     return headline(
       term,
       strings.cannotWin(candidate.id, term),
-      strings.rejections(candidate.id, rejecters.length, voters.length, view.serverCount),
+      strings.rejections(candidate.id, rejectionsOf(view, candidate, remainingVoters), view.serverCount),
     );
+  const unavailable = unavailableVoters(view, candidate);
+  if (unavailable !== null)
+    return headline(term, candidateText, strings.lacksVoters(candidate.id, unavailable.down, unavailable.newer));
   const hasReplies =
     candidate.votes.filter((vote) => vote !== 0).length > 1 || overview.hasRepliesInFlight(candidate.id);
   const text = hasReplies ? strings.needsMoreVotes(candidate.id, votes) : candidateText;
   return headline(term, text, detail ?? strings.votesSoFar(candidate.id, votes, voters.includes(candidate.id)));
+}
+
+/** Counts a candidate's rejections. During joint consensus, it counts them in the group that can't reach a majority. */
+function rejectionsOf(view: ClusterView, { id }: ServerView, remainingVoters: readonly ServerId[]): QuorumStatus {
+  const remaining = quorumStatusForServer(view, id, remainingVoters);
+  return { ...remaining, agreedCount: remaining.voterCount - remaining.agreedCount };
 }
 
 /** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
@@ -301,6 +286,8 @@ function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView 
   const { id, currentTerm, pendingReads, lease } = leader;
   if (pendingReads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, pendingReads);
   if (lease !== undefined && lease.endsAt > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
+  const reach = quorumStatusForServer(view, id, serverReachability(view, id).responding);
+  if (isApart && !hasQuorum(reach)) return strings.oldLeaderWithoutMajority(id, currentTerm, reach, view.serverCount);
   return isApart
     ? strings.oldLeaderAcrossPartition(id, currentTerm, view.network.sides.length)
     : strings.oldLeader(id, currentTerm, !isRuleDisabled(view, 'ignoresTermOfReplies'));

@@ -1,9 +1,9 @@
 /** Headlines for a leader during a membership change (§6, diss. §4). */
-import { isVoterIn, isJoint } from '../../raft/core/configuration.ts';
+import { isVoterIn } from '../../raft/core/configuration.ts';
 import type { LeaderActivity } from './leader-activity.ts';
-import { serversStoringEntryAt, leaderCommitProgress } from './cluster-status.ts';
+import { leaderCommitProgress } from './cluster-status.ts';
 import type { StateMessages } from './state-text.ts';
-import { quorumRows } from '../membership/quorums.ts';
+import { replicationText } from './replication-headline.ts';
 import { type ClusterView, configurationKnownTo, type ServerView } from './cluster-view.ts';
 
 /** Describes a leader that has a majority. Returns undefined if there is nothing to say about a membership change. */
@@ -30,24 +30,19 @@ function selfRemovalActivity(
   };
 }
 
-/** Says which of the two majorities of joint consensus the next entry still needs (JC-1). */
+/** Counts the next entry's replicas in C_old and in C_new (JC-1), or says that C_new alone now decides (JC-2). */
 function jointConsensusActivity(
   view: ClusterView,
   leader: ServerView,
   strings: StateMessages,
 ): LeaderActivity | undefined {
-  const { configuration } = configurationKnownTo(view, leader.id);
+  const step = view.membership?.step;
+  if (step?.isJoint && step.decidingConfiguration === 'new')
+    return { text: strings.usesNewConfiguration(leader.id), detail: replicationText(view, leader, strings) };
   const progress = leaderCommitProgress(view, leader);
-  if (!isJoint(configuration) || progress.needs !== 'replicas') return undefined;
-  const { index } = progress.nextToCommit;
-  const rowsWithoutMajority = quorumRows(configuration, serversStoringEntryAt(view, leader.id, index)).filter(
-    (row) => row.agreeingServers.length < row.quorumSize,
-  );
-  const group =
-    rowsWithoutMajority.length === 1 && rowsWithoutMajority[0]!.group !== 'all'
-      ? rowsWithoutMajority[0]!.group
-      : 'both';
-  return { text: strings.needsJointMajority(index, group), detail: strings.jointConsensusNote };
+  if (progress.needs !== 'replicas') return undefined;
+  const { index, joint } = progress.nextToCommit;
+  return joint && { text: strings.needsJointMajority(index, joint), detail: strings.jointReplicas(joint) };
 }
 
 /** Says what a requested change is waiting for before it can start. */

@@ -20,9 +20,13 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
       return strings.needsOwnEntry(id, progress.earlierTermEntry, serverCount);
     case 'replicas': {
       const { nextToCommit: nextEntry, earlierTermEntry } = progress;
-      return earlierTermEntry === null
-        ? strings.entryReplicas(nextEntry, serverCount)
-        : strings.waitsForOwnTermMajority(id, earlierTermEntry, serverCount, nextEntry);
+      if (earlierTermEntry !== null)
+        return strings.waitsForOwnTermMajority(id, earlierTermEntry, serverCount, nextEntry);
+      // With a rule turned off, the leader's count may not be what commits the entry.
+      const isPlainMajority = !nextEntry.joint && (view.disabledRules ?? []).length === 0;
+      return isPlainMajority && nextEntry.agreedCount > 0
+        ? strings.entryAwaitsMajority(nextEntry, serverCount)
+        : strings.entryReplicas(nextEntry, serverCount);
     }
     case 'replies':
       return strings.awaitingAcknowledgments(progress.nextToCommit, serverCount, id);

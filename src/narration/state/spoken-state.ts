@@ -6,16 +6,15 @@ import { checkName } from '../../sim/checks/index.ts';
 import { NOT_LINEARIZABLE } from '../linearizability/conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { type RichText, plainText, say } from '../core/parts.ts';
+import { spokenJointCounts } from './joint-consensus-text.ts';
 import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
 import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
 
-/** Names the half of a joint configuration that a count is about (JC-1). Screen readers can't pronounce C_old. */
-const groupSuffix = (group: QuorumStatus['group']): string =>
-  group === undefined ? '' : ` in the ${group} configuration`;
-
-const votesOf = ({ agreedCount, needed, group }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
-  `${STATE_TEXT.votesNeeded({ agreedCount, needed }, noun)}${groupSuffix(group)}`;
+const votesOf = (votes: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
+  votes.joint
+    ? `${spokenJointCounts(votes.joint, noun)}, and needs a majority of each`
+    : STATE_TEXT.votesNeeded(votes, noun);
 
 export const SPOKEN_TEXT = {
   servers: STATE_TEXT.servers,
@@ -28,8 +27,10 @@ export const SPOKEN_TEXT = {
   candidate: (id: ServerId, votes: QuorumStatus): string => `S${id} is a candidate and has ${votesOf(votes, 'vote')}.`,
   preCandidate: (id: ServerId, votes: QuorumStatus): string =>
     `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
-  recentContact: (id: ServerId, { agreedCount, voterCount: total, needed, group }: QuorumStatus): string =>
-    `S${id} has recently heard from ${agreedCount} of ${total} ${plural(total, 'voter', 'voters')}${groupSuffix(group)} and needs ${needed} for a quorum.`,
+  recentContact: (id: ServerId, { agreedCount, voterCount: total, needed, joint }: QuorumStatus): string =>
+    joint
+      ? `S${id} has recently heard from ${spokenJointCounts(joint, 'voter')}, and needs a majority of each.`
+      : `S${id} has recently heard from ${agreedCount} of ${total} ${plural(total, 'voter', 'voters')} and needs ${needed} for a quorum.`,
   transferring: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
   sendingChunk: (id: ServerId, to: ServerId, chunkNumber: number, total: number): string =>
     `S${id} is sending snapshot chunk ${chunkNumber} of ${total} to S${to}.`,

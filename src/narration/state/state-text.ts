@@ -12,6 +12,13 @@ import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { formatClock, formatDuration } from '../core/numbers.ts';
 import { joinList, lowercaseFirst, type RichText, S, say, T } from '../core/parts.ts';
 import type { ServerView } from './cluster-view.ts';
+import {
+  JOINT_CONSENSUS_NOTE,
+  type JointCounts,
+  jointCountsText,
+  missingMajoritiesText,
+  spokenJointCounts,
+} from './joint-consensus-text.ts';
 import { violationText } from '../safety/violation-text.ts';
 
 /** Longer lists of servers are replaced by their count. */
@@ -75,9 +82,11 @@ const formatCountOfTotal = (
 ): string =>
   `${count.agreedCount === 1 && count.voterCount === 1 ? 'the only' : `${count.agreedCount} of ${count.voterCount}`} ${quorumNoun(count, clusterSize)}`;
 const storageText = (entry: EntryReplication, clusterSize: number): string =>
-  entry.agreedCount === 0
-    ? `hasn’t been written to disk by any ${quorumNoun(entry, clusterSize, 1)} yet`
-    : `is stored on ${formatCountOfTotal(entry, clusterSize)}`;
+  entry.joint
+    ? `is stored on ${jointCountsText(entry.joint, 'voter')}`
+    : entry.agreedCount === 0
+      ? `hasn’t been written to disk by any ${quorumNoun(entry, clusterSize, 1)} yet`
+      : `is stored on ${formatCountOfTotal(entry, clusterSize)}`;
 const olderEntryText = (entry: EntryReplication, clusterSize: number): RichText =>
   say`Entry ${entry.index} from term ${T(entry.term)} ${storageText(entry, clusterSize)}`;
 const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
@@ -126,14 +135,16 @@ export const STATE_TEXT = {
   requestingVotes: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
   /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
   startingElection: (id: ServerId): RichText => say`${S(id)} is starting an election`,
-  needsMoreVotes: (id: ServerId, { agreedCount, needed }: QuorumStatus): RichText =>
-    say`Election: ${S(id)} needs ${needed - agreedCount} more ${plural(needed - agreedCount, 'vote', 'votes')}`,
+  needsMoreVotes: (id: ServerId, { agreedCount, needed, joint }: QuorumStatus): RichText =>
+    joint
+      ? say`Election: ${S(id)} still needs ${missingMajoritiesText(joint)}`
+      : say`Election: ${S(id)} needs ${needed - agreedCount} more ${plural(needed - agreedCount, 'vote', 'votes')}`,
   /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
   competingCandidates: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
     say`Election: ${namesOrCount(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
   cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
-  rejections: (id: ServerId, rejections: number, total: number, clusterSize: number): RichText =>
-    say`${S(id)}’s RequestVote was rejected by ${formatCountOfTotal({ agreedCount: rejections, voterCount: total }, clusterSize)}.`,
+  rejections: (id: ServerId, rejections: QuorumStatus, clusterSize: number): RichText =>
+    say`${S(id)}’s RequestVote was rejected by ${formatCountOfTotal(rejections, clusterSize)}.`,
   splitVote: (term: Term): RichText => say`Split vote in term ${T(term)}`,
   votesPerCandidate: (tallies: readonly Tally[]): RichText => {
     const [first, ...rest] = tallies;
@@ -146,9 +157,14 @@ export const STATE_TEXT = {
   },
   /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count (MC-10). */
   votesSoFar: (id: ServerId, votes: QuorumStatus, isVoter: boolean): RichText =>
-    isVoter
-      ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? noVotesNote(votes.agreedCount) : ''}`
-      : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
+    votes.joint
+      ? say`${S(id)} has ${jointCountsText(votes.joint, 'vote')}. ${JOINT_CONSENSUS_NOTE}`
+      : isVoter
+        ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${noVotesNote(votes.agreedCount)}`
+        : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
+  /** `downVoters` can't vote, and `newerVoters` reject the candidate because of the election restriction (§5.4.1). */
+  lacksVoters: (id: ServerId, downVoters: readonly ServerId[], newerVoters: readonly ServerId[]): RichText =>
+    say`${S(id)} can’t win${downVoters.length > 0 ? say` for now: ${namesOrCount(downVoters)} ${isOrAre(downVoters)} down, and` : ':'} ${namesOrCount(newerVoters)} ${plural(newerVoters.length, 'has a log that is', 'have logs that are')} more up to date.`,
   reachesTooFew: (id: ServerId, reach: QuorumStatus, clusterSize: number): RichText =>
     reach.group === undefined && reach.voterCount === clusterSize
       ? reach.agreedCount === 1
@@ -174,7 +190,9 @@ export const STATE_TEXT = {
   requestingPreVotes: (ids: readonly ServerId[]): RichText =>
     say`${namesOrCount(ids)} ${isOrAre(ids)} requesting pre-votes`,
   preVotesSoFar: (id: ServerId, votes: QuorumStatus, term: Term): RichText =>
-    say`${S(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${T(term)}.`,
+    votes.joint
+      ? say`${S(id)} has ${jointCountsText(votes.joint, 'pre-vote')}. ${JOINT_CONSENSUS_NOTE}`
+      : say`${S(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${T(term)}.`,
   preVotesNeeded: ({ needed, group }: QuorumStatus): RichText =>
     group === undefined
       ? say`A server starts an election once it has ${pluralize(needed, 'pre-vote', 'pre-votes')}, which is a majority.`
@@ -209,6 +227,8 @@ export const STATE_TEXT = {
 
   oldLeaderAcrossPartition: (id: ServerId, term: Term, sideCount: number): RichText =>
     say`${stillLeaderText(id, term)} ${sideCount > 2 ? 'in another part of the partitioned network' : 'on the other side of the partition'}.`,
+  oldLeaderWithoutMajority: (id: ServerId, term: Term, reach: QuorumStatus, clusterSize: number): RichText =>
+    say`${stillLeaderText(id, term)}, but it reaches ${reach.agreedCount === 0 ? '' : 'only '}${formatCountOfTotal(reach, clusterSize)}, so it can’t commit new entries.`,
   /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
   oldLeader: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
     say`${stillLeaderText(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
@@ -225,6 +245,9 @@ export const STATE_TEXT = {
   noEntries: say`All logs are empty.`,
   entryReplicas: (entry: EntryReplication, clusterSize: number): RichText =>
     say`Entry ${entry.index} ${storageText(entry, clusterSize)}.`,
+  /** For an entry from the leader's own term, while the leader obeys all rules. */
+  entryAwaitsMajority: (entry: EntryReplication, clusterSize: number): RichText =>
+    say`Entry ${entry.index} is on ${formatCountOfTotal(entry, clusterSize)}. It will be committed once ${entry.needed} ${quorumNoun(entry, clusterSize, entry.needed)} store it.`,
   needsOwnEntry: (leader: ServerId, olderEntry: EntryReplication, clusterSize: number): RichText =>
     say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
   waitsForOwnTermMajority: (
@@ -233,9 +256,9 @@ export const STATE_TEXT = {
     clusterSize: number,
     nextEntry: EntryReplication,
   ): RichText =>
-    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
+    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
   awaitingAcknowledgments: (entry: EntryReplication, clusterSize: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatCountOfTotal(entry, clusterSize) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.voterCount === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
+    say`Entry ${entry.index} is stored on ${entry.joint ? jointCountsText(entry.joint, 'voter') : formatCountOfTotal(entry, clusterSize)}, but ${S(leader)} hasn’t ${entry.voterCount === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writingToDisk: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
@@ -259,9 +282,13 @@ export const STATE_TEXT = {
     say`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
   /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
-  needsJointMajority: (index: Index, group: 'old' | 'new' | 'both'): RichText =>
-    say`Entry ${index} still needs ${group === 'both' ? 'majorities of both C_old and C_new' : `a majority of C_${group}`}`,
+  needsJointMajority: (index: Index, joint: JointCounts): RichText =>
+    say`Entry ${index} still needs ${missingMajoritiesText(joint)}`,
+  jointReplicas: (joint: JointCounts): RichText =>
+    say`It is stored on ${jointCountsText(joint, 'voter')}. ${JOINT_CONSENSUS_NOTE}`,
   jointConsensusNote,
+  /** For a leader that has appended C_new, which ends joint consensus (JC-2). */
+  usesNewConfiguration: (id: ServerId): RichText => say`${S(id)} now needs only a majority of C_new`,
   /** For a leader that is removing or demoting itself (MC-9). */
   removedLeader: (id: ServerId, isLearner: boolean): RichText =>
     say`${S(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
@@ -286,7 +313,7 @@ export const STATE_TEXT = {
   clockStopped: say`The clock is stopped.`,
   noChoices: say`Resume or restart a server to continue.`,
   needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, clusterSize: number): RichText =>
-    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
+    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${entry.joint ? 'majorities of both C_old and C_new' : formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
@@ -303,12 +330,12 @@ export const STATE_TEXT = {
     clockRate: (percent: number): string => `clock speed ${percent}%`,
     clientRequestKind: { read: 'Client read', session: 'Session request' },
     term: (term: Term): string => `term ${term}`,
-    votes: (count: number, needed: number): string =>
-      `${count} of ${needed} required ${plural(needed, 'vote', 'votes')}`,
-    preVotes: (count: number, needed: number): string =>
-      `${count} of ${needed} required ${plural(needed, 'pre-vote', 'pre-votes')}`,
-    recentContact: (count: number, needed: number): string =>
-      `recently heard from ${pluralize(count, 'server', 'servers')} (needs ${needed})`,
+    votes: ({ agreedCount, needed, joint }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
+      joint
+        ? spokenJointCounts(joint, noun)
+        : `${agreedCount} of ${needed} required ${plural(needed, noun, `${noun}s`)}`,
+    recentContact: ({ agreedCount, needed, joint }: QuorumStatus): string =>
+      `recently heard from ${joint ? spokenJointCounts(joint, 'voter') : `${pluralize(agreedCount, 'server', 'servers')} (needs ${needed})`}`,
     transferring: (to: ServerId): string => `transferring leadership to S${to}`,
     sendingChunk: (to: ServerId, chunkNumber: number, total: number): string =>
       `sending snapshot chunk ${chunkNumber} of ${total} to S${to}`,

@@ -3,17 +3,22 @@
  * server's configuration (EL-3, CM-1), or of both C_old and C_new during joint consensus (JC-1). A disabled rule can
  * change this.
  */
-import { type QuorumCount, countQuorum } from '../../raft/core/quorum.ts';
+import { countQuorum, hasQuorum } from '../../raft/core/quorum.ts';
 import type { Rules } from '../../raft/core/rules.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 
-/** In joint consensus, the counts are for the group without a majority, if any. */
-export interface QuorumStatus {
+export interface GroupCount {
   readonly agreedCount: number;
   readonly needed: number;
   readonly voterCount: number;
+}
+
+/** In joint consensus, the counts are for the group without a majority, if any. */
+export interface QuorumStatus extends GroupCount {
   /** Whether the counts are for C_old or C_new; absent outside joint consensus. */
   readonly group?: 'old' | 'new';
+  /** The counts of both groups; absent outside joint consensus. */
+  readonly joint?: { readonly old: GroupCount; readonly new: GroupCount };
 }
 
 /** `self` is the server that is counting votes or replicas. */
@@ -27,8 +32,14 @@ export function quorumStatusOf(
   for (const id of agreed) agreementById[id] = 1;
   // The groups that each need their own majority: two during joint consensus, and otherwise one.
   const groups = rules.groups(configuration);
-  // A server counts if its value is at least 1. Group 0 is C_new, and group 1 is C_old.
-  const count: QuorumCount = countQuorum(agreementById, 1, groups, self, rules);
-  const status = { agreedCount: count.agreedCount, needed: count.needed, voterCount: groups[count.groupIndex]!.length };
-  return groups.length === 1 ? status : { ...status, group: count.groupIndex === 1 ? 'old' : 'new' };
+  const countIn = (group: readonly ServerId[]): GroupCount => {
+    // A server counts if its value is at least 1.
+    const { agreedCount, needed } = countQuorum(agreementById, 1, [group], self, rules);
+    return { agreedCount, needed, voterCount: group.length };
+  };
+  // Group 0 is C_new, and group 1 is C_old.
+  if (groups.length === 1) return countIn(groups[0]!);
+  const joint = { old: countIn(groups[1]!), new: countIn(groups[0]!) };
+  const group = hasQuorum(joint.new) && !hasQuorum(joint.old) ? 'old' : 'new';
+  return { ...joint[group], group, joint };
 }

@@ -51,8 +51,13 @@ function changeMarks(world: World, before: Server, after: Server): number {
   if (before.persistent !== after.persistent)
     marks |= persistentChangeMarks(world, before.persistent, after.persistent);
   if (before.volatile !== after.volatile) marks |= volatileChangeMarks(before.volatile, after.volatile);
+  if ((marks & EventMark.append) !== 0 && appendsConfiguration(before, after)) marks |= EventMark.configurationChange;
   return marks;
 }
+
+/** Followers only copy the entry, so the leader's append is the step of the membership change. */
+const appendsConfiguration = ({ persistent }: Server, after: Server): boolean =>
+  after.volatile.role.name === 'leader' && (after.persistent.log.change?.index ?? 0) > lastIndex(persistent.log);
 
 function persistentChangeMarks(world: World, before: Persistent, after: Persistent): number {
   const isNewTerm = before.currentTerm !== after.currentTerm;

@@ -138,6 +138,8 @@ export const EventMark = {
   queuedWhilePaused: 4096,
   /** A user action, accepted or rejected: any command except a client's write or read. */
   userAction: 8192,
+  /** A leader appended a configuration entry, such as C_old,new or C_new. */
+  configurationChange: 16_384,
 } as const;
 /** The marks of a key event. The Events list shows key events by default, and "Next key event" stops at them. */
 export const KEY_EVENT_MARKS =
@@ -146,6 +148,7 @@ export const KEY_EVENT_MARKS =
   EventMark.ruleRejection |
   EventMark.commit |
   EventMark.truncate |
+  EventMark.configurationChange |
   EventMark.userAction |
   EventMark.client |
   EventMark.violation;

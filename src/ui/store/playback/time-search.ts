@@ -153,8 +153,9 @@ const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   role: EventMark.roleChange,
   vote: EventMark.vote,
   refusal: EventMark.ruleRejection,
-  // This kind covers both possible fates of an entry: it is committed or deleted.
-  commit: EventMark.commit | EventMark.truncate,
+  // This kind covers both possible fates of an entry: it is committed or deleted. It also covers a new configuration
+  // entry, which takes effect without waiting for its commit.
+  commit: EventMark.commit | EventMark.truncate | EventMark.configurationChange,
   apply: EventMark.apply,
   client: EventMark.client,
   // This kind covers every user action, because repairing a fault is worth a stop too.

@@ -164,17 +164,6 @@ export const stageText = {
     cut: 'No link was cut. Drag across a line between two servers.',
   },
 
-  /** The captions of C_old and C_new during joint consensus. */
-  groups: {
-    count: (group: 'old' | 'new', agreed: number, total: number, isEnough: boolean, isCompact: boolean) => {
-      return `C_${group}: ${isEnough || isCompact ? '' : 'only '}${agreed} of ${total}`;
-    },
-    outline: (group: 'old' | 'new', needed: number) =>
-      `${group === 'old' ? 'solid' : 'dashed'} outline, ${needed} needed`,
-    noServer: 'no server',
-    inBoth: 'in both',
-  },
-
   /** The first-visit hint next to the leader. */
   hint: 'Double-click to crash it.',
   hintTouch: 'Double-tap to crash it.',

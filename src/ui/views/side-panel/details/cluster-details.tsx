@@ -1,5 +1,5 @@
 /** What the Details tab shows when nothing is selected. */
-import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { nextDecision, type PendingDecision } from '../../../components/quorum/pending-decisions.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
 import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -8,7 +8,7 @@ import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { quorumOf } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { OperationList } from '../clients/OperationList.tsx';
-import { MembershipSection } from '../membership/MembershipSection.tsx';
+import { MembershipActions, MembershipProgress } from '../membership/MembershipSection.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { FieldList, FieldRow, PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -28,12 +28,18 @@ const labels = {
 
 export const SelectionHint = () => <PanelNote size="small">{labels.hint}</PanelNote>;
 
-/** The run's seed and majority, and any rules and options that differ from the paper. */
+const useQuorumState = () => useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
+
+/** The two tallies of joint consensus take the place of the majority. */
+const isJoint = ({ configuration }: PendingDecision): boolean => configuration.outgoing.length > 0;
+
+/** The run's seed and majority, any rules and options that differ from the paper, and any membership change. */
 export function ClusterDetails() {
   const seed = useStore((state) => state.run?.seed ?? 0);
   const needed = useStore(quorumOf);
   // `outgoing` holds the voters of C_old during joint consensus, which has no single majority.
   const { voters, outgoing } = useStore((state) => state.membership.current);
+  const decision = nextDecision(useQuorumState());
   return (
     <>
       <SelectionHint />
@@ -53,13 +59,15 @@ export function ClusterDetails() {
         <DisabledRuleChip />
         <OptionsChip />
       </div>
+      {decision && isJoint(decision) && <QuorumSection decision={decision} isSubsection />}
+      <MembershipProgress />
     </>
   );
 }
 
 /** The next quorum that the cluster needs, and lists of things to select. */
 export function MoreClusterDetails() {
-  const state = useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
+  const state = useQuorumState();
   const decision = nextDecision(state);
   return (
     <>
@@ -73,8 +81,8 @@ export function MoreClusterDetails() {
           ))}
         </div>
       </PanelSection>
-      <MembershipSection />
-      {decision && <QuorumSection decision={decision} isSubsection />}
+      <MembershipActions />
+      {decision && !isJoint(decision) && <QuorumSection decision={decision} isSubsection />}
       <MessagesInFlightList />
       <OperationList />
     </>

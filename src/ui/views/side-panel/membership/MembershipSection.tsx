@@ -20,19 +20,18 @@ const labels = {
     'Raft allows one membership change at a time, so some actions are unavailable until the current change finishes.',
 } as const;
 
-/** The progress of the current membership change, and the membership actions. */
-export const MembershipSection = () => (
+/** The progress of the current membership change. Renders nothing if there is none. */
+export const MembershipProgress = () => (
   <>
     <ReplacementGuide />
     <RemovedServerNotice />
     <ConfigurationSteps />
     <PendingChange />
-    <MembershipActions />
   </>
 );
 
 /** "Add a server" stays available during a change, because the leader queues it. The other actions are disabled. */
-function MembershipActions() {
+export function MembershipActions() {
   // `step` is the phase of the change in progress, or null if there is none.
   const { current: configuration, step } = useStore((state) => state.membership);
   const hasLeader = useStore((state) => leaderOf(state) !== undefined);

@@ -8,12 +8,18 @@ import type { EventRow } from '../../../../history/describe/types.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { pendingCommit } from '../../../components/quorum/pending-decisions.ts';
 import { CatchUpRounds } from './PendingChange.tsx';
-import { MembershipSection } from './MembershipSection.tsx';
+import { MembershipActions, MembershipProgress } from './MembershipSection.tsx';
 import { ServerConfiguration } from './ServerConfiguration.tsx';
 import { lastCatchUp } from './catch-up-rounds.ts';
 import { RemovedServerNotice } from './RemovedServerNotice.tsx';
 import { QuorumSection } from './QuorumSection.tsx';
 
+const MembershipSection = () => (
+  <>
+    <MembershipProgress />
+    <MembershipActions />
+  </>
+);
 const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 
 const oldConfiguration = { voters: [1, 2, 3], outgoing: [], learners: [] };

@@ -10,7 +10,6 @@ import { messageAccessibleName, serverAccessibleName } from '../../../../narrati
 import { live, type ServerState, useStore } from '../../../store/index.ts';
 import type { StageContent } from '../Scene.tsx';
 import styles from '../Stage.module.css';
-import { quorumKnownTo } from '../servers/membership-status.ts';
 import { isSelected, type StageTarget, targetFromKey, targetKey } from './targets.ts';
 import { selectPausedTime, type MessageDisplayMode } from '../network/use-messages.ts';
 import { stageText } from '../text.ts';
@@ -126,7 +125,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
       const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
       const name =
         viewAs === 0 || viewAs === id
-          ? serverAccessibleName(server, quorumKnownTo(cluster, id).quorumSize, timerFractions[id - 1] ?? null)
+          ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
           : stageText.believedName(id, roleVariants[0], statusVariants[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * 2.7);
       const target: StageTarget = { kind: 'server', server: id };

@@ -3,11 +3,12 @@ import { memo } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { groupOutlinePath, outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { pointBetween, type Point } from '../../../geometry/plane.ts';
+import { FaultGlyph } from '../../../kit/glyphs/index.ts';
 import { type StageLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
 import { jointQuorumProgress, type ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 import type { StageCluster } from '../servers/status-lines.ts';
-import { stageText } from '../text.ts';
+import { groupText } from './text.ts';
 
 /** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
 const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
@@ -81,9 +82,9 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
       })}
       {ring.mode === 'ring' && (
         <text className={styles.apart} x={ring.center.x} y={ring.center.y - CENTER_LABEL_OFFSET}>
-          {stageText.groups.noServer}
+          {groupText.noServer}
           <tspan x={ring.center.x} dy="19">
-            {stageText.groups.inBoth}
+            {groupText.inBoth}
           </tspan>
         </text>
       )}
@@ -91,30 +92,41 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
   );
 });
 
-/** Shows how many servers in C_old and in C_new have agreed, for each group that has room for a caption. */
+/** A caption's box must be this high, in pixels, to also say what is being counted. */
+const TWO_LINE_HEIGHT = 34;
+
+/** Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next decision. */
 export function GroupCaptions({ stageLayout, cluster }: { stageLayout: StageLayout; cluster: StageCluster }) {
-  const { groupCaptions, compact, frame } = stageLayout;
+  const { groupCaptions, frame } = stageLayout;
   if (groupCaptions.length === 0) return null;
-  return jointQuorumProgress(cluster).map(({ group, members, agreeingServers, quorumSize }, i) => {
+  const { rows, decision } = jointQuorumProgress(cluster);
+  return rows.map(({ group, members, agreeingServers, quorumSize }, i) => {
     const box = groupCaptions[i];
     if (!box || group === 'all') return null;
-    // `data-spoiler` below hides the caption while it could reveal the answer to a lesson question.
     const isEnough = agreeingServers.length >= quorumSize;
     return (
       <div
         key={group}
         className={styles.caption}
+        // Hides the caption while it could reveal the answer to a lesson question.
         data-spoiler=""
+        data-group={group}
         data-enough={isEnough || undefined}
         data-right={box.left > frame.right / 2 || undefined}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
         <b>
+          <i />
           <SubscriptText
-            text={stageText.groups.count(group, agreeingServers.length, members.length, isEnough, compact)}
+            text={
+              decision
+                ? groupText.count(group, agreeingServers.length, members.length)
+                : groupText.size(group, members.length)
+            }
           />
+          {isEnough && <FaultGlyph kind="heal" size={14} label={groupText.hasMajority} />}
         </b>
-        {!compact && <span>{stageText.groups.outline(group, quorumSize)}</span>}
+        {box.bottom - box.top >= TWO_LINE_HEIGHT && <small>{groupText.counted(decision, quorumSize)}</small>}
       </div>
     );
   });

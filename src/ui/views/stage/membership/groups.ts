@@ -2,9 +2,10 @@
  * The server groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities.
  */
 import { useMemo } from 'react';
-import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { nextDecision, type PendingDecision } from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { votersAmong, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { serversStoringEntryAt } from '../../../../narration/state/cluster-status.ts';
 import { actions, type Explanation, mainViolation, type State, useStore } from '../../../store/index.ts';
 import type { StageCluster } from '../servers/status-lines.ts';
 
@@ -62,8 +63,24 @@ export function clusterForLabels(cluster: StageCluster, groups: readonly ServerG
   return { ...cluster, servers };
 }
 
-/** Returns the servers in C_old and in C_new that have agreed to the next commit or election. */
-export function jointQuorumProgress(cluster: StageCluster): readonly QuorumRow[] {
+interface JointQuorumProgress {
+  readonly rows: readonly QuorumRow[];
+  /** The next commit or election, or null if there is none that needs both majorities. */
+  readonly decision: PendingDecision | null;
+}
+
+/**
+ * Counts the servers in C_old and in C_new that have agreed to the next decision. Like the headline, it counts the
+ * servers that store an entry, even if their replies haven't reached the leader.
+ */
+export function jointQuorumProgress(cluster: StageCluster): JointQuorumProgress {
   const { current: configuration } = cluster.membership;
-  return quorumRows(configuration, nextDecision(cluster)?.agreeingServers ?? []);
+  const decision = nextDecision(cluster);
+  // A candidate that doesn't have C_old,new in its log needs only one majority.
+  if (decision === null || decision.configuration.outgoing.length === 0)
+    return { rows: quorumRows(configuration, []), decision: null };
+  const { kind, server, index, agreeingServers } = decision;
+  const storingServers = kind === 'commit' ? serversStoringEntryAt(cluster, server, index) : [];
+  // The page doesn't know who stores an entry that is scrolled out of view, so the acknowledgments count too.
+  return { rows: quorumRows(configuration, [...agreeingServers, ...storingServers]), decision };
 }

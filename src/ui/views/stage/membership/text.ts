@@ -1,5 +1,20 @@
-/** The text of the Membership tool. */
-import { plural, serverNames } from '../../../../narration/index.ts';
+/** The text of the Membership tool, and of the outlined groups of servers. */
+import type { PendingDecision } from '../../../components/quorum/pending-decisions.ts';
+import { plural, pluralize, serverNames } from '../../../../narration/index.ts';
+
+export const groupText = {
+  count: (group: 'old' | 'new', agreed: number, total: number) => `C_${group}: ${agreed} of ${total}`,
+  size: (group: 'old' | 'new', total: number) => `C_${group}: ${pluralize(total, 'voter', 'voters')}`,
+  hasMajority: 'majority',
+  counted: (decision: PendingDecision | null, needed: number) =>
+    decision === null
+      ? `a majority is ${needed}`
+      : decision.kind === 'commit'
+        ? `store entry ${decision.index}, needs ${needed}`
+        : `votes for S${decision.server}, needs ${needed}`,
+  noServer: 'no server',
+  inBoth: 'in both',
+} as const;
 
 export const membershipCardText = {
   card: 'Change membership',

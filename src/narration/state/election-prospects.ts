@@ -1,0 +1,77 @@
+/** Works out whether a candidate can still win its election, and what stands in its way. */
+import { allVotersIn } from '../../raft/core/configuration.ts';
+import { hasQuorum } from '../../raft/core/quorum.ts';
+import { rules } from '../../raft/core/rules.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import type { MessageKind } from '../../sim/state/types.ts';
+import {
+  type ClusterView,
+  configurationKnownTo,
+  isCut,
+  isRuleDisabled,
+  quorumStatusForServer,
+  type ServerView,
+  serversOf,
+} from './cluster-view.ts';
+
+/** Whether a candidate can win with the votes it has, those in flight, and those that reachable voters may yet grant. */
+export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
+  // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
+  // resumed and is about to process its queued messages.
+  const hasResumed = serversOf(view).some(
+    ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.clock,
+  );
+  if (view.omittedMessageCount > 0 || hasResumed || isRuleDisabled(view, 'countsLateVotes')) return true;
+  const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
+    view.messagesInFlight.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
+  const canGrantVote = (voter: ServerView) => {
+    const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
+    const mayVote = votedFor === 0 || isRuleDisabled(view, 'votesTwice');
+    const getsRequest = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
+    return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
+  };
+  const possibleVoters = serversOf(view).filter(
+    (voter) => votes[voter.id] === 1 || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
+  );
+  return hasQuorum(
+    quorumStatusForServer(
+      view,
+      id,
+      possibleVoters.map((voter) => voter.id),
+    ),
+  );
+}
+
+/**
+ * If voters with more up-to-date logs (§5.4.1) and voters that are down leave the candidate short of a quorum, returns
+ * both lists. Returns null if logs play no part, or if a rule is turned off.
+ */
+export function unavailableVoters(
+  view: ClusterView,
+  { id, currentTerm, votes, lastTerm, lastIndex }: ServerView,
+): { readonly down: readonly ServerId[]; readonly newer: readonly ServerId[] } | null {
+  if ((view.disabledRules ?? []).length > 0) return null;
+  const voters = allVotersIn(configurationKnownTo(view, id).configuration);
+  // A vote that was granted still counts, whatever has happened to the voter since. A voter in a later term no longer
+  // shows how it voted.
+  const undecided = serversOf(view).filter(
+    (voter) =>
+      voters.includes(voter.id) &&
+      votes[voter.id] !== 1 &&
+      (voter.currentTerm < currentTerm || (voter.currentTerm === currentTerm && voter.votedFor !== id)),
+  );
+  const down = undecided.filter(({ status }) => status === 'down').map((voter) => voter.id);
+  const newer = undecided
+    .filter((voter) => voter.status !== 'down' && !rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex))
+    .map((voter) => voter.id);
+  const hasQuorumWithout = (excluded: readonly ServerId[]) =>
+    hasQuorum(
+      quorumStatusForServer(
+        view,
+        id,
+        voters.filter((voter) => !excluded.includes(voter)),
+      ),
+    );
+  if (newer.length === 0 || hasQuorumWithout([...down, ...newer])) return null;
+  return { down: hasQuorumWithout(newer) ? down : [], newer };
+}
