@@ -44,7 +44,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
     if (disabledReason !== '') return;
     if (effect && !isPrompt(effect)) return void runEffect(effect).then(showError);
     const { left, top } = button.getBoundingClientRect();
-    setMenu({ at: { x: left, y: top }, ...(effect && { prompt: effect }) });
+    setMenu({ at: { x: left, y: top - 4, opensUpward: true }, ...(effect && { prompt: effect }) });
   };
   const buttonProps = (index: number, disabledReason: string, effect?: SelectionAction['effect']) =>
     ({

@@ -11,13 +11,12 @@ export const messageLabel = (kind: MessageKind, count: number): string =>
 
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 
-/** A message in flight can also be labeled with its purpose. */
+/** A message in flight can also be labeled with its purpose. Its glyph already shows the number of entries. */
 export function inFlightMessageLabel({
   kind,
-  count,
   requestKind,
   isAwaitedByRead: isForRead,
-}: MessageInFlight): string {
+}: Pick<MessageInFlight, 'kind' | 'requestKind' | 'isAwaitedByRead'>): string {
   if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[requestKind ?? 'write'];
-  return isForRead ? 'Heartbeat for a read' : messageLabel(kind, count);
+  return isForRead ? 'Heartbeat for a read' : LABELS[kind];
 }

@@ -6,25 +6,27 @@ import styles from './floating.module.css';
 export interface ViewportPoint {
   readonly x: number;
   readonly y: number;
+  /** Whether the popup opens above the point, as it should for a button at the bottom of the window. */
+  readonly opensUpward?: boolean;
 }
 
 /**
- * Returns Base UI positioner props that put a popup's top left corner at the point, or as close as the window allows.
+ * Returns Base UI positioner props that put a popup's left edge at the point, or as close as the window allows.
  */
-export function usePointAnchor({ x, y }: ViewportPoint) {
+export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
   return useMemo(
     () =>
       ({
         anchor: { getBoundingClientRect: () => new DOMRect(x, y, 0, 0) },
         className: styles.positioner,
         positionMethod: 'fixed',
-        side: 'bottom',
+        side: opensUpward ? 'top' : 'bottom',
         align: 'start',
         collisionPadding: 8,
         // The anchor is only a point, so the popup can shift over it instead of flipping to the other side.
         collisionAvoidance: { side: 'shift', align: 'shift', fallbackAxisSide: 'none' },
       }) as const,
-    [x, y],
+    [x, y, opensUpward],
   );
 }
 
