@@ -131,9 +131,7 @@ async function readLinkInput(link: string): Promise<CliInput> {
         end: null,
       };
     case 'lesson':
-    case 'lessons':
-    case 'experiment':
-    case 'game':
+    case 'page':
       throw new UsageError(
         'This link opens a page that is available only in the web app. Specify a scenario or a link to a run instead.',
       );

@@ -85,9 +85,7 @@ function findDefect(hash: string, parsedLink: ParsedLink): string {
     case 'cluster':
     case 'scenario':
     case 'lesson':
-    case 'lessons':
-    case 'experiment':
-    case 'game':
+    case 'page':
       return '';
     case 'unreadable':
       if (parsedLink.text !== hash) return 'the text is not kept';

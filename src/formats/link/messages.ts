@@ -13,6 +13,7 @@ export const linkMessages = {
   corrupted: `This link is corrupted: its checksum does not match its contents. ${ASK_SENDER}`,
   wrongLength: (length: number) =>
     `This link is corrupted: its header gives an impossible length of ${length} characters. Links are case-sensitive, so check that the capitalization has not changed. ${ASK_SENDER}`,
+  damagedContents: 'This link is truncated or corrupted. Ask the sender for the link again.',
   payloadTooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
   linkTooLong: 'This link cannot be opened, because it exceeds the length limit.',
   needsNewerVersion: (feature: string) =>
@@ -45,5 +46,11 @@ export const linkMessages = {
     `${CANNOT_OPEN} “${name}” must be a whole number from ${low} to ${high}, not “${value}”.`,
   badValue: (name: string, allowed: string, value: string) =>
     `${CANNOT_OPEN} “${name}” must be ${allowed}, not “${value}”.`,
+  logPuzzleFormats: {
+    logs: (maxServers: number) => `up to ${maxServers} logs, such as 1.1.2,1.1,empty`,
+    terms: (serverCount: number, maxTerm: number) =>
+      `a list of servers up to S${serverCount} with terms up to ${maxTerm}, such as S1:4`,
+    down: (serverCount: number) => `a list of servers up to S${serverCount}, such as S1`,
+  },
   timeFormat: 'a time in seconds, such as 1.288, optionally followed by an event count, such as 1.288.2',
 } as const;

@@ -12,7 +12,7 @@ const MAX_HASH_LENGTH = 8_000_000;
 
 /** Accepts a hash with or without the `#`, or a whole URL. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const result = await parseHash(hash);
+  const result = await parseHash(hash).catch(describeError);
   return 'kind' in result ? result : { kind: 'unreadable', problem: result.problem, text: hash };
 }
 
@@ -29,12 +29,11 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
 
 async function readRun(envelope: string): Promise<ParsedLink | { problem: string }> {
   const payload = await unwrapPayload(envelope);
-  if ('problem' in payload) return payload;
-  try {
-    return { kind: 'run', sharedRun: decodePayload(payload.text) };
-  } catch (error) {
-    if (error instanceof NewerLinkError) return { problem: linkMessages.needsNewerVersion(error.message) };
-    if (error instanceof InvalidLinkError) return { problem: linkMessages.cannotOpen(error.message) };
-    throw error;
-  }
+  return 'problem' in payload ? payload : { kind: 'run', sharedRun: decodePayload(payload.text) };
+}
+
+function describeError(error: unknown): { problem: string } {
+  if (error instanceof NewerLinkError) return { problem: linkMessages.needsNewerVersion(error.message) };
+  if (error instanceof InvalidLinkError) return { problem: linkMessages.cannotOpen(error.message) };
+  throw error;
 }

@@ -13,6 +13,7 @@ import { ReadModesDialog } from '../views/dialogs/ReadModesDialog.tsx';
 import { IntervalCheckDialog } from '../views/dialogs/IntervalCheckDialog.tsx';
 import { BookmarksDialog } from '../views/dialogs/BookmarksDialog.tsx';
 import { BranchesDialog } from '../views/dialogs/BranchesDialog.tsx';
+import { PageShareDialog } from '../views/share/PageShareDialog.tsx';
 import { QrCodeDialog } from '../views/share/QrCodeDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
@@ -44,6 +45,7 @@ const shortcutRowsByLayout = { page: shortcutRows(isMac), presentation: projecto
 
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
   const presenting = useStore((state) => state.presenting);
+  const isPageOpen = useStore((state) => state.page !== 'run');
   // The browser fires a dialog's close event late, and by then the user may have opened another dialog.
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
@@ -55,6 +57,6 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
         onClose={close}
       />
     );
-  const DialogComponent = dialogs[dialog];
+  const DialogComponent = dialog === 'share' && isPageOpen ? PageShareDialog : dialogs[dialog];
   return <DialogComponent onClose={close} />;
 }

@@ -1,14 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_RUN_TIME } from '../../../sim/index.ts';
-import {
-  readLink,
-  writeClusterLink,
-  writeExperimentLink,
-  writeLessonLink,
-  writeCatalogLink,
-  writeScenarioLink,
-} from '../index.ts';
+import { readLink, writeClusterLink, writeLessonLink, writeScenarioLink } from '../index.ts';
 
 async function problemOf(hash: string): Promise<string> {
   const parsed = await readLink(hash);
@@ -64,9 +57,10 @@ describe('a lesson link', () => {
     expect(await readLink('#lesson/tour')).toEqual({ kind: 'lesson', lesson: 'tour', step: '' });
   });
 
-  test('round-trips for the lesson catalog and the experiment page', async () => {
-    expect(await readLink(writeCatalogLink())).toEqual({ kind: 'lessons' });
-    expect(await readLink(writeExperimentLink())).toEqual({ kind: 'experiment' });
+  test('from an earlier release opens the lesson catalog, the experiment or the game', async () => {
+    expect(await readLink('#lessons')).toMatchObject({ page: 'learn' });
+    expect(await readLink('#experiment')).toMatchObject({ page: 'experiment' });
+    expect(await readLink('#break-it')).toMatchObject({ page: 'game' });
   });
 
   test.each(['#lesson', '#lesson/', '#lesson/a/b/c', '#lesson/a?step=b', `#lesson/${'a'.repeat(65)}`])(

@@ -3,24 +3,17 @@
  */
 import { formatList } from '../../../sim/util/english.ts';
 import { OPTION_IDS, type PresetId, PRESETS } from '../../../sim/settings/options.ts';
-import { editDistance } from '../../../sim/util/spelling.ts';
 import { VIEW_STATE_FIELDS } from '../view-state.ts';
 import { parsePosition } from './position.ts';
 import { VIEW_STATE_READERS } from '../view-state-reader.ts';
 import type { ParsedLink } from '../types.ts';
 import { linkMessages } from '../messages.ts';
-import { type LinkedPage, PAGE_PATHS } from './page-paths.ts';
+import { readPageLink } from './page-reader.ts';
+import { type LinkParameters, readParameters, shorten, withoutThirdPartyParameters } from './parameters.ts';
 import { CLUSTER_PATH } from './writer.ts';
 
 /** Captures the lesson id and the optional step id. */
 const LESSON_PATH_PATTERN = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
-/** Captures the page's path and the optional section, which has one or two parts. */
-const PAGE_PATH_PATTERN = /^([a-z-]+)(?:\/([a-z0-9-]{1,64}(?:\/[a-z0-9-]{1,64})?))?$/;
-const PAGES_BY_PATH = new Map<string, LinkedPage>([
-  ...Object.entries(PAGE_PATHS).map(([page, path]) => [path, page as LinkedPage] as const),
-  // Earlier releases used this path for the list of lessons.
-  ['lessons', 'learn'],
-]);
 const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
 
 const CLUSTER_PARAMETERS = [...Object.keys(CLUSTER_PARAMETER_RANGES), 'options'];
@@ -37,44 +30,24 @@ const SCENARIO_FILE_FIELDS = ['preset', ...OPTION_IDS.map((id) => id.toLowerCase
 const RESERVED_NAMES = [...CLUSTER_PARAMETERS, ...SCENARIO_PARAMETERS, ...SCENARIO_FILE_FIELDS, 'step'];
 
 /** `text` must be the output of `cleanUpHash`. */
-export function parseReadableLink(text: string): ParsedLink | { readonly problem: string } {
+export async function parseReadableLink(text: string): Promise<ParsedLink | { readonly problem: string }> {
   // Other sites append their parameters after a second `?`, or after an `&` even if there is no `?`.
   const [path = '', ...query] = text.split(/[?&]/);
   const name = path.replace(/\/$/, '').toLowerCase();
-  const parts = query.filter((part) => part !== '' && !isThirdPartyParameter(part));
-  const [, pagePath = '', section = ''] = PAGE_PATH_PATTERN.exec(name) ?? [];
-  const page = PAGES_BY_PATH.get(pagePath);
-  if (page !== undefined) return { kind: 'page', page, section };
+  const pageLink = await readPageLink(name, query);
+  if (pageLink !== null) return pageLink;
+  const parts = withoutThirdPartyParameters(query, RESERVED_NAMES);
   const [, lesson, step = ''] = LESSON_PATH_PATTERN.exec(name) ?? [];
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
   if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unrecognized(shorten(text)) };
   const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
-  const params = new Map<string, string>();
-  for (const part of parts) {
-    const [key, value] = splitParameter(part);
-    if (!allowed.includes(key)) return { problem: linkMessages.unknownParameter(shorten(part), allowed) };
-    if (params.has(key)) return { problem: linkMessages.duplicateParameter(key) };
-    params.set(key, value);
-  }
+  const params = readParameters(parts, allowed);
+  if ('problem' in params) return params;
   return name === CLUSTER_PATH ? readCluster(params) : readScenario(name, params);
 }
 
-/**
- * Whether another site added the parameter, such as `fbclid`. Our own parameter names don't count, even if misspelled.
- */
-function isThirdPartyParameter(part: string): boolean {
-  const [key] = splitParameter(part);
-  // Compare lengths first, because the edit distance is slow for a very long key.
-  const isMisspellingOf = (reservedName: string) =>
-    Math.abs(key.length - reservedName.length) <= 1 && editDistance(key, reservedName) <= 1;
-  const resembles = (reservedName: string) =>
-    key === reservedName ||
-    (reservedName.length > 3 && (key.startsWith(reservedName) || isMisspellingOf(reservedName)));
-  return /^[a-z_][\w-]*$/.test(key) && !RESERVED_NAMES.some(resembles);
-}
-
-function readCluster(params: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
+function readCluster(params: LinkParameters): ParsedLink | { problem: string } {
   const fields: { seed?: number; servers?: number; preset?: PresetId } = {};
   for (const name of ['seed', 'servers'] as const) {
     const text = params.get(name);
@@ -93,7 +66,7 @@ function readCluster(params: ReadonlyMap<string, string>): ParsedLink | { proble
   return { problem: linkMessages.badValue('options', formatList(allowed, 'or'), shorten(options)) };
 }
 
-function readScenario(name: string, params: ReadonlyMap<string, string>): ParsedLink | { problem: string } {
+function readScenario(name: string, params: LinkParameters): ParsedLink | { problem: string } {
   const at = params.get('at');
   const position = at === undefined ? null : parsePosition(at);
   if (at !== undefined && position === null)
@@ -109,10 +82,3 @@ function readScenario(name: string, params: ReadonlyMap<string, string>): Parsed
   }
   return { kind: 'scenario', name, position, viewState };
 }
-
-function splitParameter(part: string): [key: string, value: string] {
-  const at = part.indexOf('=');
-  return at < 0 ? [part.toLowerCase(), ''] : [part.slice(0, at).toLowerCase(), part.slice(at + 1)];
-}
-
-const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);

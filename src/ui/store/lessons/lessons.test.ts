@@ -232,7 +232,7 @@ describe('links', () => {
     );
   });
 
-  test.each(['lessons', 'experiment'])('#%s opens a page that covers the run', async (page) => {
+  test.each(['learn', 'experiment'])('#%s opens a page that covers the run', async (page) => {
     const { state, environment, actions } = await startTestStore((environment) => (environment.hash = page));
     await eventually(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
     await environment.advance(1000);

@@ -23,7 +23,14 @@ import { linkText } from './text.ts';
 export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
-  | PageLinkTarget
+  /** `contents` is what the link puts on the page, such as a log puzzle, and `warning` is a notice or ''. */
+  | {
+      readonly kind: 'page';
+      readonly page: PageLinkTarget['page'];
+      readonly section: string;
+      readonly contents: Partial<ViewState> | null;
+      readonly warning: string;
+    }
   /** A lesson opens itself. `open` resolves with '', or with an error message. */
   | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
@@ -98,7 +105,7 @@ export function createLinkResolver({
         return { kind: 'run', storedRun, viewState: null, getNotice: () => '', warning: '' };
       }
       case 'page':
-        return link;
+        return readPage(link);
       case 'lesson': {
         const { lesson, step } = link;
         return {
@@ -116,6 +123,17 @@ export function createLinkResolver({
       }
     }
   };
+}
+
+async function readPage({ page, section, logPuzzle, modelCheck }: PageLinkTarget): Promise<LinkTarget> {
+  const target = { kind: 'page', page, section, warning: '' } as const;
+  if (page !== 'modelChecker') return { ...target, contents: logPuzzle ? { logPuzzle } : null };
+  if (!modelCheck) return { ...target, contents: { modelCheckPreset: {}, shownModelCheck: null } };
+  const result = (await import('./model-check-link.ts')).readPreset(modelCheck);
+  if (!result.ok) return { kind: 'problem', problem: linkText.cannotOpen(result.problem) };
+  const version = modelCheck.startInRun?.run.simulatorVersion ?? SIMULATOR_VERSION;
+  const warning = version === SIMULATOR_VERSION ? '' : linkText.otherVersion(version, SIMULATOR_VERSION);
+  return { ...target, contents: { modelCheckPreset: result.preset, shownModelCheck: result.preset }, warning };
 }
 
 /**

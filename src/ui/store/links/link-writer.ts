@@ -1,5 +1,6 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
 import { writeClusterLink, writeLessonLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
+import { writePageLink } from '../../../formats/link/readable/page-paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
 import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
@@ -16,9 +17,9 @@ type State = ViewState & RunState & LessonState;
 
 /**
  * Where a link opens. `question` is the scenario's current question, without its answer or any later events.
- * `moment` is the current position in the run.
+ * `moment` is the current position in the run. `page` is the open page instead of the run.
  */
-export type LinkStart = 'lessonStep' | 'question' | 'moment' | 'start' | 'withoutCommands';
+export type LinkStart = 'page' | 'lessonStep' | 'question' | 'moment' | 'start' | 'withoutCommands';
 
 interface LinkSource {
   /** `state.run` must not be null. */
@@ -30,6 +31,15 @@ interface LinkSource {
 
 /** The moment when all servers have started and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
+
+/** Returns the hash of the open page and its contents, or null on the Playground. */
+async function pageHash({ page, pageSection, logPuzzle, shownModelCheck }: State): Promise<string | null> {
+  if (page === 'logEditor' && logPuzzle)
+    return (await import('../../../formats/link/page-contents/log-puzzle.ts')).writeLogPuzzleLink(logPuzzle);
+  if (page === 'modelChecker' && shownModelCheck?.start)
+    return (await import('./model-check-link.ts')).writePresetLink(shownModelCheck);
+  return page === 'run' ? null : writePageLink(page, pageSection);
+}
 
 /** Returns the hash of the open lesson without the `#`, or null if no lesson with a URL is open. */
 export function writeLessonHash({ lesson }: Pick<State, 'lesson'>): string | null {
@@ -120,7 +130,8 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     const { opensAt, state } = source;
     if (opensAt === 'question') return (await questionHash(source.state)).slice(1);
     const step = opensAt === 'lessonStep' ? stepHash(state.lesson) : null;
-    const hash = step ?? (opensAt === 'withoutCommands' ? hashWithoutCommands(state.run!) : runHash(source));
+    const page = opensAt === 'page' ? await pageHash(state) : null;
+    const hash = step ?? page ?? (opensAt === 'withoutCommands' ? hashWithoutCommands(state.run!) : runHash(source));
     return (await hash).slice(1);
   };
 }

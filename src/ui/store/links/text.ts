@@ -18,7 +18,7 @@ export const linkText = {
     `The link was created with simulator version ${linkVersion}, but this is version ${currentVersion}, so the run may play differently.`,
   noScenario: (name: string, suggestion: string | undefined) =>
     `There is no built-in scenario named “${name}”.${suggestion === undefined ? '' : ` Did you mean “${suggestion}”?`}`,
-  notARun: (problem: string) => `This link cannot be opened. ${problem}`,
+  cannotOpen: (problem: string) => `This link cannot be opened. ${problem}`,
   showsDefault: (problem: string) => `${problem} The default run is shown instead.`,
   keepsCurrentRun: (problem: string) => `${problem} Your current run is unchanged.`,
   copy: 'Copy link',

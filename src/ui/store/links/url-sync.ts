@@ -5,7 +5,7 @@
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { writePageLink } from '../../../formats/link/readable/page-paths.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
-import type { LinkViewState, PageLinkTarget } from '../../../formats/link/types.ts';
+import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredBranches } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -202,7 +202,7 @@ export function createUrlSync({
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
     state.page === 'run'
       ? (writeLessonHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
-      : writePageLink(state.page, state.pageSection).slice(1);
+      : writeRunHash({ state, branches, opensAt: 'page' });
 
   const fetchShownHash = async (): Promise<string> => {
     const state = getState();
@@ -281,8 +281,14 @@ export function createUrlSync({
     entryKind = entryKindOf(getState());
   }
 
-  async function openPage({ page, section }: PageLinkTarget, isFirstLink: boolean): Promise<void> {
-    followUrl(() => pages.setPage(page, section));
+  async function openPage(target: Extract<LinkTarget, { kind: 'page' }>, isFirstLink: boolean): Promise<void> {
+    const { page, section, contents, warning } = target;
+    followUrl(() => {
+      if (contents) setState({ ...contents, pageLinkCount: getState().pageLinkCount + 1 });
+      pages.setPage(page, section);
+    });
+    notices.dismissAll(({ topic }) => topic === LINK_NOTICE_TOPIC);
+    if (warning !== '') notices.show('info', warning, LINK_NOTICE_TOPIC);
     if (!isFirstLink) return;
     shownHash = '';
     await openDefault();
@@ -329,7 +335,7 @@ export function createUrlSync({
       : await runs.switchTo(storedRun, { playing: false, addHistoryEntry: false });
     if (problem === '') shownHash = hash;
     if (!isCurrent()) return;
-    if (problem !== '') return reportBrokenLink(linkText.notARun(problem), { hash, url }, isFirstLink);
+    if (problem !== '') return reportBrokenLink(linkText.cannotOpen(problem), { hash, url }, isFirstLink);
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
     const notice = getState().embedded ? target.warning : target.getNotice(getState());
     // Dismiss the notices about the previous link.

@@ -90,7 +90,7 @@ export function createSharing({
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
       const url = getShareBaseUrl() + hash;
-      const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep';
+      const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {
         url,
         hash,

@@ -13,7 +13,8 @@ import styles from './share.module.css';
 /** The choice of where the link opens, and the link itself with a button to copy it. */
 export function LinkSection(props: {
   readonly opensAt: LinkStart;
-  readonly onOpensAt: (opensAt: LinkStart) => void;
+  /** Omit this if there is no choice. */
+  readonly onOpensAt?: (opensAt: LinkStart) => void;
   readonly linkState: ShareLinkState;
   readonly title: string;
 }) {
@@ -27,10 +28,12 @@ export function LinkSection(props: {
   const copied = copiedText === text ? outcome : 'idle';
   return (
     <>
-      <div className={styles.part}>
-        <h3>{shareText.opensAt}</h3>
-        <LinkTargetPicker opensAt={opensAt} onOpensAt={onOpensAt} />
-      </div>
+      {onOpensAt && (
+        <div className={styles.part}>
+          <h3>{shareText.opensAt}</h3>
+          <LinkTargetPicker opensAt={opensAt} onOpensAt={onOpensAt} />
+        </div>
+      )}
       <div className={styles.part}>
         <label htmlFor={id}>{shareText.link}</label>
         <div className={styles.line}>
@@ -56,7 +59,7 @@ export function LinkSection(props: {
         <p id={`${id}-note`} className={styles.note} data-problem={link?.isTooLong || undefined}>
           {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
         </p>
-        {link?.isTooLong && <DownloadFallback />}
+        {link?.isTooLong && opensAt !== 'page' && <DownloadFallback />}
         <CopyFeedback copyStatus={copied} />
       </div>
     </>

@@ -59,7 +59,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
     linkTargetsIn(state).some((target) => target === 'lessonStep' || target === 'question'),
   );
   const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
-  const title = useStore((state) => state.scenario?.title ?? '');
+  const title = useStore((state) => (opensAt === 'page' ? '' : (state.scenario?.title ?? '')));
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.url ?? '';
   const isFileUrl = text.startsWith('file:');
@@ -89,7 +89,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       </div>
       <div className={styles.opens}>
         <p>{shareText.qrCodeDescriptions[opensAt](clock)}</p>
-        {hasQuestionTarget && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
+        {hasQuestionTarget && opensAt !== 'page' && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
         <Button onClick={() => actions.openDialog('share')}>{shareText.otherWaysToShare}</Button>
       </div>
       <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>

@@ -11,10 +11,12 @@ const NO_UPLOAD = 'Nothing is uploaded, and no account is needed.';
 
 export const shareText = {
   title: 'Share this run',
+  pageTitle: 'Share this page',
   close: 'Close',
 
   opensAt: 'Opens at',
   targets: {
+    page: () => 'This page',
     lessonStep: () => 'This lesson step',
     question: () => 'The question, unanswered',
     moment: (clock: string) => `Current time (${clock} s)`,
@@ -35,6 +37,12 @@ export const shareText = {
     opensAt: LinkStart,
   ) => {
     const length = countText(url.length, 'character', 'characters');
+    if (opensAt === 'page') {
+      if (isTooLong) return `At ${length}, this link is too long for some chat apps.`;
+      // Only a log puzzle and a model checker query add parameters to a page's link.
+      const contents = hash.includes('?query=') ? ' with this search' : hash.includes('?') ? ' with these logs' : '';
+      return `The link opens this page${contents} (${length}). ${NO_UPLOAD}`;
+    }
     if (isTooLong) return `At ${length}, this link is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
@@ -80,6 +88,7 @@ export const shareText = {
   tooLongForQrCode: 'The link is too long for a QR code. Share the scenario file instead.',
   qrCodeTitle: 'Scan to open',
   qrCodeDescriptions: {
+    page: () => 'The QR code opens this page.',
     lessonStep: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
     question: () => 'The QR code opens this question, so that students can answer on their own devices.',
     moment: (clock: string) => `The QR code opens this run, paused at ${clock} s.`,

@@ -1,0 +1,32 @@
+/** Reads the links to the app's pages, such as `#help/glossary`. */
+import { LOG_PUZZLE_PARAMETERS, readLogPuzzle } from '../page-contents/log-puzzle.ts';
+import { MODEL_CHECK_PARAMETERS, readModelCheck } from '../page-contents/model-check.ts';
+import type { PageLinkTarget } from '../types.ts';
+import { type LinkedPage, PAGE_PATHS } from './page-paths.ts';
+import { readParameters, withoutThirdPartyParameters } from './parameters.ts';
+
+/** Captures the page's path and the optional section, which has one or two parts. */
+const PAGE_PATH_PATTERN = /^([a-z-]+)(?:\/([a-z0-9-]{1,64}(?:\/[a-z0-9-]{1,64})?))?$/;
+const PAGES_BY_PATH = new Map<string, LinkedPage>([
+  ...Object.entries(PAGE_PATHS).map(([page, path]) => [path, page as LinkedPage] as const),
+  // Earlier releases used this path for the list of lessons.
+  ['lessons', 'learn'],
+]);
+
+/** Returns null if `path`, which must be in lowercase, is not a page's path. Throws if a packed value is invalid. */
+export async function readPageLink(
+  path: string,
+  query: readonly string[],
+): Promise<PageLinkTarget | { readonly problem: string } | null> {
+  const [, pagePath = '', section = ''] = PAGE_PATH_PATTERN.exec(path) ?? [];
+  const page = PAGES_BY_PATH.get(pagePath);
+  if (page === undefined) return null;
+  const link: PageLinkTarget = { kind: 'page', page, section };
+  if (page !== 'logEditor' && page !== 'modelChecker') return link;
+  const allowedNames = page === 'logEditor' ? LOG_PUZZLE_PARAMETERS : MODEL_CHECK_PARAMETERS;
+  const params = readParameters(withoutThirdPartyParameters(query, allowedNames), allowedNames);
+  if ('problem' in params) return params;
+  if (params.size === 0) return link;
+  const contents = await (page === 'logEditor' ? readLogPuzzle(params) : readModelCheck(params));
+  return 'problem' in contents ? contents : { ...link, ...contents };
+}

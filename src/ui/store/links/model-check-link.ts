@@ -1,0 +1,48 @@
+/** Converts between a model checker query and its link. This module loads on demand. */
+import { writeModelCheckLink } from '../../../formats/link/page-contents/model-check.ts';
+import type { LinkedModelCheck } from '../../../formats/link/types.ts';
+import {
+  type FieldChecks,
+  isBoolean,
+  isClaimId,
+  isLogList,
+  optional,
+  validateBounds,
+  validateQuery,
+  variantProblem,
+} from '../../../model-checker/query-validation.ts';
+import { isMutantId } from '../../../raft/mutants/index.ts';
+import { SIMULATOR_VERSION } from '../../../sim/index.ts';
+import { isRecord, type ParseResult } from '../../../sim/util/validation.ts';
+import type { ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
+import type { ModelCheckPreset } from '../view/state.ts';
+
+/** The start states that are not in a run. A link stores a run and its moment separately, in a more compact form. */
+const FIELDS_BY_START: Readonly<Record<Exclude<ModelCheckStart['kind'], 'moment'>, FieldChecks>> = {
+  smallCluster: {},
+  rule: { rule: isMutantId, keepsRuleEnabled: optional(isBoolean) },
+  logs: { logs: isLogList },
+  claim: { claim: isClaimId },
+};
+
+export function writePresetLink(preset: ModelCheckPreset): Promise<string> {
+  if (preset.start?.kind !== 'moment') return writeModelCheckLink({ query: preset, startInRun: null });
+  const { run, moment, ...start } = preset.start;
+  return writeModelCheckLink({ query: { ...preset, start }, startInRun: { run, moment } });
+}
+
+export function readPreset({ query, startInRun }: LinkedModelCheck): ParseResult<{ preset: ModelCheckPreset }> {
+  const { start: rawStart, question: rawQuestion, bounds: rawBounds = {} } = isRecord(query) ? query : {};
+  const startsByKind = startInRun ? { moment: {} } : FIELDS_BY_START;
+  const problem = variantProblem('The start state', rawStart, startsByKind, { disabledRule: optional(isMutantId) });
+  if (problem !== null) return { ok: false, problem };
+  // This version of the simulator replays the run.
+  const run = startInRun && { ...startInRun.run, simulatorVersion: SIMULATOR_VERSION };
+  const start = { ...(rawStart as object), ...(startInRun && { ...startInRun, run }) } as ModelCheckStart;
+  if (rawQuestion === 'next') return { ok: true, preset: { start, question: 'next' } };
+  const bounds = validateBounds(rawBounds);
+  if (!bounds.ok) return bounds;
+  if (rawQuestion === undefined) return { ok: true, preset: { start, bounds: bounds.bounds } };
+  const question = validateQuery(rawQuestion);
+  return question.ok ? { ok: true, preset: { start, question: question.query, bounds: bounds.bounds } } : question;
+}

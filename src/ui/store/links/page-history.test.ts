@@ -1,0 +1,114 @@
+import { expect, test, vi } from 'vitest';
+import { startTestStore, type TestStore } from '../testing/test-store.ts';
+
+// Tests how pages, lessons and runs share the browser's history.
+
+const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
+const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash));
+const entriesOf = ({ environment }: TestStore) => [...environment.historyEntries, environment.hash];
+const CLUSTER = 'cluster?seed=3&servers=3';
+
+test('each page and section gets an entry, and Back returns to the same run, which plays on', async () => {
+  const testStore = await startTestStore();
+  const { actions, state, environment } = testStore;
+  const { historyVersion } = state();
+  actions.setPage('learn');
+  actions.setPage('learn');
+  actions.setPage('help', 'glossary');
+  await environment.advance(600);
+  expect(entriesOf(testStore)).toEqual(['', 'learn', 'help/glossary']);
+  expect(state().playing).toBe(false);
+  actions.openDialog('share');
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'learn', pageSection: '', dialog: 'none' }));
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'run', playing: true, historyVersion }));
+  expect(entriesOf(testStore)).toEqual(['']);
+});
+
+test('returning to the Playground adds an entry, so Back reopens the page', async () => {
+  const testStore = await openLink(CLUSTER);
+  testStore.actions.setPage('practice');
+  testStore.actions.setPage('run');
+  await testStore.environment.advance(600);
+  expect(entriesOf(testStore)).toEqual([CLUSTER, 'practice', CLUSTER]);
+});
+
+test.each([
+  ['a scenario', 'figure-8', ({ actions }: TestStore) => actions.openScenario('figure-8', { playing: false })],
+  ['a lesson', 'lesson/normal-election/', ({ actions }: TestStore) => actions.openLesson('normal-election')],
+])('%s that is opened from a page gets one entry, and Back twice restores the old run', async (_, prefix, open) => {
+  const testStore = await openLink(CLUSTER);
+  const { actions, state, environment } = testStore;
+  await actions.command('crash', { server: 1 });
+  actions.setPage('learn');
+  await open(testStore);
+  await eventually(() => expect(environment.hash).toContain(prefix));
+  await environment.advance(600);
+  expect(environment.historyEntries).toEqual([CLUSTER, 'learn']);
+  environment.goBack();
+  await eventually(() => expect(state().page).toBe('learn'));
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'run', lesson: null, run: { seed: 3 } }));
+  expect(state().servers[1]).toMatchObject({ status: 'down' });
+});
+
+test.each([false, true])('Back returns to a lesson that was left (from another page: %s)', async (isOnPage) => {
+  const { actions, state, environment } = await openLink('lesson/normal-election');
+  await eventually(() => expect(state().lesson).not.toBeNull());
+  if (isOnPage) actions.setPage('help');
+  actions.leaveLesson();
+  actions.setPage('run');
+  await environment.advance(600);
+  await eventually(() => expect(environment.historyEntries).toHaveLength(isOnPage ? 2 : 1));
+  expect(environment.hash).not.toContain('lesson/');
+  if (isOnPage) environment.goBack();
+  environment.goBack();
+  await eventually(() => expect(state().lesson).not.toBeNull());
+});
+
+test('a link to a page keeps the default run paused until the Playground opens', async () => {
+  const testStore = await openLink('lessons');
+  const { actions, state, environment } = testStore;
+  await environment.advance(600);
+  expect(state()).toMatchObject({ page: 'learn', playing: false });
+  actions.setPage('run');
+  expect(state().playing).toBe(true);
+  expect(entriesOf(testStore)).toEqual(['learn', '']);
+});
+
+test('an empty hash that was never shown opens the default run', async () => {
+  const { state, environment } = await openLink(CLUSTER);
+  environment.navigateToHash('');
+  await eventually(() => expect(state()).toMatchObject({ run: { seed: 1 }, playing: true }));
+  environment.goBack();
+  await eventually(() => expect(state().run!.seed).toBe(3));
+});
+
+test('an invalid link leaves the page open, and the page’s link returns once the error is dismissed', async () => {
+  const { actions, state, environment } = await openLink('practice');
+  environment.navigateToHash('log-puzzles?logs=x');
+  await eventually(() => expect(state().notices).toHaveLength(1));
+  expect(state().page).toBe('practice');
+  actions.dismissNotice(state().notices[0]!.id);
+  await eventually(() => expect(environment.hash).toBe('practice'));
+});
+
+test('a log puzzle and a model checker query are kept in the URL, are shared, and reopen', async () => {
+  const { actions, environment } = await openLink('log-puzzles');
+  const logPuzzle = { firstIndex: 1, servers: [{ text: '1 2', term: null, isDown: false }] };
+  actions.setLogPuzzle(logPuzzle);
+  await environment.advance(600);
+  await eventually(() => expect(environment.hash).toBe('log-puzzles?logs=1.2'));
+  expect(environment.historyEntries).toEqual([]);
+  expect((await openLink(environment.hash)).state()).toMatchObject({ page: 'logEditor', logPuzzle });
+
+  const query = { start: { kind: 'smallCluster' }, question: { kind: 'staleRead' }, bounds: { steps: 4 } } as const;
+  actions.openModelChecker();
+  actions.setShownModelCheck(query);
+  const { hash } = (await actions.fetchLink('page'))!;
+  await environment.advance(600);
+  await eventually(() => expect(environment.hash).toBe(hash.slice(1)));
+  const { state } = await openLink(environment.hash);
+  await eventually(() => expect(state()).toMatchObject({ page: 'modelChecker', modelCheckPreset: query }));
+});
