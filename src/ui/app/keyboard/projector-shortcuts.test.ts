@@ -34,7 +34,7 @@ describe('presentation shortcuts', () => {
 
   test('do not open pages or panels that the projector view lacks', () => {
     const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
-    for (const page of ['share', 'scenarios', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
+    for (const page of ['share', 'learn', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
       expect(actionNames).not.toContain(page);
   });
 

@@ -13,13 +13,7 @@ import { appText } from '../text.ts';
 /** Shortcuts that make sense only as key presses, and the search itself. */
 const NOT_SEARCHABLE: readonly Shortcut['action'][] = ['selectServer', 'inspectSelection', 'menu', 'escape', 'search'];
 /** Shortcuts that open a page, which the search lists among the pages. */
-const PAGE_SHORTCUTS: readonly Shortcut['action'][] = [
-  'scenarios',
-  'lessons',
-  'logEditor',
-  'modelChecker',
-  'showShortcuts',
-];
+const PAGE_SHORTCUTS: readonly Shortcut['action'][] = ['learn', 'logEditor', 'modelChecker', 'showShortcuts'];
 /** Shortcuts for the side panel, which is not available during a lesson. */
 const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'why',
