@@ -1,5 +1,6 @@
 /** Finds the control that a step of the tour points at. */
 import type { TourTarget } from '../../../content/lessons/types.ts';
+import { writePageLink } from '../../../formats/link/readable/page-paths.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { currentLessonStep } from '../question/lesson-selectors.ts';
 
@@ -26,12 +27,18 @@ function selectorsOf(target: TourTarget, state: State): readonly string[] {
     case 'crashedServer':
       return serverThenCrashButton(state, ({ status }) => status === 'down');
     case 'message':
-      return state.selection.kind === 'message' ? [] : ['[data-thing^="message "]'];
+      return state.selection.kind === 'message'
+        ? []
+        : state.messagesInFlight
+            .filter(({ kind }) => kind === 'append')
+            .map(({ id }) => `[data-thing="message ${id}"]`);
     case 'write':
       // Once the write is sent, the user only has to watch.
       return state.playing ? [] : state.clientOperations.length > 0 ? ['#play'] : [control('write'), control('tools')];
     case 'logs':
       return ['[data-picture="logs"]'];
+    case 'learn':
+      return [`nav a[href="${writePageLink('learn')}"]`];
     default:
       return [control(target)];
   }

@@ -62,12 +62,14 @@ export function createWelcome({ store, environment, view, session, player }: Dep
   });
 
   player.onTick(() => {
-    const { isWelcomeOpen, run, clientOperations, eventCount, recordedEnd, serverCount } = getState();
+    const { isWelcomeOpen, run, servers, eventCount, recordedEnd, serverCount } = getState();
     const nextWrite = run?.commands.length ?? 0;
     const args = DEMO_WRITES[nextWrite];
     if (!isWelcomeOpen || args === undefined || nextWrite <= lastSentWrite) return;
     // A write in the recorded past would create a branch.
-    if (eventCount < recordedEnd.events || clientOperations.some(({ outcome }) => outcome === 'pending')) return;
+    if (eventCount < recordedEnd.events) return;
+    // Each write is shown by itself, until every server knows that it is committed. The leader's no-op takes the first index.
+    if (servers.slice(1).some(({ commitIndex }) => commitIndex <= nextWrite)) return;
     lastSentWrite = nextWrite;
     void session.request({ type: 'runCommand', name: 'write', args, view: view.getViewport(serverCount) });
   });

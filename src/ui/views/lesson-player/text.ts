@@ -23,7 +23,7 @@ export const lessonPlayerText = {
     playing: 'Watch the cluster',
     asking: 'Make a prediction',
     observing: 'What happened?',
-    reason: 'The summary of the cluster is hidden for now, because it could give away the answer.',
+    reason: 'The summary is hidden, because it could give away the answer.',
   },
 
   place: (topic: string, number: number) => `${topic}, lesson ${number}`,
