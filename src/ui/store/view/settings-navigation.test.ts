@@ -4,26 +4,27 @@ import { FakeEnvironment } from '../testing/environment.ts';
 
 const create = () => createAppStore(new FakeEnvironment());
 
-test('a network setting opens the Network panel and stays requested until the panel clears it', () => {
-  const { actions, store } = create();
-  actions.openSetting('latency');
-  expect(store.getState()).toMatchObject({ panelTab: 'network', requestedSetting: 'latency' });
-  actions.clearRequestedSetting();
-  expect(store.getState().requestedSetting).toBeNull();
-});
+test.each(['latency', 'writeRate'] as const)(
+  '%s opens Settings > Network and stays requested until it is cleared',
+  (id) => {
+    const { actions, store } = create();
+    actions.openOptions();
+    actions.openSetting(id);
+    expect(store.getState()).toMatchObject({ panelTab: 'settings', settingsSection: 'network', requestedSetting: id });
+    actions.clearRequestedSetting();
+    expect(store.getState().requestedSetting).toBeNull();
+  },
+);
 
-test('a client setting opens the Inspect panel for the selected client, or for the first one', () => {
+test('the options and the client settings open in a hidden side panel, and keep the selection', () => {
   const { actions, store } = create();
-  actions.openSetting('writeRate');
-  expect(store.getState()).toMatchObject({ panelTab: 'inspect', selection: { kind: 'client', client: 1 } });
-  actions.select({ kind: 'client', client: 2 });
-  actions.openSetting('readRate');
-  expect(store.getState().selection).toEqual({ kind: 'client', client: 2 });
-});
-
-test('opening the options again counts as a new request even if they are expanded', () => {
-  const { actions, store } = create();
+  actions.setPanelOpen(false);
   actions.openOptions();
-  actions.openOptions();
-  expect(store.getState()).toMatchObject({ panelTab: 'rules', optionsExpanded: true, showOptionsRequestCount: 2 });
+  expect(store.getState()).toMatchObject({ panelOpen: true, panelTab: 'settings', settingsSection: 'options' });
+  actions.openClientSettings();
+  expect(store.getState()).toMatchObject({
+    settingsSection: 'network',
+    requestedPanelAnchor: 'clients',
+    selection: { kind: 'none' },
+  });
 });

@@ -8,6 +8,7 @@ import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView, textOf } from '../../testing/render-view.ts';
 import { BranchDifferences } from './details/BranchComparison.tsx';
 import { serverChangesOf } from './details/BeforeAfter.tsx';
+import { ActionsAtEvent } from './details/ActionsAtEvent.tsx';
 import { EventCard } from './details/EventDetails.tsx';
 import { KnowledgeList } from './details/server-knowledge.tsx';
 import { NextEventChoices } from './next-events/NextEvents.tsx';
@@ -31,13 +32,11 @@ import { ExplanationView } from './why/ExplanationView.tsx';
 const text = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 const noop = () => undefined;
 
-describe('the Why? tab', () => {
+describe('an explanation', () => {
   test('lists the causes in order, then the event, its rule and its effects', () => {
     const panelText = text(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
-    expect(panelText).toMatch(/S3 votes for S4 1\.283 s, event 141/);
-    expect(panelText).toMatch(
-      /1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1, diss\. §3\.6\.1\) · RV-3.*Effects 1\.298/,
-    );
+    expect(panelText).toMatch(/^S3 votes for S4 /);
+    expect(panelText).toMatch(/1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1\).*Effects 1\.298/);
   });
   test('uses different markers for faults, other causes and the explained event', () => {
     const view = renderView(<ExplanationView explanation={voteExplanation} currentEvent={-1} onJump={noop} />);
@@ -64,12 +63,11 @@ describe('the Why? tab', () => {
   });
   test('names every server whose acknowledgment is missing', () => {
     const panelText = text(<ExplanationView explanation={notCommittedExplanation} currentEvent={-1} onJump={noop} />);
-    expect(panelText).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
-    expect(panelText).toMatch(/Origin 1\.010/);
+    expect(panelText).toMatch(/Entry 6 is not committed 1\.010 .* 1\.288 .*S3 .*S4 .*S5 .*Commit rule/);
   });
   test('explains why there is no leader, without referring to an event', () =>
     expect(text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />)).toMatch(
-      /The cluster has no leader.*Why not\?/,
+      /^The cluster has no leader 1\.288 /,
     ));
   test('keeps the time of the diagnosis while the run continues', () => {
     expect(
@@ -77,7 +75,7 @@ describe('the Why? tab', () => {
         clock: sampleState.clock + 500_000,
         playing: true,
       }),
-    ).toMatch(/Why not\? At 1\.288 s: .*S5’s election timer will expire next, in 12 ms/);
+    ).toMatch(/1\.288 .*S5’s election timer will expire next, in 12 ms/);
   });
   test('builds a query from the selection', () => {
     expect(whyQueryFor({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
@@ -91,7 +89,7 @@ describe('the Why? tab', () => {
   });
 });
 
-describe('the Rules tab', () => {
+describe('the list of rules', () => {
   const boxes = (
     onlyFired = false,
     row = voteEvent as typeof voteEvent | null,
@@ -145,14 +143,13 @@ describe('the Rules tab', () => {
   });
 });
 
-describe('the Inspect tab', () => {
+describe('the details of an event', () => {
   test('shows the state before and after an event, and labels the changes', () => {
-    const panelText = text(<EventCard row={voteEvent} detail={voteDetail} explanation={voteExplanation} />);
+    const panelText = text(<EventCard row={voteEvent} detail={voteDetail} />);
     expect(panelText).toMatch(
       /S3 Before After currentTerm 3 4 changed votedFor none S4 changed Role Follower Follower Timer/,
     );
     expect(panelText).toMatch(/Timer 61 ms reset to 207 ms changed Log 5 entries 5 entries/);
-    expect(panelText).toMatch(/Causes 1\.104 .*Effects .*Take an action here This is the latest event/);
   });
   test('adds optional rows only if they changed', () => {
     const rows = serverChangesOf({
@@ -175,21 +172,21 @@ describe('the Inspect tab', () => {
   });
   test('lists the deleted and appended entries', () => {
     const logAfter = [1, 1, 2, 4];
-    const panelText = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter }} explanation={null} />);
+    const panelText = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter }} />);
     expect(panelText).toMatch(/Entries 4 to 5 deleted: 3 3 Entry 4 appended: 4/);
   });
   test('says that an action in the past starts a branch, and offers to go to an event that is not current', () => {
     expect(
-      text(<EventCard row={voteEvent} detail={null} explanation={voteExplanation} />, {
+      text(<ActionsAtEvent explanation={voteExplanation} />, {
         recordedEnd: { ...sampleState.recordedEnd, events: 900 },
       }),
     ).toContain('starts a new branch');
-    expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} explanation={null} />)).toMatch(
+    expect(text(<ActionsAtEvent explanation={{ ...voteExplanation, event: { ...voteEvent, id: 20 } }} />)).toMatch(
       /Go to this event to take an action.*Go to this point/,
     );
   });
   test('offers actions for the messages that the event sent', () =>
-    expect(text(<EventCard row={voteEvent} detail={null} explanation={voteExplanation} />)).toMatch(
+    expect(text(<ActionsAtEvent explanation={voteExplanation} />)).toMatch(
       /Vote granted from S3 to S4.*Drop Delay… Duplicate S3 Crash/,
     ));
   test('shows what a server knows about the other servers', () => {

@@ -1,7 +1,7 @@
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { formatDuration, formatEntryRange, plural } from '../../../../narration/index.ts';
 import type { EventDetail, ServerState } from '../../../store/index.ts';
-import { PanelTable } from '../shared/parts.tsx';
+import { ChangedLabel, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './DetailsTab.module.css';
 
@@ -34,7 +34,7 @@ const labels = {
   none: 'none',
 } as const;
 
-/** A table of a server's state before and after an event. Values that differ are labeled "changed". */
+/** A table of a server's state before and after an event. Values that differ are highlighted. */
 export function BeforeAfter({ detail }: { detail: EventDetail }) {
   const rows = serverChangesOf(detail);
   if (rows.length === 0) return null;
@@ -49,9 +49,9 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
           <td>
             <Value cell={before} />
           </td>
-          <td>
+          <td data-changed={changed || undefined}>
             <Value cell={after} />
-            {changed && <em>{sidePanelText.changed}</em>}
+            {changed && <ChangedLabel />}
           </td>
         </tr>
       ))}
@@ -60,7 +60,7 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
 }
 
 const Value = ({ cell }: { cell: Cell }) =>
-  typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={labels.termOf(cell.term)} />;
+  typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={21} label={labels.termOf(cell.term)} />;
 
 /** Lists the terms of the entries that an event deleted and appended. */
 export function LogChange({ detail: { firstLogIndex, logBefore, logAfter } }: { detail: EventDetail }) {

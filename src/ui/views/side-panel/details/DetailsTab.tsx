@@ -4,7 +4,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { actions, type Explanation, type MessageDetail, type Selection, useStore } from '../../../store/index.ts';
 import { ModelCheckerSection } from '../shared/ModelCheckerSection.tsx';
-import { MissingSelection, TabScrollArea } from '../shared/parts.tsx';
+import { MissingSelection, PanelNote, TabScrollArea } from '../shared/parts.tsx';
 import { useWhy } from '../why/use-why.ts';
 import { WhySection } from '../why/WhySection.tsx';
 import { ActionsAtEvent } from './ActionsAtEvent.tsx';
@@ -108,6 +108,8 @@ function MoreAboutSelection({ selection, explanation }: { selection: Selection; 
   const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));
   if (server) return <MoreServerDetails key={server.id} server={server} />;
   if (selection.kind === 'none') return <MoreClusterDetails />;
+  if (selection.kind === 'message')
+    return <PanelNote size="small">{`In links and scenario files, this is message m${selection.message}.`}</PanelNote>;
   if (selection.kind === 'client') return <MoreClientDetails id={selection.client} />;
   return (
     selection.kind === 'event' &&

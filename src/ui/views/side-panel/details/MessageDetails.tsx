@@ -14,7 +14,6 @@ const labels = {
   requestArguments: 'Arguments of the request',
   noEntries: 'none (heartbeat)',
   unknown: 'unknown',
-  id: (id: number) => `Message m${id}`,
   copy: 'This is the second copy of a duplicated message.',
 } as const;
 
@@ -35,16 +34,12 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
       {message.isDuplicate && <PanelNote>{labels.copy}</PanelNote>}
       {reply?.id === id ? (
         <>
-          <FieldGroup title={labels.results} status={labels.id(id)}>
-            {fieldRows(message)}
-          </FieldGroup>
+          <FieldGroup title={labels.results}>{fieldRows(message)}</FieldGroup>
           {request && <FieldGroup title={labels.requestArguments}>{fieldRows(request)}</FieldGroup>}
         </>
       ) : (
         <>
-          <FieldGroup title={labels.arguments} status={labels.id(id)}>
-            {fieldRows(message)}
-          </FieldGroup>
+          <FieldGroup title={labels.arguments}>{fieldRows(message)}</FieldGroup>
           {/* TimeoutNow is the only request without a reply. */}
           {kind !== 'timeoutNow' && (
             <FieldGroup title={labels.results} status={replyStatusText(detail)}>

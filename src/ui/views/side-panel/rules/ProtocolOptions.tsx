@@ -32,6 +32,7 @@ export function ProtocolOptions() {
   const choices = catalog.presets.map(({ id, label }) => ({ value: id, label }));
   return (
     <section className={styles.options} aria-label={labels.title}>
+      <h3>{labels.presets}</h3>
       <ToggleGroup<PresetId | typeof CUSTOM>
         label={labels.presets}
         choices={preset ? choices : [...choices, { value: CUSTOM, label: labels.custom }]}

@@ -34,12 +34,14 @@ interface ChainProps {
   /** The event in the chain that the user has jumped to, or -1 for none. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
+  /** Whether each step has only its headline, because the last item gives the reasons. */
+  readonly isBrief?: boolean;
   /** A list item that ends the chain after the explained event. */
   readonly children?: ReactNode;
 }
 
 /** Lists the causes of an event in order, ending with the event itself. */
-export function CausalChain({ causes, currentEvent, onJump, children }: ChainProps) {
+export function CausalChain({ causes, currentEvent, onJump, isBrief = false, children }: ChainProps) {
   const [isExpanded, setIsExpanded] = useState(false);
   // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
   const hiddenCount =
@@ -57,7 +59,8 @@ export function CausalChain({ causes, currentEvent, onJump, children }: ChainPro
               <LinkButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</LinkButton>
             </li>
           ) : null;
-        const { text, mark } = steps[i]!;
+        const { mark } = steps[i]!;
+        const text = isBrief ? [...sentenceOf(link.row).headline, '.'] : steps[i]!.text;
         return (
           <Step
             key={link.row.id}

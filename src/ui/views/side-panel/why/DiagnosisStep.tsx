@@ -16,13 +16,15 @@ interface Props {
 /** The last step of a chain, which says why something has not happened and which servers it is waiting for. */
 export function DiagnosisStep({ diagnosis, now }: Props) {
   const { headline, reasons, serverNotes } = diagnosisText(diagnosis, now);
+  // The reasons for an uncommitted entry start by naming the entry and counting its replicas.
+  const repeatsReason = diagnosis.kind === 'notCommitted' && diagnosis.copies < diagnosis.needed && !diagnosis.safety;
   return (
     <li className={`${partStyles.moment} ${styles.diagnosis}`}>
       <span>{formatClock(now)}</span>
       <EventMarker mark="solid" />
       <div>
         <p>
-          <NarrationText parts={headline} />.{' '}
+          {!repeatsReason && <NarrationText parts={[...headline, '. ']} />}
           {reasons.map((sentence, i) => (
             <span key={i}>
               <NarrationText parts={sentence} />{' '}

@@ -16,6 +16,8 @@ interface Props {
   readonly explanation: Explanation;
   /** The question that is answered. Without it, the heading states what happened. */
   readonly question?: string;
+  /** Whether the event's effects follow the rule. */
+  readonly showsEffects?: boolean;
   /** The step that the user has jumped to, or -1 for none. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
@@ -25,7 +27,7 @@ interface Props {
  * An explanation as a chain of events, followed by the rule that decided. If the question is why something has not
  * happened, the chain ends with the present.
  */
-export function ExplanationView({ explanation, question, currentEvent, onJump }: Props) {
+export function ExplanationView({ explanation, question, showsEffects = true, currentEvent, onJump }: Props) {
   const { now, event, causes, diagnosis } = explanation;
   const isCommitRuleOn = useStore(({ disabledRules }) => !disabledRules.includes('commitsByCount'));
   const waitsForCommitRule = diagnosis?.kind === 'notCommitted' && diagnosis.leader !== 0 && isCommitRuleOn;
@@ -33,7 +35,12 @@ export function ExplanationView({ explanation, question, currentEvent, onJump }:
     <div className={styles.explanation} key={event?.id}>
       <div>
         <h3 className={styles.question}>{question ?? <NarrationText parts={explanationTitle(explanation)} />}</h3>
-        <CausalChain causes={causes} currentEvent={currentEvent} onJump={onJump}>
+        <CausalChain
+          causes={causes}
+          isBrief={diagnosis?.kind === 'notCommitted'}
+          currentEvent={currentEvent}
+          onJump={onJump}
+        >
           {diagnosis && <DiagnosisStep diagnosis={diagnosis} now={now} />}
         </CausalChain>
       </div>
@@ -44,10 +51,7 @@ export function ExplanationView({ explanation, question, currentEvent, onJump }:
       ) : (
         event && <FiredRuleCards row={event} />
       )}
-      {/* A diagnosis already describes the present, which is more than the direct effects say. */}
-      {diagnosis === null && (
-        <Consequences explanation={explanation} now={now} currentEvent={currentEvent} onJump={onJump} />
-      )}
+      {showsEffects && <Consequences explanation={explanation} now={now} currentEvent={currentEvent} onJump={onJump} />}
     </div>
   );
 }

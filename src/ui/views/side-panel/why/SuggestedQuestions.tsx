@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import { NarrationText } from '../../../components/text/NarrationText.tsx';
-import { hasWorkingLeader, whyQuestionText } from '../../../../narration/index.ts';
+import { hasWorkingLeader } from '../../../../narration/index.ts';
 import {
   actions,
   useStore,
@@ -10,7 +9,7 @@ import {
   type State,
 } from '../../../store/index.ts';
 import { LinkButton } from '../shared/parts.tsx';
-import { pendingCommitSubject, roleQuestion } from './why-subject.ts';
+import { pendingCommitSubject, questionText, roleQuestion } from './why-subject.ts';
 
 /** Whether the cluster lacks a leader that can reach a majority. */
 const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);
@@ -94,11 +93,7 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const links = questions
     .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'operationPending'))
-    .map((question) => (
-      <LinkButton key={question.about} onClick={() => actions.askWhy(question)}>
-        <NarrationText parts={whyQuestionText(question)} />
-      </LinkButton>
-    ));
+    .map((question) => <QuestionLink key={question.about} question={question} />);
   return (
     <>
       {busyLeader && currentQuestion === null && (
@@ -109,4 +104,9 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
       {links}
     </>
   );
+}
+
+function QuestionLink({ question }: { readonly question: ExplanationQuery }) {
+  const text = useStore((state) => questionText(state, question));
+  return <LinkButton onClick={() => actions.askWhy(question)}>{text}</LinkButton>;
 }

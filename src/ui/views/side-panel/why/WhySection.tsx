@@ -38,6 +38,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
         <ExplanationView
           explanation={explanation}
           question={question}
+          showsEffects={isEventSelected && pinnedStep === null}
           currentEvent={pinnedStep ?? -1}
           onJump={why.jumpToStep}
         />

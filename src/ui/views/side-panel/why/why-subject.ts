@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import { whyQueryFor } from '../../../components/why-query.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
-import { plainText, whyQuestionText } from '../../../../narration/index.ts';
+import { hasWorkingLeader, leaderOf, plainText, whyQuestionText } from '../../../../narration/index.ts';
 import type { ExplanationQuery, ServerState, State } from '../../../store/index.ts';
 import { LATEST_KEY_EVENT } from './explanation.ts';
 
@@ -32,13 +32,19 @@ export function whySubjectOf(state: State, messageQuestion: MessageQuestion | nu
   if (query.about === 'message' && messageQuestion !== null)
     return { question: messageQuestion.question, query: { about: 'event', event: messageQuestion.event } };
   const server = query.about === 'role' ? servers[query.server] : undefined;
-  if (server === undefined) return { question: plainText(whyQuestionText(query)), query };
+  if (server === undefined) return { question: questionText(state, query), query };
   return (
     (explanationQuery === null ? pendingCommitSubject(state, server) : null) ?? {
       question: roleQuestion(server),
       query,
     }
   );
+}
+
+/** The query about a missing leader also covers a leader that exists but can't reach a majority. */
+export function questionText(state: State, query: ExplanationQuery): string {
+  const stuckLeader = query.about === 'leader' && !hasWorkingLeader(state) ? leaderOf(state) : undefined;
+  return stuckLeader ? `Why can’t S${stuckLeader.id} commit new entries?` : plainText(whyQuestionText(query));
 }
 
 export const roleQuestion = ({ id, role, status }: ServerState): string =>

@@ -1,0 +1,68 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { press } from '../../testing/input.ts';
+import {
+  button,
+  openCluster,
+  panel,
+  playbackControls,
+  pressUntil,
+  serverLabel,
+  tab,
+} from '../../testing/playground.ts';
+import { renderApp, user } from '../../testing/render-app.tsx';
+import { textOf } from '../../testing/render-view.ts';
+
+const detailsText = (): string => textOf(panel('Details'));
+
+// The shortcuts: a digit selects a server, T makes it time out, and M selects the next message.
+test('a selected message pauses the run, and keeps its fields after delivery', async () => {
+  await openCluster({ servers: 3 });
+  await press('1', 't', 'v', 'Space', 'm');
+  expect(button('Play', playbackControls())).toBeVisible();
+  const fields = 'Arguments term 1 candidateId S1 lastLogIndex 0 lastLogTerm 0';
+  expect(detailsText()).toMatch(/RequestVote from S1 to S\d In flight/);
+  expect(detailsText()).toContain(`${fields} Results No reply yet`);
+  await pressUntil('ArrowRight', () => detailsText().includes('delivered at'));
+  expect(detailsText()).toContain(`${fields} Results The reply is in flight term 1 voteGranted true`);
+  expect(detailsText()).toMatch(/Why did S\d grant its vote\? .*Election restriction \(§5\.4\.1\)/);
+  await user.click(button('Clear the selection'));
+  expect(detailsText()).toContain('Seed 1 Majority 2 of 3');
+});
+
+test('a rejected request can be replayed without the rule that rejected it', async () => {
+  await openCluster({ servers: 2 });
+  // Both servers vote for themselves, so each rejects the other's request.
+  await press('1', 't', '2', 't', 'm');
+  await pressUntil('ArrowRight', () => detailsText().includes('delivered at'));
+  const [, candidate, voter] = /from S(\d) to S(\d) Vote denied/.exec(detailsText())!;
+  expect(detailsText()).toContain(`Why did S${voter} reject the request?`);
+  await user.click(button('Replay without this rule'));
+  expect(detailsText()).toContain(`from S${candidate} to S${voter} Vote granted`);
+});
+
+test('an explanation stays while the user steps through its causes', async () => {
+  await openCluster({ servers: 3 });
+  await press('1', 't');
+  await pressUntil('ArrowRight', () => serverLabel(1).includes('leader'));
+  const why = () => screen.getByRole('group', { name: 'Why?' });
+  await user.click(within(why()).getAllByRole('button', { name: /^\d\.\d+ s: / })[0]!);
+  expect(serverLabel(1)).toContain('candidate');
+  expect(within(why()).getByRole('heading', { name: /^Why is commitIndex still 0/ })).toBeVisible();
+  await user.click(button('Explain this step'));
+  expect(within(why()).getByRole('heading', { name: 'Why did this happen?' })).toBeVisible();
+});
+
+test.each([
+  ['why', 'Details', ''],
+  ['inspect', 'Details', ''],
+  ['events', 'Events', ''],
+  ['safety', 'Safety holds', ''],
+  ['network', 'Settings', 'Network'],
+  ['options', 'Settings', 'Protocol options'],
+  ['rules', 'Settings', 'Rules'],
+])('a link with tab=%s opens %s %s', async (value, tabName, section) => {
+  await renderApp(`#cluster?seed=1&servers=3&select=S2&tab=${value}`);
+  expect(tab(tabName)).toHaveAttribute('aria-selected', 'true');
+  if (section !== '') expect(screen.getByRole('radio', { name: section })).toBeChecked();
+});
