@@ -27,7 +27,7 @@ export const template = <const Names extends readonly string[]>(
 
 /** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
 export interface RuleNarration {
-  /** The text in the Rules panel. */
+  /** The text in the list of rules. */
   readonly whenApplied?: readonly RuleTemplate[];
   readonly whenRejected?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */

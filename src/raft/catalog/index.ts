@@ -1,4 +1,4 @@
-/** Every rule of the protocol by its id. Events, the Rules tab, scenario files, lessons and tests use the same ids. */
+/** Every rule of the protocol by its id. Events, the list of rules, scenario files, lessons and tests use the same ids. */
 import { AVAILABILITY_RULES } from './availability.ts';
 import { CLIENT_RULES } from './clients.ts';
 import { FIGURE_2_RULES } from './figure-2.ts';

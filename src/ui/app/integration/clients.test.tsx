@@ -74,7 +74,9 @@ test('with ReadIndex, a deposed leader does not respond until the partition heal
   await runTo(4);
   expect(within(clusterView()).getByText(/^3 reads (need|waiting)/)).toBeVisible();
   await pressOn(button('C1, retrying its read of x at S1, no response yet.', clusterView()), 'Enter');
-  expect(screen.getByText(/^Why is there no response yet/)).toBeVisible();
+  expect(screen.getByRole('group', { name: 'Why?' })).toHaveTextContent(
+    /^What happened to C1’s last request\?.*majority/,
+  );
 
   await press('h');
   await runTo(5);

@@ -19,7 +19,7 @@ import {
 } from '../../testing/playground.ts';
 import { waitUntil } from '../../testing/render-app.tsx';
 
-// The shortcuts: a digit selects a server, C crashes or restarts it, T makes it time out, and I inspects it. L starts a
+// The shortcuts: a digit selects a server, C crashes or restarts it, T makes it time out, and I opens Details. L starts a
 // partition, W starts a write, Y opens Why?, and Shift+G opens "Run until".
 test('Why? names the servers whose acknowledgments an uncommitted entry lacks', async () => {
   await openCluster({ reducedMotion: true });
@@ -42,7 +42,7 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   const entry = within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 2 on S${leader}, .*not committed`) });
   await navigateTo(entry, 'ArrowRight');
   await press('Enter', 'y');
-  const whyPanel = panel('Why?');
+  const whyPanel = screen.getByRole('group', { name: 'Why?' });
   for (const id of isolatedFollowers) expect(whyPanel).toHaveTextContent(new RegExp(`S${id}.*unreachable`));
   expect(whyPanel).not.toHaveTextContent(new RegExp(`S${reachableFollower}[^S]*unreachable`));
 });
@@ -67,8 +67,8 @@ test('"Run until" finds the violation that a disabled rule causes, and Why? lead
   await press('Enter');
   await waitUntil(() => expect(headline()).toBe('Safety violation: two leaders in term 1'));
 
-  const whyPanel = panel('Why?');
-  expect(within(whyPanel).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();
+  const whyPanel = screen.getByRole('group', { name: 'Why?' });
+  expect(within(panel('Details')).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();
   await navigateTo(button(/^Show \d+ more$/, whyPanel));
   await press('Enter');
   const causes = within(whyPanel).getByRole('list', { name: 'Causes' });
@@ -91,14 +91,14 @@ test('"View as" shows only what one server has heard, until the user leaves it',
   expect(server(leader)).toHaveAccessibleName(/leader/);
 
   await press(String(viewer), 'i');
-  const inspectPanel = panel('Inspect');
-  const viewAsButton = button(`View as S${viewer}`, inspectPanel);
-  await navigateTo(viewAsButton);
+  const detailsPanel = panel('Details');
+  await navigateTo(button(`Crash, S${viewer}`));
+  await press('End', 'Enter');
+  await navigateTo(screen.getByRole('menuitem', { name: `View as S${viewer}` }), 'ArrowDown');
   await press('Enter');
-  expect(viewAsButton).toBePressed();
   expect(screen.getByText(`Viewing as S${viewer}`)).toBeVisible();
-  expect(within(inspectPanel).getByText(`What S${viewer} knows`)).toBeVisible();
-  const leaderItem = within(inspectPanel)
+  expect(within(detailsPanel).getByText(`What S${viewer} knows`)).toBeVisible();
+  const leaderItem = within(detailsPanel)
     .getAllByRole('listitem')
     .find(({ textContent }) => textContent.includes(`S${leader}`));
   expect(leaderItem).toHaveTextContent(/candidate|term 1/);

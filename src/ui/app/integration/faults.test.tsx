@@ -59,9 +59,9 @@ test('keys pause and resume a server, cut links in one or both directions, and h
   await press('p');
   expect(server(3)).not.toHaveAccessibleName(/paused/);
 
-  // K cuts the link between two servers, Shift+K cuts one direction, O opens the Network tab, and H heals all links.
+  // K cuts the link between two servers, Shift+K cuts one direction, O opens Settings > Network, and H heals all links.
   await press('k', '1', '2', 'Shift+K', '3', '4', 'o');
-  const network = panel('Network');
+  const network = panel('Settings');
   const links = within(network).getAllByRole('listitem');
   expect(links.filter(({ textContent }) => textContent.includes('cut in both directions'))).toHaveLength(1);
   await user.click(button('Heal S3 and S4', network));
@@ -71,17 +71,17 @@ test('keys pause and resume a server, cut links in one or both directions, and h
 
 test('a network setting rejects a value out of range, and a valid value can be undone', async () => {
   await openCluster();
-  await user.click(tab('Network'));
-  const network = panel('Network');
+  await user.click(tab('Settings'));
+  const network = panel('Settings');
   const loss = within(network).getByRole('textbox', { name: /loss/i });
   await fill(loss, '250');
   await press('Enter');
   expect(within(network).getByRole('alert')).toHaveTextContent('Loss');
   await fill(loss, '20');
   await press('Enter');
-  expect(button(/loss 20%/)).toBeVisible();
-  await user.click(button(/^Undo/, playbackControls()));
-  expect(button(/loss 0%/)).toBeVisible();
+  expect(network).toHaveTextContent('About 20% of all messages are lost.');
+  await user.click(button(/^Undo/));
+  expect(loss).toHaveValue('0');
 });
 
 test('the write dialog rejects an invalid key or value, and the run continues', async () => {

@@ -1,17 +1,17 @@
 /** @module-tag slow */
-import { screen, within } from '@testing-library/react';
+import { within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
 import {
   button,
   chooseFromServerMenu,
   leaderId,
+  logSummary,
   openCluster,
   panel,
   pressUntil,
   queryButton,
   seekHeadline,
-  tab,
 } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
@@ -24,30 +24,28 @@ test('the replacement of a crashed server continues after the leader crashes', a
   await openWithLeaderS3(5);
   // A number key selects a server, and C crashes it.
   await press('1', 'c');
-  await user.click(tab('Inspect'));
-  const inspectPanel = panel('Inspect');
-  await user.click(button('Replace with a new server', inspectPanel));
-  const currentStep = () => within(inspectPanel).getByRole('listitem', { current: 'step' }).textContent;
-  expect(within(inspectPanel).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
+  const detailsPanel = panel('Details');
+  await chooseFromServerMenu(1, /^Replace with a new server/);
+  const currentStep = () => within(detailsPanel).getByRole('listitem', { current: 'step' }).textContent;
+  expect(within(detailsPanel).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
   expect(currentStep()).toBe('S6 catches up with the leader’s log but does not count toward a majority yet.');
 
   await press('3', 'c', '1');
-  const continueButton = () => button('Continue', inspectPanel);
+  const continueButton = () => button('Continue', detailsPanel);
   await pressUntil('Shift+ArrowRight', () => continueButton().getAttribute('aria-disabled') !== 'true');
   await user.click(continueButton());
   await pressUntil('Shift+ArrowRight', () => currentStep() === 'S1 is shut down permanently.');
 });
 
-test('Inspect warns that a removed server keeps running, and offers to shut it down', async () => {
+test('Details warns that a removed server keeps running, and offers to shut it down', async () => {
   await openWithLeaderS3(5);
-  await pressUntil('Shift+ArrowRight', () => screen.queryAllByText('commitIndex 1').length > 0);
+  await pressUntil('Shift+ArrowRight', () => logSummary(3).endsWith('commitIndex 1.'));
   await press('1');
-  await user.click(tab('Inspect'));
-  const inspectPanel = panel('Inspect');
-  await user.click(button('Remove from the cluster', inspectPanel));
-  expect(inspectPanel).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
-  await user.click(button('Shut down S1', inspectPanel));
-  expect(within(inspectPanel).getByRole('heading', { name: /^S1, Down/ })).toBeVisible();
+  const detailsPanel = panel('Details');
+  await chooseFromServerMenu(1, /^Remove from the cluster/);
+  expect(detailsPanel).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
+  await user.click(button('Shut down S1', detailsPanel));
+  expect(within(detailsPanel).getByRole('heading', { name: /^S1 Down/ })).toBeVisible();
   expect(queryButton('Shut down S1')).toBeNull();
 });
 

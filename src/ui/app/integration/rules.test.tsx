@@ -5,12 +5,12 @@ import { navigateTo, press } from '../../testing/input.ts';
 import { clock, leaderId, openCluster, panel, seekHeadline } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
-/** Opens the Rules tab right after the first election and returns the list item of RV-2. */
+/** Opens Settings > Rules right after the first election and returns the list item of RV-2. */
 async function openVotingRule(): Promise<HTMLElement> {
   await openCluster({ reducedMotion: true });
   await seekHeadline(/^S\d is the leader of term 1/);
   await press('u');
-  return within(panel('Rules')).getByText('RV-2').closest('li')!;
+  return within(panel('Settings')).getByText('RV-2').closest('li')!;
 }
 
 const toggleOf = (rule: HTMLElement) => within(rule).getAllByRole('button', { name: /RV-2/ })[0]!;

@@ -62,7 +62,7 @@ test.each([
   ['options', 'Settings', 'Protocol options'],
   ['rules', 'Settings', 'Rules'],
 ])('a link with tab=%s opens %s %s', async (value, tabName, section) => {
-  await renderApp(`#cluster?seed=1&servers=3&select=S2&tab=${value}`);
+  await renderApp(`#figure-8?at=0.05&select=S2&tab=${value}`);
   expect(tab(tabName)).toHaveAttribute('aria-selected', 'true');
   if (section !== '') expect(screen.getByRole('radio', { name: section })).toBeChecked();
 });

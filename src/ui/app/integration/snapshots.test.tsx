@@ -2,16 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { focusedElement, press } from '../../testing/input.ts';
-import {
-  button,
-  leaderId,
-  logSummary,
-  openCluster,
-  panel,
-  pressUntil,
-  seekHeadline,
-  tab,
-} from '../../testing/playground.ts';
+import { button, leaderId, logSummary, openCluster, pressUntil, seekHeadline } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
 test('a follower that missed ten entries receives a snapshot of eight, then the remaining entries', async () => {
@@ -33,8 +24,7 @@ test('a follower that missed ten entries receives a snapshot of eight, then the 
   await pressUntil('Shift+ArrowRight', () => logSummary(leader) === 'last log index 11, commitIndex 11.');
 
   await user.click(within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 8 on S${leader}`) }));
-  await user.click(tab('Inspect'));
-  await user.click(button(`Take a snapshot on S${leader} up to entry 8`, panel('Inspect')));
+  await user.click(button(/^Snapshot to here/));
   expect(rowHeader(leader)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
 
   await press('h');

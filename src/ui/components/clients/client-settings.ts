@@ -1,4 +1,4 @@
-/** Helpers for the client settings, which are in the Inspect panel. */
+/** Helpers for the client settings, which are in Settings > Network. */
 import type { NetworkState, State } from '../../store/index.ts';
 
 /** Lessons, presentations and embedded pages have no side panel. */

@@ -82,7 +82,7 @@ test('entries are listed as index, term and command, and a long list ends with a
     leaderCommit: 0,
   } as const;
   const fields = Object.fromEntries(messageFields({ ...envelopeFields, body }))['entries[]'] as string[];
-  expect(fields.slice(0, 2)).toEqual(['1:2 no-op', '2:2 n+1']);
+  expect(fields.slice(0, 2)).toEqual(['index 1, term 2: no-op', 'index 2, term 2: n+1']);
   expect(fields.at(-1)).toBe('and 3 more');
 });
 

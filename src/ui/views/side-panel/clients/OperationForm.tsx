@@ -14,7 +14,7 @@ import { setReadMode, ReadModePicker } from './ReadModePicker.tsx';
 
 const labels = {
   operation: 'Operation',
-  operations: { set: 'Set', delete: 'Delete', increment: 'Increment', get: 'Read' },
+  operations: { set: 'Set', delete: 'Delete', increment: 'Increment' },
   key: 'Key',
   value: 'Value',
   client: 'Client',
@@ -28,20 +28,20 @@ const labels = {
     'The client can’t see which server is the leader. It either guesses or relies on the last response that it received.',
   send: 'Send',
 } as const;
-type Op = keyof typeof labels.operations;
-const OPERATIONS = (Object.keys(labels.operations) as Op[]).map((value) => ({
+type WriteOp = keyof typeof labels.operations;
+type Op = WriteOp | 'get';
+const WRITES = (Object.keys(labels.operations) as WriteOp[]).map((value) => ({
   value,
   label: labels.operations[value],
 }));
-const WRITES = OPERATIONS.filter(({ value }) => value !== 'get');
 
 /** Returns 0 if there is no leader. */
 const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
 interface Props {
-  /** Limits the form to writes or reads. If omitted, both are offered and reads use the current read mode. */
-  readonly operationFilter?: 'write' | 'read';
-  readonly onSent?: () => void;
+  /** Whether the form sends a write or a read. */
+  readonly operationFilter: 'write' | 'read';
+  readonly onSent: () => void;
 }
 
 /**
@@ -73,17 +73,12 @@ export function OperationForm({ operationFilter, onSent }: Props) {
         ? (overrides.readMode && (await setReadMode(readMode))) || (await actions.command('read', args))
         : await actions.command('write', { ...args, op, value: op === 'set' ? value : '' });
     setProblem(error);
-    if (error === '') onSent?.();
+    if (error === '') onSent();
   };
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
       {operationFilter !== 'read' && (
-        <ToggleGroup
-          label={labels.operation}
-          choices={operationFilter ? WRITES : OPERATIONS}
-          value={op}
-          onChange={setOp}
-        />
+        <ToggleGroup<Op> label={labels.operation} choices={WRITES} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
         <TextInput

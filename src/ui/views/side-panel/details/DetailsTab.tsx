@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { actions, type Explanation, type MessageDetail, type Selection, useStore } from '../../../store/index.ts';
@@ -10,7 +10,7 @@ import { WhySection } from '../why/WhySection.tsx';
 import { ActionsAtEvent } from './ActionsAtEvent.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { ClientDetails, MoreClientDetails } from './client-details.tsx';
-import { ClusterDetails, MoreClusterDetails, SelectionHint } from './cluster-details.tsx';
+import { ClusterDetails, MoreClusterDetails } from './cluster-details.tsx';
 import styles from './DetailsTab.module.css';
 import { EntryDetails } from './EntryDetails.tsx';
 import { EventDetails } from './EventDetails.tsx';
@@ -22,7 +22,7 @@ import { ServerDetails } from './ServerDetails.tsx';
 
 /**
  * The Details tab: the selection's data, then Why?, then everything else about the selection. `children` go above the
- * data, in the same scroll area. In a lesson, the tab shows only a selection, and explains nothing during a question.
+ * data, in the same scroll area. In a lesson, the tab offers no way to leave the lesson's run, and explains nothing during a question.
  */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   // `comparedBranch` is 0 if no comparison is open.
@@ -30,8 +30,7 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const isInLesson = useStore((state) => state.lesson !== null);
   const showsVerdicts = useStore(selectShowsVerdicts);
   const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
-  const showsWhy = showsVerdicts && !(isInLesson && selection.kind === 'none');
-  const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
+  const why = useWhy(showsVerdicts, messageDetail ? questionAboutMessage(messageDetail) : null);
   // While the user steps through an explanation, the data of each step would keep moving the explanation.
   const showsData = why.pinnedStep === null;
   const data = useScrollToSelection(selection, messageDetail !== undefined);
@@ -41,14 +40,10 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
       {comparedBranch !== 0 && !isInLesson && <BranchComparison otherBranchId={comparedBranch} />}
       {showsData && (
         <div ref={data} className={styles.data}>
-          {isInLesson && selection.kind === 'none' ? (
-            <SelectionHint />
-          ) : (
-            <SelectionData selection={selection} messageDetail={messageDetail} />
-          )}
+          <SelectionData selection={selection} messageDetail={messageDetail} />
         </div>
       )}
-      {showsWhy && <WhySection why={why} />}
+      {showsVerdicts && <WhySection why={why} />}
       {showsData && (
         <div className={styles.more}>
           {!isInLesson && <ModelCheckerSection explanation={why.explanation ?? null} />}
@@ -67,7 +62,8 @@ function useScrollToSelection(selection: Selection, hasMessageLoaded: boolean) {
   const isReady = selection.kind !== 'message' || hasMessageLoaded;
   useEffect(() => {
     const scrollArea = data.current?.parentElement;
-    if (!scrollArea || !isReady) return;
+    // The instruction of a lesson's task must stay in view.
+    if (!scrollArea || !isReady || selectLessonPhase(useStore.getState()) === 'doingTask') return;
     // Stepping through a scenario selects events, which must not hide the scenario's notes.
     if (selection.kind === 'none' || selection.kind === 'event') scrollArea.scrollTop = 0;
     else if (useStore.getState().requestedPanelAnchor === null) data.current!.scrollIntoView({ block: 'nearest' });

@@ -26,8 +26,6 @@ const labels = {
   servers: 'Servers',
 } as const;
 
-export const SelectionHint = () => <PanelNote size="small">{labels.hint}</PanelNote>;
-
 const useQuorumState = () => useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
 
 /** The two tallies of joint consensus take the place of the majority. */
@@ -42,7 +40,7 @@ export function ClusterDetails() {
   const decision = nextDecision(useQuorumState());
   return (
     <>
-      <SelectionHint />
+      <PanelNote size="small">{labels.hint}</PanelNote>
       <FieldColumns>
         <FieldList>
           <FieldRow name={labels.seed}>{seed}</FieldRow>

@@ -75,7 +75,7 @@ export const voteExplanation: Explanation = {
   diagnosis: null,
 };
 
-/** An explanation with eight causes, more than the Why? tab shows initially. */
+/** An explanation with eight causes, more than Why? shows initially. */
 export const longExplanation: Explanation = {
   ...voteExplanation,
   causes: [
