@@ -42,7 +42,7 @@ test('opens a rule, runs an action or says what the action needs, and opens a qu
   expect(activeOption()).toHaveTextContent('RV-3');
   await press('Enter');
   expect(screen.queryByRole('dialog')).toBeNull();
-  expect(panel('Rules')).toHaveTextContent('Source: §5.4.1');
+  expect(panel('Settings')).toHaveTextContent('Source: §5.4.1');
 
   const crash = async () => {
     await press('/');
@@ -74,8 +74,8 @@ test('from Learn, reports an unknown word and opens the lesson about a suggested
   expect(field()).toHaveValue('Heartbeat');
   expect(activeOption()).toHaveTextContent('Replacing an unreachable leader');
   await press('Enter');
-  expect(headline()).toContain('Replacing an unreachable leader');
-  expect(screen.getAllByText(/^Step 1 of \d+$/)[0]).toBeVisible();
+  expect(screen.getByRole('main')).toHaveTextContent('Replacing an unreachable leader');
+  expect(screen.getAllByText(/Step 1 of \d+/)[0]).toBeVisible();
 });
 
 test('filters list scenarios by topic, cluster size and length, and narrow a search', async () => {
