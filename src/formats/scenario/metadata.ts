@@ -13,7 +13,7 @@ export interface ScenarioMetadata {
   readonly minutes: number;
   /** The relevant sections of the paper or dissertation, such as "§5.4.2". */
   readonly sections: readonly string[];
-  /** Whether the scenario's preview shows the timeline or the final logs. */
+  /** Whether a presentation of the scenario shows the timeline or the logs. */
   readonly shows: 'timeline' | 'logs';
 }
 

@@ -327,7 +327,7 @@ export const fileSchema = v.pipe(
     teacher: optional(withDescription('Notes for the teacher.', longTextSchema('“teacher”'))),
     shows: optional(
       withDescription(
-        'Whether the preview shows the timeline or the final logs.',
+        'Whether a presentation of the scenario shows the timeline or the logs.',
         keywordSchema('“shows”', ['timeline', 'logs']),
       ),
     ),
