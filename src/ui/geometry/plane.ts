@@ -24,6 +24,19 @@ export const boxCenter = ({ left, right, top, bottom }: Box): Point => ({
   y: (top + bottom) / 2,
 });
 
+export const boxAround = (
+  { x, y }: Point,
+  { width, height }: { readonly width: number; readonly height: number },
+): Box => ({ left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 });
+
+/** Moves each edge of a box inward by `margin`. */
+export const insetBox = ({ left, right, top, bottom }: Box, margin: number): Box => ({
+  left: left + margin,
+  right: right - margin,
+  top: top + margin,
+  bottom: bottom - margin,
+});
+
 /**
  * Finds the point on the segment from `a` to `b` that is nearest to `p`, and returns its position as a fraction from 0
  * to 1.

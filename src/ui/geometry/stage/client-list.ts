@@ -19,13 +19,15 @@ const MAX_ROW_HEIGHT = 48;
 const TWO_LINE_HEIGHT = 40;
 const BOTTOM_ROW_HEIGHT = 28;
 const MAX_LABELED_ROWS = 2;
+/** In a narrower view, a list at the side would leave the ring no room for labels. */
+const MIN_WIDTH_FOR_SIDE_LIST = 740;
 
-/** The space to keep free above and below a short list, for partition captions. */
-const CAPTION_MARGIN = 80;
+/** The largest space above and below a short list. */
+const MAX_END_MARGIN = 80;
 
 /** Lays out the list. If the status labels don't fit, only the clients' names are shown. */
-export const layOutClientList = (count: number, frame: Box, compact: boolean): ClientListLayout =>
-  compact ? layOutAtBottom(count, frame) : layOutAtRight(count, frame);
+export const layOutClientList = (count: number, frame: Box): ClientListLayout =>
+  frame.right - frame.left < MIN_WIDTH_FOR_SIDE_LIST ? layOutAtBottom(count, frame) : layOutAtRight(count, frame);
 
 function layOutAtBottom(count: number, frame: Box): ClientListLayout {
   const availableWidth = frame.right - frame.left - 2 * MARGIN;
@@ -58,14 +60,14 @@ function layOutAtRight(count: number, frame: Box): ClientListLayout {
   const columnOffset = columns === 2 ? 0.5 : 0;
   const width = columns === 1 ? LABELED_WIDTH : MIN_CELL_SIZE.width + MARGIN;
   const height = Math.min(MAX_ROW_HEIGHT, Math.floor(availableHeight / (rows + columnOffset)));
-  const captionMargin = Math.min(CAPTION_MARGIN, Math.floor((availableHeight - (rows + columnOffset) * height) / 2));
-  const rowSpacing = Math.floor((availableHeight - 2 * captionMargin - height) / Math.max(1, rows - 1 + columnOffset));
+  const endMargin = Math.min(MAX_END_MARGIN, Math.floor((availableHeight - (rows + columnOffset) * height) / 2));
+  const rowSpacing = Math.floor((availableHeight - 2 * endMargin - height) / Math.max(1, rows - 1 + columnOffset));
   const left = frame.right - MARGIN - columns * width;
   const placements = range(count).map((i) => {
     const place = placeAt(
       i + 1,
       left + (i % columns) * width,
-      frame.top + MARGIN + captionMargin + (Math.floor(i / columns) + (i % columns) * columnOffset) * rowSpacing,
+      frame.top + MARGIN + endMargin + (Math.floor(i / columns) + (i % columns) * columnOffset) * rowSpacing,
       width,
       height,
     );

@@ -34,6 +34,8 @@ export const messageLabelCandidates = {
   left: { x: -20, y: -12, anchor: 'end' },
   lowerRight: { x: 20, y: 22, anchor: 'start' },
   lowerLeft: { x: -20, y: 22, anchor: 'end' },
+  levelRight: { x: 26, y: 5, anchor: 'start' },
+  levelLeft: { x: -26, y: 5, anchor: 'end' },
 } as const satisfies Record<string, LabelOffset>;
 
 /** Considers the two positions that the route itself doesn't cross, and picks the one with the fewest collisions. */

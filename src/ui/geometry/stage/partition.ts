@@ -3,13 +3,24 @@
  * link.
  */
 import { cross, greatest, least, range } from 'd3';
-import { pointBetween, distance, distanceToBox, nearestFraction, sideOfLine, type Box, type Point } from '../plane.ts';
+import {
+  boxAround,
+  boxContains,
+  boxesOverlap,
+  pointBetween,
+  distance,
+  distanceToBox,
+  nearestFraction,
+  sideOfLine,
+  type Box,
+  type Point,
+} from '../plane.ts';
 
 export interface PartitionBand {
   readonly a: Point;
   readonly b: Point;
 }
-export const PARTITION_BAND_WIDTH = 15;
+export const PARTITION_BAND_WIDTH = 12;
 
 /**
  * Returns the line that is farthest from both groups, clipped to the frame, or null if no line keeps `clearance` from
@@ -53,6 +64,43 @@ export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, ma
   const [da, db] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
   if (da * db >= 0) return null;
   return Math.max(0, (Math.abs(da) - margin) / (Math.abs(da) + Math.abs(db)));
+}
+
+/** Shortens a band at both ends until they are clear of the obstacles. It keeps at least its middle third. */
+export function trimBand({ a, b }: PartitionBand, obstacles: readonly Box[]): PartitionBand {
+  const trimEnd = (end: Point, otherEnd: Point): Point => {
+    const points = range(0, 1 / 3, 0.01).map((fraction) => pointBetween(end, otherEnd, fraction));
+    return points.findLast((p) => obstacles.some((box) => distanceToBox(p, box) < PARTITION_BAND_WIDTH)) ?? end;
+  };
+  return { a: trimEnd(a, b), b: trimEnd(b, a) };
+}
+
+/** The space for the Heal button on a band, which is enough for a touch screen. */
+const HEAL_BUTTON_SIZE = { width: 56, height: 44 };
+
+/** Returns the free place on a band that is closest to its lower right end, or null if there is none. */
+export function placeHealButton(
+  { a, b }: PartitionBand,
+  surroundings: {
+    readonly frame: Box;
+    readonly obstacles: readonly Box[];
+    readonly serverPositions: readonly Point[];
+    readonly serverClearanceRadius: number;
+  },
+): Box | null {
+  const { frame, obstacles, serverPositions, serverClearanceRadius } = surroundings;
+  const [start, end] = a.x + a.y > b.x + b.y ? [a, b] : [b, a];
+  // The ends come first, because messages cross the middle.
+  const fractions = range(0, 0.5, 0.02);
+  const boxes = [0, 0.2, 0.4]
+    .map((from) => fractions.filter((fraction) => fraction >= from && fraction < from + 0.2))
+    .flatMap((stretch) => [...stretch, ...stretch.map((fraction) => 1 - fraction)])
+    .map((fraction) => boxAround(pointBetween(start, end, fraction), HEAL_BUTTON_SIZE));
+  const isFree = (box: Box) =>
+    boxContains(frame, box) &&
+    !obstacles.some((other) => boxesOverlap(box, other)) &&
+    serverPositions.every((p) => distanceToBox(p, box) >= serverClearanceRadius);
+  return boxes.find(isFree) ?? null;
 }
 
 function offsetPoint(p: Point, along: Point, by: number): Point {

@@ -2,7 +2,7 @@
  * Places the labels of messages that aren't moving. Each label goes in a free position next to its glyph, or is
  * omitted.
  */
-import { boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
+import { boxContains, boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 import { routeSegments, pointOnRoute, type MessageRoute } from './routes.ts';
 import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } from './message-labels.ts';
 
@@ -21,6 +21,7 @@ interface Obstacles {
   /** The distance to keep from a server's center. */
   readonly serverClearanceRadius: number;
   readonly occupiedBoxes: readonly Box[];
+  readonly frame: Box;
 }
 
 const MAX_LABELS = 6;
@@ -42,6 +43,7 @@ export function placeStationaryLabels(
   const occupiedBoxes: Box[] = [...obstacles.occupiedBoxes, ...glyphs];
   const lines = messages.flatMap(({ route }) => routeSegments(route));
   const isFree = (box: Box) =>
+    boxContains(obstacles.frame, box) &&
     !occupiedBoxes.some((other) => boxesOverlap(box, other)) &&
     serverPositions.every((serverPosition) => distanceToBox(serverPosition, box) >= serverClearanceRadius) &&
     !lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, 1));
@@ -49,7 +51,7 @@ export function placeStationaryLabels(
   const placements = new Map<number, MessageLabelPlacement>();
   const labeledGroups = new Set<string>();
   for (const [i, { id, group, routeDistance, labelWidth }] of messages.entries()) {
-    if (placements.size >= MAX_LABELS || labeledGroups.has(group)) continue;
+    if (labelWidth === 0 || placements.size >= MAX_LABELS || labeledGroups.has(group)) continue;
     const spot = Object.values(messageLabelCandidates).find((spot) =>
       isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth)),
     );

@@ -10,12 +10,14 @@ export const MAX_RING_ASPECT = 1.9;
 /** The space that a server icon needs around its center, in radii. This fits a candidate's timer ring. */
 export const SERVER_CLEARANCE_RADII = 1.7;
 
-/** The grid starts below the run's title. A ring leaves that corner free anyway. */
-const CAPTION_HEIGHT = 62;
-/** The gap above the top icon, which keeps its timer ring off the headline. The gap shrinks in a short view. */
-const TOP_GAP = 18;
-const TOP_GAP_FRACTION = 0.035;
-const BOTTOM_GAP = 4;
+/** The grid starts below a hint and the Tools button. A ring leaves that corner free anyway. */
+const GRID_TOP = 52;
+/** The largest horizontal radius of a ring with labels, as a fraction of the frame's width. The rest is for labels. */
+const MAX_RX_FRACTION = 0.343;
+/** The gap above and below the ring. It grows with the height above `GAPLESS_HEIGHT`, up to `MAX_GAP`. */
+const GAPLESS_HEIGHT = 190;
+const GAP_PER_PIXEL = 0.06;
+const MAX_GAP = 24;
 
 export interface RingLayout {
   readonly mode: 'ring' | 'denseRing' | 'grid';
@@ -32,7 +34,7 @@ export interface RingLayout {
 export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
-  if (serverCount > 25) return grid(serverCount, { ...frame, top: frame.top + CAPTION_HEIGHT });
+  if (serverCount > 25) return grid(serverCount, { ...frame, top: frame.top + GRID_TOP });
   const serverRadius = chooseServerRadius(serverCount, width, height);
   const mode = serverCount > 9 ? 'denseRing' : 'ring';
   const clearance = serverRadius * (mode === 'ring' ? SERVER_CLEARANCE_RADII : 1.45);
@@ -41,10 +43,11 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   const lowestServerDepth =
     serverCount < 2 ? 1 : mode === 'denseRing' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const topGap = Math.min(TOP_GAP, height * TOP_GAP_FRACTION);
-  const usableHeight = height - 2 * clearance - topGap - BOTTOM_GAP;
-  const labelMargin = mode === 'denseRing' ? 12 : Math.min(162, Math.max(6, (width - 372) / 4));
-  const maxRx = Math.max(serverRadius, width / 2 - clearance - labelMargin);
+  const gap = Math.min(MAX_GAP, Math.max(1, (height - GAPLESS_HEIGHT) * GAP_PER_PIXEL));
+  // A crown reaches higher than any icon reaches down, so the top gets more of the space.
+  const topGap = 1.4 * gap;
+  const usableHeight = height - 2 * (clearance + gap);
+  const maxRx = Math.max(serverRadius, mode === 'ring' ? width * MAX_RX_FRACTION : width / 2 - clearance - 12);
   const ry = Math.max(serverRadius, usableHeight / (1 + lowestServerDepth));
   const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
   const limitedRy = Math.min(ry, 1.15 * rx);
@@ -62,13 +65,16 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
   return { mode, serverRadius, center, rx, ry: limitedRy, positions: [center, ...positions] };
 }
 
+const MIN_RADIUS = 13;
+const NORMAL_RADIUS = 31;
+const MAX_RADIUS = 40;
+
 function chooseServerRadius(serverCount: number, width: number, height: number): number {
   if (serverCount > 9) return Math.min(22, Math.max(11, (width + height) / (serverCount * 2.6)));
-  const sizeFactor = Math.min(1, Math.max(0.62, Math.min(width / 900, height / 420)));
-  const fullRadius = serverCount <= 5 ? 33 : serverCount <= 7 ? 29 : 25;
-  // Icons stay large enough to tap in a narrow view, but shrink in a very short view so that they don't overlap.
-  const preferredRadius = Math.max(serverCount <= 5 ? 25 : 17, Math.round(fullRadius * sizeFactor));
-  return Math.min(preferredRadius, Math.max(11, Math.round(4 + height / 12)));
+  // Icons shrink with a small view, have their normal size in a laptop's, and grow again in a much larger one.
+  const roomyRadius = Math.min(MAX_RADIUS, Math.max(NORMAL_RADIUS, Math.min(width / 24, height / 16)));
+  const sizeFactor = serverCount <= 5 ? 1 : serverCount <= 7 ? 0.86 : 0.74;
+  return Math.max(MIN_RADIUS, Math.round(sizeFactor * Math.min(roomyRadius, width / 17, height / 11)));
 }
 
 /** Returns the angles that divide the ellipse into arcs of equal length. */

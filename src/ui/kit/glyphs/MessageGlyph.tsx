@@ -76,21 +76,21 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
     case 'voteRequest':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
           <TextOnTermFill text="?" size={1.3 * unit} />
         </>
       );
     case 'voteGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.6" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
           <Checkmark unit={unit} />
         </>
       );
     case 'voteRefused':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(unit)} strokeWidth="1.8" />
+          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(unit)} strokeWidth="1.5" />
           <Cross unit={unit} />
         </>
       );
@@ -101,7 +101,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             className={`${styles.surface} ${styles.termLine}`}
             {...box(unit, 0.8 * unit)}
             rx="2"
-            strokeWidth="1.8"
+            strokeWidth="1.5"
           />
           <path
             className={`${styles.noFill} ${styles.ink}`}
@@ -115,17 +115,17 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
         <>
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box(1.25 * unit, unit)}
+            {...box((count > 9 ? 1.5 : 1.25) * unit, unit)}
             rx="2"
-            strokeWidth="1.6"
+            strokeWidth="1.3"
           />
-          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={(count > 9 ? 0.95 : 1.15) * unit} />
+          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={1.25 * unit} />
         </>
       );
     case 'stored':
       return (
         <>
-          <circle className={`${styles.termFill} ${styles.inkOutline}`} r={0.95 * unit} strokeWidth="1.6" />
+          <circle className={`${styles.termFill} ${styles.inkOutline}`} r={0.95 * unit} strokeWidth="1.3" />
           <Checkmark unit={unit} />
         </>
       );
@@ -134,7 +134,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
     case 'oldTerm':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.8" />
+          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.5" />
           <Cross unit={unit} />
         </>
       );
@@ -155,15 +155,20 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
           {kind === 'preVoteRefused' && <Cross unit={unit} />}
         </>
       );
-    // A crown, because the receiver is about to become leader. The stripe distinguishes it from a leader's own symbol.
+    // A fast-forward sign, because the receiver starts an election without waiting for its timer.
     case 'timeoutNow':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={crown(unit)} strokeWidth="1.6" />
+          <rect
+            className={`${styles.termFill} ${styles.inkOutline}`}
+            {...box(1.3 * unit, unit)}
+            rx={unit}
+            strokeWidth="1.3"
+          />
           <path
-            className={styles.strokeOnTermFill}
-            d={`M${-0.62 * unit},${0.42 * unit}H${0.62 * unit}`}
-            strokeWidth={0.22 * unit}
+            className={`${styles.noFill} ${styles.strokeOnTermFill}`}
+            d={chevron(-0.55 * unit, unit) + chevron(0.1 * unit, unit)}
+            strokeWidth={0.2 * unit}
           />
         </>
       );
@@ -176,7 +181,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             x={-0.74 * unit}
             y={-1.12 * unit}
             rx="2"
-            strokeWidth="1.6"
+            strokeWidth="1.3"
           />
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
@@ -184,14 +189,14 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             x={-1.12 * unit}
             y={-0.6 * unit}
             rx="2"
-            strokeWidth="1.6"
+            strokeWidth="1.3"
           />
         </>
       );
     case 'snapshotPart':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.8" />
+          <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.5" />
           <InkCheckmark unit={unit} />
         </>
       );
@@ -200,14 +205,14 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
     case 'readIndexGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.6" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.3" />
           {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={1.3 * unit} /> : <Checkmark unit={unit} />}
         </>
       );
     case 'readIndexRefused':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(unit)} strokeWidth="1.8" />
+          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(unit)} strokeWidth="1.5" />
           <Cross unit={unit} />
         </>
       );
@@ -216,7 +221,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
     case 'clientAnswer':
       return (
         <>
-          <path className={`${styles.surface} ${styles.ink}`} d={triangle(unit)} strokeWidth="1.8" />
+          <path className={`${styles.surface} ${styles.ink}`} d={triangle(unit)} strokeWidth="1.5" />
         </>
       );
   }
@@ -258,8 +263,8 @@ function Cross({ unit }: { unit: number }) {
 
 const checkmarkPath = (unit: number): string =>
   `M${-0.48 * unit},${0.02 * unit}l${0.34 * unit},${0.38 * unit}l${0.64 * unit},${-0.78 * unit}`;
-const crown = (unit: number): string =>
-  `M${-0.95 * unit},${0.85 * unit}L${-1.15 * unit},${-0.75 * unit}L${-0.5 * unit},${-0.15 * unit}L0,${-1.1 * unit}L${0.5 * unit},${-0.15 * unit}L${1.15 * unit},${-0.75 * unit}L${0.95 * unit},${0.85 * unit}Z`;
+const chevron = (x: number, unit: number): string =>
+  `M${x},${-0.45 * unit}l${0.45 * unit},${0.45 * unit}l${-0.45 * unit},${0.45 * unit}`;
 function diamond(unit: number): string {
   const halfDiagonal = 1.32 * unit;
   return `M0,${-halfDiagonal}L${halfDiagonal},0 0,${halfDiagonal} ${-halfDiagonal},0Z`;

@@ -44,7 +44,7 @@ export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) 
             width={2 * (halfWidth + outset)}
             height={2 * (radius + outset)}
             rx={radius + outset}
-            strokeWidth={radius > 18 ? 2 : 1.5}
+            strokeWidth={radius > 18 ? 1.5 : 1.2}
           />
         );
       })}

@@ -1,15 +1,15 @@
 import { memo, useMemo } from 'react';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
-import type { MessageInFlight, Selection, ServerState, TimelineMessage } from '../../store/index.ts';
+import type { MessageInFlight, MessageRecord, Selection, ServerState, TimelineMessage } from '../../store/index.ts';
 import type { StageLayout, LinkShape } from './layout/arrangement.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
 import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
+import { EndedMessage, placeEndedMessage } from './network/EndedMessage.tsx';
 import { LinkFaults } from './network/LinkFaults.tsx';
 import { MessagesInFlight } from './network/MessagesInFlight.tsx';
 import { GroupOutlines, groupOutlinesOf, DisjointMajorityLabels } from './membership/group-outlines.tsx';
 import type { ServerGroup } from './membership/groups.ts';
-import { LeaderHint } from './servers/ServerLabel.tsx';
 import { LeaseBar } from './servers/LeaseBar.tsx';
 import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx';
 import type { StageAnimator } from './layout/animator.ts';
@@ -39,6 +39,8 @@ export interface StageContent {
 export interface SceneProps extends StageContent {
   /** All messages in flight, including those that are collapsed into piles. */
   readonly allMessagesInFlight: readonly MessageInFlight[];
+  /** The selected message, if it has been delivered or lost. */
+  readonly endedMessage: MessageRecord | null;
   readonly groups: readonly ServerGroup[];
   readonly blockedMessages: readonly TimelineMessage[];
   /** Vote requests that were ignored because of leader stickiness. */
@@ -51,6 +53,8 @@ export interface SceneProps extends StageContent {
   readonly lassoedServers: readonly number[];
   readonly linksToCut: readonly LinkShape[];
 }
+
+const NO_MESSAGES: readonly MessageInFlight[] = [];
 
 /** Draws the cluster in three SVG layers: links and timers, servers and labels, and messages. */
 export const Scene = memo(function Scene(props: SceneProps) {
@@ -66,7 +70,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
     linksToCut,
     animator,
   } = props;
-  const { groups, blockedMessages, unansweredRequests, snapshotLabels, linkFaults, perspective } = props;
+  const { endedMessage, groups, blockedMessages, unansweredRequests, snapshotLabels, linkFaults, perspective } = props;
   const { playing, firstVisitHint, lesson, presenting } = useStoreFields(
     'playing',
     'firstVisitHint',
@@ -77,7 +81,14 @@ export const Scene = memo(function Scene(props: SceneProps) {
     () => placeUnanswered(unansweredRequests, baseLayout),
     [unansweredRequests, baseLayout],
   );
-  const { stageLayout } = unansweredLayout;
+  const { stageLayout, endedPlacement } = useMemo(() => {
+    const layout = unansweredLayout.stageLayout;
+    const placement = endedMessage && placeEndedMessage(endedMessage, layout);
+    return {
+      endedPlacement: placement,
+      stageLayout: placement ? { ...layout, occupiedBoxes: [...layout.occupiedBoxes, ...placement.boxes] } : layout,
+    };
+  }, [unansweredLayout, endedMessage]);
   const { ring, positions, wideRingServers, sideLetters } = stageLayout;
   const groupOutlines = useMemo(() => groupOutlinesOf(groups, stageLayout), [groups, stageLayout]);
   const servers = cluster.servers.slice(1);
@@ -112,6 +123,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
             stageLayout={stageLayout}
             selected={selection.kind === 'link' ? selection : null}
             linksToCut={linksToCut}
+            messages={showsGlyphs ? messages : NO_MESSAGES}
           />
           <LinkFaults linkFaults={linkFaults} />
           <BlockedMessages blocked={blockedMessages} stageLayout={stageLayout} />
@@ -161,6 +173,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
         {!playing && <DiskWrites servers={servers} stageLayout={stageLayout} />}
       </svg>
       <svg className={styles.layer} aria-hidden="true">
+        {endedPlacement && <EndedMessage {...endedPlacement} />}
         <MessagesInFlight
           stageLayout={stageLayout}
           messages={messages}
@@ -176,7 +189,6 @@ export const Scene = memo(function Scene(props: SceneProps) {
           selectedClientId={selection.kind === 'client' ? selection.client : 0}
           isDimmed={viewAs !== 0}
         />
-        {hintedLeader && <LeaderHint leader={hintedLeader.id} stageLayout={stageLayout} />}
         <LostMessages stageLayout={stageLayout} messages={allMessagesInFlight} showsGlyphs={showsGlyphs} />
       </svg>
     </>

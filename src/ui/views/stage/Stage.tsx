@@ -1,6 +1,4 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { useShallow } from 'zustand/shallow';
-import { selectClientsAreNumbered } from '../../components/clients/client-status.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import {
@@ -8,15 +6,15 @@ import {
   plannedConfiguration,
   toggleVoter,
 } from '../../components/membership/planned-configuration.ts';
-import { selectUsesExtensions } from '../../components/rules/OptionsChip.tsx';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { layOutStage } from './layout/arrangement.ts';
-import { RunCaption, SideCaptions } from './captions.tsx';
+import { toolbarFormFor, type ToolbarForm } from './layout/arrangement.ts';
+import { useStageLayout } from './layout/use-stage-layout.ts';
+import { SideCaptions } from './SideCaptions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
 import { useLinkFaults } from './network/LinkFaults.tsx';
 import { GroupCaptions } from './membership/group-outlines.tsx';
@@ -31,7 +29,9 @@ import { useSnapshotLabels } from './servers/SnapshotTransfers.tsx';
 import { LessonMarks } from './LessonMarks.tsx';
 import { isSelected, runDefaultAction, type StageTarget, type StageActionContext } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
-import { PartitionButton, StageToolbar } from './controls/StageToolbar.tsx';
+import { StageToolbar } from './controls/StageToolbar.tsx';
+import { showRejection } from './controls/tool-menu.ts';
+import { useEndedMessage } from './network/EndedMessage.tsx';
 import { useBlockedMessages } from './network/links.tsx';
 import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
 import { useServerPerspective } from './servers/use-server-perspective.ts';
@@ -58,32 +58,27 @@ const ActionMenu = lazyComponent(
   afterFirstPaint,
 );
 
-/** The size to assume until the element has been measured. It matches a 1440 x 900 window. */
-const DEFAULT_SIZE = { width: 1020, height: 520 };
+/** An embed has no side panel, so it shows the selection's actions in place of the toolbar. */
+const SelectionActions = lazyComponent(
+  async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
+);
+
+/** The size to assume until the element has been measured. It matches a 1366 x 657 window. */
+const DEFAULT_SIZE = { width: 596, height: 460 };
 const selectPlannedConfiguration = ({ membership }: State) => plannedConfiguration(membership);
 const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
-/** How long an error message is shown, in real milliseconds. */
-const NOTICE_DURATION = 6000;
 /** With this many servers or more, only the selected server's messages are drawn. */
 const LARGE_CLUSTER = 26;
 
-/**
- * Returns the servers that get a label in a cluster of 10 or more: the selected one, and any that isn't a plain
- * follower.
- */
-const selectLabeledServers = ({ servers, serverCount, selection }: State): readonly number[] =>
-  servers.slice(1).flatMap(({ id, role, status, nonVoterStatus, clockRate }) => {
-    // 'none' is a non-member. `clockRate` is set only for a drifting clock.
-    const isNonVoter = nonVoterStatus === 'learner' || nonVoterStatus === 'none';
-    const isNotable =
-      role !== 'follower' ||
-      status !== 'up' ||
-      isNonVoter ||
-      clockRate !== undefined ||
-      isSelected({ kind: 'server', server: id }, selection);
-    return serverCount >= 10 && isNotable ? [id] : [];
-  });
+/** An embed that is narrower than this many pixels has no room for tools. */
+const MIN_EMBED_WIDTH_FOR_TOOLS = 500;
+
+function chooseToolbar(width: number, height: number, page: Pick<State, 'presenting' | 'embedded'>): ToolbarForm {
+  if (page.presenting) return 'none';
+  if (page.embedded) return width >= MIN_EMBED_WIDTH_FOR_TOOLS ? 'row' : 'none';
+  return toolbarFormFor(width, height);
+}
 
 /** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
 export function Stage() {
@@ -99,71 +94,28 @@ export function Stage() {
   );
   const groups = useServerGroups(clusterState);
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
-  const labeledServers = useStore(useShallow(selectLabeledServers));
   const pausedTime = useStore(selectPausedTime);
   const messageDisplayMode = useStore(selectMessageDisplayMode);
   const allMessages = useVisibleMessages(messageDisplayMode);
   const blocked = useBlockedMessages();
   const unanswered = useUnansweredRequests();
+  const endedMessage = useEndedMessage();
   const perspective = useServerPerspective();
   const [animator] = useState(createStageAnimator);
   useManualTimers(animator);
   const { servers, serverCount, network } = cluster;
   const [draggedServers, setDraggedServers] = useState({ size: serverCount, positions: NO_MOVED_SERVERS });
   const [menu, setMenu] = useState<{ target: StageTarget; at: Point } | null>(null);
-  const [notice, setNotice] = useState({ message: '', tool: pointerTool });
-  // Hide the error after a change of tool, because it would be confusing there.
-  const error = notice.tool === pointerTool ? notice.message : '';
-  const showError = (message: string) => setNotice({ message, tool: pointerTool });
-
-  const { cuts, sides } = network;
   const [draftConfiguration, setDraftConfiguration] = useState<PlannedConfiguration | null>(null);
   const isMembershipTool = pointerTool === 'members';
 
   const draggedPositions = draggedServers.size === serverCount ? draggedServers.positions : NO_MOVED_SERVERS;
-  // One chip shows the disabled rules, and another the protocol options.
-  const chipCount = Number(cluster.disabledRules.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message can arrive in an animation frame before the store knows about the client.
-  const clientCount = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
-  const showsClientNumbers = useStore(selectClientsAreNumbered);
-  const baseLayout = useMemo(
-    () =>
-      layOutStage({
-        width,
-        height,
-        size: serverCount,
-        cuts,
-        sides,
-        draggedPositions,
-        groups: groups.map(({ servers }) => servers),
-        // The first group is C_old during joint consensus.
-        hasGroupCaptions: groups[0]?.kind === 'old',
-        labeledServers,
-        chipCount,
-        clientCount,
-        showsClientNumbers,
-        isPresentation: presenting,
-        hasPartitionButton: !embedded && !presenting && serverCount > 1,
-        isDrawing: pointerTool !== 'select' && pointerTool !== 'members',
-        hasMembershipCard: pointerTool === 'members',
-      }),
-    [
-      width,
-      height,
-      serverCount,
-      cuts,
-      sides,
-      draggedPositions,
-      groups,
-      labeledServers,
-      chipCount,
-      clientCount,
-      showsClientNumbers,
-      presenting,
-      embedded,
-      pointerTool,
-    ],
-  );
+  const knownClientCount = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
+  // The welcome introduces only the servers.
+  const clientCount = useStore((state) => state.isWelcomeOpen) ? 0 : knownClientCount;
+  const toolbar = chooseToolbar(width, height, { presenting, embedded });
+  const baseLayout = useStageLayout({ width, height, toolbar, draggedPositions, groups, clientCount });
   const inFlight = useMemo(() => {
     if (serverCount < LARGE_CLUSTER) return allMessages;
     const selectedServer = selection.kind === 'server' ? selection.server : 0;
@@ -205,12 +157,6 @@ export function Stage() {
     animator,
   };
 
-  useEffect(() => {
-    if (notice.message === '') return;
-    const timer = setTimeout(() => setNotice({ ...notice, message: '' }), NOTICE_DURATION);
-    return () => clearTimeout(timer);
-  }, [notice]);
-
   // Preload the menu and the membership card once the run is on the screen and the browser is idle.
   const hasRun = useStore((state) => state.run !== null);
   useEffect(
@@ -225,11 +171,11 @@ export function Stage() {
     onMove: (server, to) =>
       setDraggedServers({ size: serverCount, positions: new Map(draggedPositions).set(server, to) }),
     onDefaultAction: (target, at) =>
-      void runDefaultAction(target, context, { at, stageLayout, playing }).then(showError),
+      void runDefaultAction(target, context, { at, stageLayout, playing }).then(showRejection),
     onResetPositions: () => setDraggedServers({ size: serverCount, positions: NO_MOVED_SERVERS }),
     onMenu: (target, at) => setMenu({ target, at }),
     onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
-    showError,
+    showError: showRejection,
   });
   const openMenu = (target: StageTarget, element: HTMLElement) => {
     const { left, top, width, height } = element.getBoundingClientRect();
@@ -237,14 +183,12 @@ export function Stage() {
     setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 } });
   };
 
-  // Phones and presentations have no toolbar or title.
-  const hidesToolbar = stageLayout.compact || presenting;
-  const instructions = stageText.instructions[pointerTool];
-  const note =
-    error ||
-    instructions ||
-    (serverCount >= LARGE_CLUSTER && selection.kind !== 'server' ? stageText.selectionOnly : '');
-  const isBesideTools = instructions !== '' && !hidesToolbar;
+  const showsSelectionActions =
+    embedded &&
+    toolbar === 'row' &&
+    pointerTool === 'select' &&
+    selection.kind !== 'none' &&
+    selection.kind !== 'event';
   // `data-picture` marks the view for image export. `data-morphs` and `data-grows` turn on the animations for role
   // changes and for a change of cluster size.
   return (
@@ -262,6 +206,7 @@ export function Stage() {
       <Scene
         {...content}
         allMessagesInFlight={inFlight}
+        endedMessage={endedMessage}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blockedMessages={blocked}
         unansweredRequests={unanswered}
@@ -277,7 +222,9 @@ export function Stage() {
           <polyline className={styles.stroke} data-drawing={gestures.drawingTool} points={pointsOf(gestures.stroke)} />
         </svg>
       )}
-      <RunCaption note={isBesideTools ? '' : note} isError={error !== ''} hidesTitle={hidesToolbar} />
+      {serverCount >= LARGE_CLUSTER && selection.kind !== 'server' && (
+        <p className={styles.hint}>{stageText.selectionOnly}</p>
+      )}
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
       {perspective.viewAs === 0 && <SideCaptions stageLayout={stageLayout} cluster={cluster} />}
       {perspective.viewAs === 0 && <GroupCaptions stageLayout={stageLayout} cluster={cluster} />}
@@ -286,23 +233,24 @@ export function Stage() {
         messageDisplayMode={messageDisplayMode}
         onMenu={openMenu}
         onEnter={(target) =>
-          playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showError)
+          playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showRejection)
         }
       />
-      <HealButtons stageLayout={stageLayout} linkFaults={linkFaults} showError={showError} />
+      <HealButtons stageLayout={stageLayout} linkFaults={linkFaults} showError={showRejection} />
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
       <MessagePiles piles={piles} onOpen={onOpen} />
-      {stageLayout.partitionButton && <PartitionButton box={stageLayout.partitionButton} />}
-      {!hidesToolbar && (
-        <div className={styles.foot} data-control="">
-          <StageToolbar note={isBesideTools ? note : ''} />
+      {showsSelectionActions ? (
+        <div className={styles.selectionActions} data-control="">
+          <SelectionActions />
         </div>
+      ) : (
+        <StageToolbar form={toolbar} width={width} />
       )}
       {isMembershipTool && (
         <MembershipCard
           draft={draftConfiguration}
           onDraftChange={setDraftConfiguration}
-          isToolbarHidden={hidesToolbar}
+          isToolbarHidden={toolbar !== 'row'}
         />
       )}
       {menu && (
@@ -311,7 +259,7 @@ export function Stage() {
           target={menu.target}
           at={menu.at}
           onClose={() => setMenu(null)}
-          showError={showError}
+          showError={showRejection}
         />
       )}
     </section>

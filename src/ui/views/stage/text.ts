@@ -1,5 +1,4 @@
 /** The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first. */
-import type { StageTarget } from '../../geometry/stage/hit-testing.ts';
 import { pluralize, plural } from '../../../narration/index.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 
@@ -9,11 +8,6 @@ export const stageText = {
   client: 'Client',
   responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
   noResponseYet: ['no response yet', 'waiting'],
-  caption: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
-  servers: (n: number) => pluralize(n, 'server', 'servers'),
-  seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · a majority is ${majority} of ${servers}`,
-  manualClock: (servers: number) => `Manual clock · ${pluralize(servers, 'server', 'servers')}`,
-  branch: (id: number, name: string) => `Branch ${id} · ${name}`,
   viewingAs: (id: number) => `Viewing as S${id}`,
   showEverything: 'Show everything',
   accordingTo: (belief: string, observer: number) => `${belief}, according to S${observer}`,
@@ -50,6 +44,7 @@ export const stageText = {
   },
   /** The short label of a pre-candidate. */
   preVote: 'PreVote',
+  staleLeader: 'Stale leader',
   down: 'Down',
   paused: 'Paused',
   /** The server is paused, but its clock keeps running. */
@@ -130,11 +125,15 @@ export const stageText = {
   noReply: 'no reply',
 
   side: {
-    majority: ['Majority side', 'Majority'],
-    minority: ['Minority side', 'Minority'],
-    lettered: (letter: string) => [`Side ${letter}`],
-    named: (servers: readonly number[]) => servers.map((id) => `S${id}`).join(', '),
-    title: (name: string, size: number, total: number) => `${name}: ${size} of ${total}`,
+    /** `letter` identifies the side if no band separates the sides, and is '' otherwise. */
+    title: (letter: string, isMajority: boolean, size: number, total: number) =>
+      `${letter === '' ? (isMajority ? 'Majority' : 'Minority') : `Side ${letter}`}: ${size} of ${total}`,
+    jointTitle: (letter: string, hasQuorum: boolean) =>
+      letter === ''
+        ? hasQuorum
+          ? 'Joint quorum'
+          : 'No joint quorum'
+        : `${letter}: ${hasQuorum ? 'joint' : 'no'} quorum`,
     leaderCanCommit: (leader: number) => `S${leader} is the leader and can commit`,
     canElect: 'can elect a leader and commit',
     canElectIfAll: (n: number) => `can commit only if all ${n} respond`,
@@ -143,36 +142,39 @@ export const stageText = {
     cannotElect: 'cannot elect a leader',
   },
 
-  tools: 'Cluster tools',
-  tool: { select: 'Select', partition: 'Partition', cut: 'Cut a link', members: 'Membership' },
+  toolbar: 'Cluster tools',
+  tools: 'Tools',
+  tool: { partition: 'Partition', cut: 'Cut a link', members: 'Membership' },
+  done: 'Done',
   write: 'Write',
   writeName: 'Client write',
   read: 'Read',
-  readName: 'Client read',
-  network: (delay: string, loss: string) => `Delay ${delay} · Loss ${loss}`,
-  manualLoss: 'You choose what is lost',
-  networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open the network settings.`,
-  delayRange: (from: number, to: number) => (from === to ? `${from} ms` : `${from}–${to} ms`),
+  healEverything: 'Heal everything',
+  nothingToHeal: 'No link has a fault',
+  undo: 'Undo',
+  nothingToUndo: 'Nothing to undo',
+  newRun: 'New run',
+  /** For a wide view and for a narrow one. */
   instructions: {
-    select: '',
-    partition: 'Draw around the servers on one side, or draw a line between the two sides.',
-    cut: 'Drag across the links that you want to cut.',
-    members: '',
-  },
+    select: ['', ''],
+    partition: [
+      'Draw around the servers on one side, or draw a line between the two sides.',
+      'Draw a line between the two sides.',
+    ],
+    cut: ['Drag across the links that you want to cut.', 'Drag across a link to cut it.'],
+    members: ['', ''],
+  } as const,
   nothingDrawn: {
     partition: 'No partition was created. Draw around some of the servers, or draw a line between them.',
     cut: 'No link was cut. Drag across a line between two servers.',
   },
 
   /** The first-visit hint next to the leader. */
-  hint: 'Double-click to crash it.',
-  hintTouch: 'Double-tap to crash it.',
+  hint: ['Double-click to crash it.', 'Double-click it.'],
+  hintTouch: ['Double-tap to crash it.', 'Double-tap it.'],
 
-  targetName: (target: StageTarget): string => {
-    if (target.kind === 'client') return `C${target.client}`;
-    if (target.kind === 'server') return `S${target.server}`;
-    return target.kind === 'message' ? `Message m${target.message}` : `Link between S${target.from} and S${target.to}`;
-  },
+  clientName: (id: number) => `C${id}`,
+  linkName: (a: number, b: number) => `Link between S${a} and S${b}`,
   healClient: (client: number) => `Heal C${client}’s links`,
   healDirection: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
   heal: 'Heal',

@@ -153,7 +153,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
     if (selection.kind === 'link' && a && b) {
       targets.push({
         target: selection,
-        name: stageText.targetName(selection),
+        name: stageText.linkName(selection.from, selection.to),
         at: pointBetween(a, b, 0.5),
         ...MESSAGE_BUTTON,
       });

@@ -1,83 +1,149 @@
-import { useEffect } from 'react';
+import { useState } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { Button } from '../../../kit/controls/index.ts';
-import { ButtonRow } from '../../../kit/controls/ToggleGroup.tsx';
-import type { Box } from '../../../geometry/plane.ts';
-import { formatPerMille } from '../../../../narration/index.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
+import type { ViewportPoint } from '../../../kit/controls/use-point-anchor.ts';
 import { actions, type State, useStore } from '../../../store/index.ts';
-import styles from '../Stage.module.css';
+import type { ToolbarForm } from '../layout/arrangement.ts';
 import { stageText } from '../text.ts';
-
-const POINTER_TOOLS = ['select', 'partition', 'cut'] as const;
-
-type Tool = State['pointerTool'];
+import styles from './StageToolbar.module.css';
+import { selectOffersNewRun, toolMenuItems } from './tool-menu.ts';
 
 interface StageToolbarProps {
-  /** The current tool's instructions or an error message. It replaces the network summary. */
-  readonly note: string;
+  readonly form: ToolbarForm;
+  /** The width of the cluster view, in pixels. */
+  readonly width: number;
 }
 
-/** The toolbar of the cluster view: pointer tools, client operations and a summary of the network settings. */
-export function StageToolbar({ note }: StageToolbarProps) {
-  const {
-    pointerTool: currentTool,
-    network,
-    isManualClock,
-  } = useStoreFields('pointerTool', 'network', 'isManualClock');
-  const { latency, jitter, loss } = network.settings;
-  const milliseconds = (micros: number) => Math.round(micros / 100) / 10;
-  const delay = stageText.delayRange(milliseconds(latency), milliseconds(latency + jitter));
-  const lossText = formatPerMille(loss);
-  const toolButton = (tool: Tool) => (
-    <button key={tool} type="button" aria-pressed={tool === currentTool} onClick={() => actions.setPointerTool(tool)}>
-      {stageText.tool[tool]}
-    </button>
+/** A lesson offers the tools only while it asks the student to use them. */
+const selectOffersTools = ({ lesson }: State): boolean => lesson === null || lesson.position.phase === 'doingTask';
+
+/** The tools of the cluster view, and a note about the active tool or perspective. */
+export function StageToolbar({ form, width }: StageToolbarProps) {
+  const { pointerTool, viewAsServer, isWelcomeOpen } = useStoreFields('pointerTool', 'viewAsServer', 'isWelcomeOpen');
+  const hasTools = useStore(selectOffersTools) && form !== 'none';
+  const hasRow = hasTools && form === 'row';
+  const instructions = stageText.instructions[pointerTool][form === 'row' ? 0 : 1];
+  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewAsServer === 0;
+  return (
+    <div className={styles.toolbar} data-form={form} data-control="">
+      {hasTools && (
+        <div role="group" aria-label={stageText.toolbar} className={styles.buttons}>
+          {hasRow && <MainButtons />}
+          <ToolsButton holdsEverything={!hasRow} />
+        </div>
+      )}
+      <p role="status" className={styles.instructions}>
+        {instructions}
+      </p>
+      {viewAsServer !== 0 && instructions === '' && (
+        <div className={styles.perspective}>
+          <b>{stageText.viewingAs(viewAsServer)}</b>
+          <Button onClick={() => actions.setViewAsServer(0)}>{stageText.showEverything}</Button>
+        </div>
+      )}
+      {showsRunButtons && <RunButtons width={width} />}
+    </div>
   );
+}
+
+function MainButtons() {
+  const isPartitioning = useStore(({ pointerTool }) => pointerTool === 'partition');
   return (
     <>
-      <ButtonRow label={stageText.tools} className={styles.tools}>
-        {POINTER_TOOLS.map(toolButton)}
-        <button type="button" aria-label={stageText.writeName} onClick={() => actions.openDialog('write')}>
-          {stageText.write}
-        </button>
-        <button type="button" aria-label={stageText.readName} onClick={() => actions.openDialog('read')}>
-          {stageText.read}
-        </button>
-        {toolButton('members')}
-        {note === '' && (
-          <button
-            type="button"
-            className={styles.networkSummary}
-            aria-label={stageText.networkName(delay, lossText)}
-            onClick={() => actions.openPanel('network')}
-          >
-            {isManualClock ? stageText.manualLoss : stageText.network(delay, lossText)}
-          </button>
-        )}
-      </ButtonRow>
-      <p role="status" className={styles.instructions}>
-        {note}
-      </p>
+      <Button data-tour="write" aria-label={stageText.writeName} onClick={() => actions.openDialog('write')}>
+        <icons.Pencil />
+        {stageText.write}
+      </Button>
+      <Button
+        aria-pressed={isPartitioning}
+        onClick={() => actions.setPointerTool(isPartitioning ? 'select' : 'partition')}
+      >
+        <icons.Partition />
+        {stageText.tool.partition}
+      </Button>
     </>
   );
 }
 
-/** Toggles the Partition tool on a phone, where there is no room for the full toolbar. */
-export function PartitionButton({ box }: { readonly box: Box }) {
-  const isActive = useStore(({ pointerTool }) => pointerTool === 'partition');
-  // Reset the Cut tool if it was chosen in a wider window, because there is no button for it here.
-  useEffect(() => {
-    if (useStore.getState().pointerTool === 'cut') actions.setPointerTool('select');
-  }, []);
+/** Opens the menu of tools. While a tool from that menu is active, the button ends it instead. */
+function ToolsButton({ holdsEverything }: { readonly holdsEverything: boolean }) {
+  const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly items: ReturnType<typeof toolMenuItems> }>();
+  const pointerTool = useStore((state) => state.pointerTool);
+  const isToolActive = pointerTool !== 'select' && (holdsEverything || pointerTool !== 'partition');
+  const close = () => setMenu(undefined);
+  const open = (button: HTMLElement) => {
+    const { left: x, top, bottom } = button.getBoundingClientRect();
+    setMenu({
+      at: holdsEverything ? { x, y: bottom + 4 } : { x, y: top - 4, opensUpward: true },
+      items: toolMenuItems(useStore.getState(), holdsEverything),
+    });
+  };
   return (
-    <Button
-      data-control=""
-      className={styles.button}
-      style={{ left: box.left, top: box.top, width: box.right - box.left, height: box.bottom - box.top }}
-      aria-pressed={isActive}
-      onClick={() => actions.setPointerTool(isActive ? 'select' : 'partition')}
-    >
-      {stageText.tool.partition}
-    </Button>
+    <>
+      {isToolActive ? (
+        <Button variant="primary" className={styles.tools} onClick={() => actions.setPointerTool('select')}>
+          {stageText.done}
+        </Button>
+      ) : (
+        <Button
+          className={styles.tools}
+          data-tour="tools"
+          aria-haspopup="menu"
+          aria-expanded={menu !== undefined}
+          onClick={({ currentTarget }) => open(currentTarget)}
+        >
+          {stageText.tools}
+          <icons.ChevronDown />
+        </Button>
+      )}
+      {menu && (
+        <LazyMenu
+          label={stageText.tools}
+          items={menu.items}
+          position={menu.at}
+          onChoose={(id) => {
+            close();
+            menu.items.find((item) => item.id === id)!.onSelect();
+          }}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+}
+
+/** The width of everything in the row except the text of the Undo button, in pixels. */
+const WIDTH_WITHOUT_UNDO_TEXT = 450;
+const BUTTON_FONT_SIZE = 14;
+
+function RunButtons({ width }: Pick<StageToolbarProps, 'width'>) {
+  // The complete label, such as "Undo crash S1", or '' if there is nothing to undo.
+  const undoLabel = useStore((state) => state.undoLabel);
+  const showsWholeLabel = undoLabel !== '' && textWidth(undoLabel, BUTTON_FONT_SIZE) <= width - WIDTH_WITHOUT_UNDO_TEXT;
+  const undoName = undoLabel || stageText.nothingToUndo;
+  return (
+    <div className={styles.runButtons}>
+      <Button
+        variant="quiet"
+        unavailable={undoLabel === ''}
+        aria-label={undoName}
+        tooltip={showsWholeLabel ? '' : undoName}
+        onClick={actions.undo}
+      >
+        <icons.Undo />
+        <span>
+          <SubscriptText text={showsWholeLabel ? undoLabel : stageText.undo} />
+        </span>
+      </Button>
+      {useStore(selectOffersNewRun) && (
+        <Button variant="quiet" onClick={() => actions.openDialog('newRun')}>
+          <icons.Plus />
+          {stageText.newRun}
+        </Button>
+      )}
+    </div>
   );
 }

@@ -4,10 +4,10 @@
  *
  * A stop sign is the mark on a cut link, and the partition band is the strip that separates a partition's sides.
  */
-import { greatest, groups, range } from 'd3';
+import { greatest, groups } from 'd3';
 import { STOP_SIGN_RADIUS } from '../../../geometry/stage/partition.ts';
 import {
-  pointBetween,
+  boxAround,
   boxesOverlap,
   boxContains,
   distanceToBox,
@@ -55,9 +55,14 @@ export function groupFaults(
   const partitionLinks = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
   const otherCutLinks = pairs.filter((pair) => !partitionLinks.includes(pair));
   const faultGroups: FaultGroup[] = [];
-  const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], places: readonly Point[]) => {
-    const taken = faultGroups.map(({ buttonBox }) => buttonBox);
-    const buttonBox = bestPosition(places, size, stageLayout, taken);
+  const bestOf = (places: readonly Point[]) =>
+    bestPosition(
+      places,
+      size,
+      stageLayout,
+      faultGroups.map(({ buttonBox }) => buttonBox),
+    );
+  const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], buttonBox: Box | undefined) => {
     if (buttonBox)
       faultGroups.push({
         links: affectedLinks,
@@ -66,14 +71,19 @@ export function groupFaults(
         buttonBox,
       });
   };
-  if (partitionLinks.length > 0)
-    add('partition', partitionLinks, positionsOnPartition(partitionLinks, stageLayout, size));
+  if (partitionLinks.length > 0) {
+    const { bandHealButton } = stageLayout;
+    const buttonBox = bandHealButton
+      ? boxAround(boxCenter(bandHealButton), size)
+      : bestOf(partitionLinks.flatMap((pair) => positionsAtLink(pair, stageLayout, size)));
+    add('partition', partitionLinks, buttonBox);
+  }
   if (otherCutLinks.length <= MAX_LINK_BUTTONS)
-    for (const pair of otherCutLinks) add('link', [pair], positionsAtLink(pair, stageLayout, size));
+    for (const pair of otherCutLinks) add('link', [pair], bestOf(positionsAtLink(pair, stageLayout, size)));
   // Faults between servers have the client id 0. They are flaky or slow links.
   const degradedLinks = linkFaults.filter(({ client }) => client === 0);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
-    add('degraded', [[from, to]], positionsAround(box, size));
+    add('degraded', [[from, to]], bestOf(positionsAround(box, size)));
   const cutsByClient = groups(
     linkFaults.filter(({ client }) => client !== 0),
     ({ client }) => client,
@@ -82,18 +92,10 @@ export function groupFaults(
     add(
       'client',
       links.map(({ to }) => [client, to]),
-      links.flatMap(({ box }) => positionsAround(box, size)),
+      bestOf(links.flatMap(({ box }) => positionsAround(box, size))),
     );
   }
   return faultGroups;
-}
-
-/** Returns candidate positions along the partition band or, without a band, next to the links' stop signs. */
-function positionsOnPartition(pairs: readonly Pair[], stageLayout: StageLayout, size: Size): Point[] {
-  const { partitionBand } = stageLayout;
-  return partitionBand
-    ? range(0.04, 0.97, 0.02).map((fraction) => pointBetween(partitionBand.a, partitionBand.b, fraction))
-    : pairs.flatMap((pair) => positionsAtLink(pair, stageLayout, size));
 }
 
 /** Returns candidate positions next to a link's stop sign that don't cover it. */
@@ -126,19 +128,9 @@ function positionsAround(box: Box, { width, height }: Size): Point[] {
 /**
  * Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs.
  */
-function bestPosition(
-  centers: readonly Point[],
-  { width, height }: Size,
-  stageLayout: StageLayout,
-  taken: readonly Box[],
-) {
+function bestPosition(centers: readonly Point[], size: Size, stageLayout: StageLayout, taken: readonly Box[]) {
   const { frame, positions, ring, occupiedBoxes, links } = stageLayout;
-  const boxes = centers.map(({ x, y }) => ({
-    left: x - width / 2,
-    right: x + width / 2,
-    top: y - height / 2,
-    bottom: y + height / 2,
-  }));
+  const boxes = centers.map((center) => boxAround(center, size));
   const freeBoxes = boxes.filter(
     (box) =>
       boxContains(frame, box) &&

@@ -1,13 +1,20 @@
 /**
  * Computes the layout of the cluster view. It runs when the servers, the cuts or the size change, never on every frame.
  */
-import { isOnSide, placeCaptions } from '../../../geometry/stage/captions.ts';
-import { type ClientPlacement, isFreeForClient, placeClient } from '../../../geometry/stage/client-placement.ts';
-import { type ClientListLayout, layOutClientList } from '../../../geometry/stage/client-list.ts';
+import { range } from 'd3';
+import { placeCaption } from '../../../geometry/stage/captions.ts';
+import { type ClientPlacement, placeClientsInCorners } from '../../../geometry/stage/client-placement.ts';
+import { layOutClientList } from '../../../geometry/stage/client-list.ts';
 import { outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
-import { PARTITION_BAND_WIDTH, separatingBand, type PartitionBand } from '../../../geometry/stage/partition.ts';
-import { boxesOverlap, distanceToBox, type Box, type Point } from '../../../geometry/plane.ts';
+import {
+  PARTITION_BAND_WIDTH,
+  type PartitionBand,
+  placeHealButton,
+  separatingBand,
+  trimBand,
+} from '../../../geometry/stage/partition.ts';
+import { type Box, insetBox, type Point } from '../../../geometry/plane.ts';
 import { layOutRing, SERVER_CLEARANCE_RADII, type RingLayout } from '../../../geometry/stage/ring.ts';
 import { linkShapes } from './link-shapes.ts';
 
@@ -20,26 +27,25 @@ export interface StageLayoutInput {
   readonly sides: readonly (readonly number[])[];
   /** The positions of servers that the user has dragged, by id. */
   readonly draggedPositions: ReadonlyMap<number, Point>;
-  /** The servers that get a label in a cluster of 10 or more. In smaller clusters, all of them do. */
+  /** The servers that get a label in a narrow view or in a cluster of 10 or more. Otherwise, all of them do. */
   readonly labeledServers: readonly number[];
+  /** Whether labels and captions must say more, because the page has no side panel for the details. */
+  readonly showsDetails?: boolean;
   /** The server groups to outline. `hasGroupCaptions` is whether each gets a caption with its count. */
   readonly groups?: readonly (readonly number[])[];
   readonly hasGroupCaptions?: boolean;
-  /** The number of chips for disabled rules and options, which take up space at the top left. */
-  readonly chipCount?: number;
   /** The number of clients to place. */
   readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
   readonly showsClientNumbers?: boolean;
-  /** Whether this is the projector view, which has no toolbar or run caption. */
-  readonly isPresentation?: boolean;
-  /** Whether to leave room for the Partition button on a phone. */
-  readonly hasPartitionButton?: boolean;
-  /** Whether a drawing tool is active. On a phone, its instructions replace the labels and captions. */
-  readonly isDrawing?: boolean;
+  /** How much room to leave for the tools. */
+  readonly toolbar?: ToolbarForm;
   /** Whether to leave room for the membership card above the toolbar. */
   readonly hasMembershipCard?: boolean;
 }
+
+/** A row of buttons at the bottom, a single menu button in the upper left corner, or no tools at all. */
+export type ToolbarForm = 'row' | 'menu' | 'none';
 
 export interface LinkShape {
   readonly from: number;
@@ -56,7 +62,9 @@ export interface LinkShape {
 
 export interface StageLayout {
   readonly frame: Box;
+  /** Whether the view is too narrow for the labels of messages. */
   readonly compact: boolean;
+  readonly showsDetails: boolean;
   readonly ring: RingLayout;
   readonly positions: readonly Point[];
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
@@ -67,17 +75,16 @@ export interface StageLayout {
   readonly clients: readonly ClientPlacement[];
   /** The areas that labels, captions, the toolbar and clients occupy. */
   readonly occupiedBoxes: readonly Box[];
-  /** The unused part of the toolbar row, or null if there is no toolbar. */
-  readonly toolbarSpace: Box | null;
-  /** The position of the Partition button on a phone. */
-  readonly partitionButton: Box | null;
+  /** The areas that the tools occupy. */
+  readonly toolBoxes: readonly Box[];
   /** The strip that is drawn between the two sides of a partition, or null if there is none. */
   readonly partitionBand: PartitionBand | null;
+  /** The space for the Heal button on the band, or null if there is none. */
+  readonly bandHealButton: Box | null;
+  /** The caption of each side of a partition, or null if it has no room. */
   readonly sideCaptions: readonly (Box | null)[];
   /** The caption of each outlined group, or null if it has no room. */
   readonly groupCaptions: readonly (Box | null)[];
-  /** For each partition side, whether its caption had to be placed away from that side. */
-  readonly captionIsOffSide: readonly boolean[];
   readonly links: readonly LinkShape[];
   /**
    * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
@@ -88,32 +95,32 @@ export interface StageLayout {
 }
 
 const NO_GROUPS: readonly never[] = [];
-/** Below this width in pixels, the view uses the phone layout. */
-const COMPACT_MAX_WIDTH = 600;
-const TOOLS_HEIGHT = 58;
+/** Below this width in pixels, plain followers and messages have no labels. */
+const COMPACT_MAX_WIDTH = 480;
+/** A smaller view has a single menu button instead of a row of tools. */
+const MIN_SIZE_FOR_TOOLBAR_ROW = { width: 500, height: 290 };
+const TOOLBAR_ROW_HEIGHT = 56;
+const MENU_BUTTON: Box = { left: 8, top: 0, right: 88, bottom: 50 };
 const CARD_HEIGHT = 46;
 /** Taller on a phone, so that the card's buttons are large enough to tap. */
 const TOUCH_CARD_HEIGHT = 54;
-const CARD_WIDTH = 760;
-/** The right edge of the last tool button. The network summary after it may be replaced. */
-const TOOLS_END = 436;
-const TOOL_HEIGHT = 38;
-const MARGIN = 14;
-/** Extra room on a phone, where labels are above and below the servers. */
-const LABELS_BELOW = 26;
-const BUTTON = { width: 92, height: 44 };
-/** The height of one chip below the run caption. */
-const CHIP_HEIGHT = 38;
-/** Room for a title and two lines. On a phone, a caption has only a short title. */
-const CAPTION = { width: 236, height: 60 };
-const SHORT_CAPTION = { width: 116, height: 20 };
+/** A caption is one line. A detailed one adds a sentence of up to two lines. */
+export const CAPTION_SIZE = { width: 116, height: 20 };
+const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
+/** More captions than this would crowd the view. */
+const MAX_SIDE_CAPTIONS = 5;
+/** A group's caption has a row of boxes below its text, if there is room. */
+const GROUP_CAPTION_SIZES = [
+  { width: 150, height: 38 },
+  { width: 130, height: 20 },
+];
 /** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
 const MAX_LINKED_SERVERS = 9;
 
 /** Returns the radius of a timer ring, as a multiple of the server's radius. */
-export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.62 : 1.3);
+export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.54 : 1.28);
 /** The gap between the timer ring and the ends of message routes, as a multiple of the server's radius. */
-const ROUTE_GAP = 0.2;
+const ROUTE_GAP = 0.24;
 
 /** Returns the distance in pixels from a server's center to the ends of its message routes. */
 export const serverClearance = (
@@ -126,222 +133,162 @@ export const MAX_OUTLINE_RADIUS = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
-/**
- * Lays out the cluster view. A single unnumbered client goes in a free spot next to the ring. Numbered clients go in a
- * list that partition bands don't reach.
- */
+export const isCompactWidth = (width: number): boolean => width < COMPACT_MAX_WIDTH;
+
+export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
+  width >= MIN_SIZE_FOR_TOOLBAR_ROW.width && height >= MIN_SIZE_FOR_TOOLBAR_ROW.height ? 'row' : 'menu';
+
+/** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
 export function layOutStage(input: StageLayoutInput): StageLayout {
-  const { width, height, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false } = input;
-  if (clientCount === 0 || (clientCount === 1 && !showsClientNumbers))
-    return layOutAroundClients(input, defaultClientPlacement(input));
-  const compact = width < COMPACT_MAX_WIDTH;
+  const { width, height, size, sides, draggedPositions, showsDetails = false } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
-  // On a phone, the membership card takes the place of the client list.
-  if (compact && hasMembershipCard) return layOutAroundClients({ ...input, clientCount: 0 }, null);
-  return layOutAroundClients(input, null, layOutClientList(clientCount, frame, compact));
-}
-
-/** Lays out the ring of servers and everything around it. `clientSpot` is reserved for a single client. */
-function layOutAroundClients(
-  input: StageLayoutInput,
-  clientSpot: ClientPlacement | null,
-  list?: ClientListLayout,
-): StageLayout {
-  const {
-    width,
-    height,
-    size,
-    sides,
-    draggedPositions,
-    groups = NO_GROUPS,
-    hasGroupCaptions = false,
-    chipCount = 0,
-    isPresentation = false,
-    hasPartitionButton = false,
-    isDrawing = false,
-    hasMembershipCard = false,
-  } = input;
-  const frame: Box = { left: 0, top: 0, right: width, bottom: height };
-  const compact = width < COMPACT_MAX_WIDTH;
-  const { placements: listedClients = [], serverArea: ringArea = frame } = list ?? {};
-  const hidesToolbar = compact || isPresentation;
-  const cardHeight = compact && !isPresentation ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
-  const toolsHeight = (hidesToolbar ? 0 : TOOLS_HEIGHT) + (hasMembershipCard ? cardHeight : 0);
-  const ring = layOutRing(size, { ...ringArea, bottom: ringArea.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
+  const compact = isCompactWidth(width);
+  const { toolBoxes, freeArea } = layOutTools(input, frame);
+  const { ring, clients } = layOutRingAndClients(input, freeArea, toolBoxes);
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
-  const serverPositions = positions.slice(1);
-  const { serverRadius } = ring;
-  const pointsOf = (side: readonly number[]) => side.flatMap((id) => positions[id] ?? []);
-
-  const partitionBand =
-    sides.length === 2 && ring.mode === 'ring'
-      ? separatingBand(
-          pointsOf(sides[0]!),
-          pointsOf(sides[1]!),
-          serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2,
-          ringArea,
-        )
-      : null;
-
-  const partitionButton =
-    compact && hasPartitionButton && !hasMembershipCard ? placeButton(ring, serverPositions, ringArea) : null;
-  const tools = {
-    left: 20,
-    top: height - toolsHeight,
-    right: hasMembershipCard ? CARD_WIDTH : 600,
-    bottom: height - MARGIN,
-  };
-  const fixedBoxes: Box[] = [
-    ...listedClients,
-    ...(partitionButton ? [partitionButton] : []),
-    ...(hidesToolbar ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chipCount * CHIP_HEIGHT }]),
-    ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
-  ];
-  const boxesWithClient = clientSpot ? [...fixedBoxes, clientSpot] : fixedBoxes;
-  const captionedGroups = hasGroupCaptions ? [...sides, ...groups] : sides;
-  const captionsClearOf = (obstacles: readonly Box[]) =>
-    placeCaptions({
-      sides: sides.map(pointsOf),
-      groups: hasGroupCaptions ? groups.map(pointsOf) : [],
-      serverPositions,
-      serverClearanceRadius: serverRadius * SERVER_CLEARANCE_RADII,
-      // If the client list reaches the corners, move the captions inward.
-      frame: compact || listedClients.some(({ top }) => top < MARGIN + CAPTION.height) ? ringArea : frame,
-      obstacles,
-      partitionBand,
-      compact,
-      ...(compact ? SHORT_CAPTION : CAPTION),
+  const fixedBoxes = [...toolBoxes, ...clients];
+  const partitionBand = bandBetween(sides, positions, ring, freeArea, fixedBoxes);
+  const bandHealButton =
+    partitionBand &&
+    placeHealButton(partitionBand, {
+      frame: insetBox(frame, 6),
+      obstacles: fixedBoxes,
+      serverPositions: positions.slice(1),
+      serverClearanceRadius: ring.serverRadius * timerRingRadius(true),
     });
-  const hidesText = compact && isDrawing;
-  const captionsAroundClient = hidesText ? captionedGroups.map(() => null) : captionsClearOf(boxesWithClient);
-  // The partition captions matter more than keeping the client in place.
-  const captions =
-    clientSpot && !hidesText && captionsAroundClient.includes(null)
-      ? captionsClearOf(fixedBoxes)
-      : captionsAroundClient;
-  const obstacles = [...fixedBoxes, ...captions.filter((box) => box !== null)];
-  const fontScale = compact ? 0.82 : 1;
-  const labelCandidates =
-    ring.mode === 'ring' ? serverPositions.map((_, i) => i + 1) : ring.mode === 'denseRing' ? input.labeledServers : [];
-  const ids = hidesText ? [] : labelCandidates;
-  const keepsClientSpot =
-    clientSpot !== null &&
-    isFreeForClient({ ring, serverPositions, frame, occupiedBoxes: obstacles, partitionBand, compact }, clientSpot);
-  const reservedBoxes = keepsClientSpot ? [...obstacles, clientSpot] : obstacles;
-  // The segments that the group outlines follow, which labels avoid.
-  const outlineCenterlines = groups.map((ids) => centerlineOf(positions, ids, ring.center)).flat();
-  // A label may overlap an outline slightly, because text doesn't fill its line box.
-  const outlineRadius = MAX_OUTLINE_RADIUS * serverRadius - 4;
-  // In a small view, messages would cover labels that are close to a link.
-  const avoidsLinks = compact;
-  const labelSlots = placeServerLabels({
-    ...ring,
-    positions,
-    ids,
-    frame,
-    obstacles: reservedBoxes,
-    outlineCenterlines,
-    outlineRadius,
-    partitionBand,
-    fontScale,
-    avoidsLinks,
-  });
-  const occupiedBoxes = [...labelSlots.filter(({ lineCount }) => lineCount > 0), ...obstacles];
-  const findClientSpot = () => placeClient({ ring, serverPositions, frame, occupiedBoxes, partitionBand, compact });
-  const client = input.clientCount === 1 && !list ? (keepsClientSpot ? clientSpot : findClientSpot()) : null;
-  const clients = client ? [client] : listedClients;
-  const allOccupiedBoxes = client ? [...occupiedBoxes, client] : occupiedBoxes;
-  const toolbarSpace = !compact && !isPresentation ? freeToolbarSpace(frame, allOccupiedBoxes) : null;
-  const links =
-    size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, allOccupiedBoxes, partitionBand, serverRadius);
-  const sideLetters = positions.map((_, id) => {
-    const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
-    return side < 0 ? '' : sideLetter(side);
-  });
-  const captionIsOffSide = sides.map(pointsOf).map((sidePoints, i) => {
-    const others = serverPositions.filter((p) => !sidePoints.includes(p));
-    return captions[i] !== null && !isOnSide(captions[i]!, sidePoints, others, partitionBand);
-  });
+  const fontScale = compact ? 0.94 : ring.serverRadius > 34 || showsDetails ? 1.1 : 1;
+  const drawing = { frame, compact, ring, positions, partitionBand, fontScale };
+  const obstacles = bandHealButton ? [...fixedBoxes, bandHealButton] : fixedBoxes;
+  const { labelSlots, captions } = layOutText(input, drawing, obstacles);
+  const occupiedBoxes = [...obstacles, ...filledSlots(labelSlots), ...captions.filter((box) => box !== null)];
   return {
-    frame,
-    compact,
-    ring,
-    positions,
+    ...drawing,
+    showsDetails,
     wideRingServers: [],
     labelSlots,
     clients,
-    occupiedBoxes: allOccupiedBoxes,
-    toolbarSpace,
-    partitionButton,
-    partitionBand,
+    occupiedBoxes,
+    toolBoxes,
+    bandHealButton,
     sideCaptions: captions.slice(0, sides.length),
     groupCaptions: captions.slice(sides.length),
-    captionIsOffSide,
-    links,
-    sideLetters,
-    fontScale,
+    links:
+      size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, occupiedBoxes, partitionBand, ring.serverRadius),
+    sideLetters: positions.map((_, id) => {
+      const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
+      return side < 0 ? '' : sideLetter(side);
+    }),
   };
 }
 
-function centerlineOf(positions: readonly Point[], ids: readonly number[], center: Point) {
-  const members = ids.flatMap((id) => positions[id] ?? []);
-  const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
-  return outlineCenterline({ members, nonMembers, center });
+function layOutTools({ toolbar = 'row', hasMembershipCard = false }: StageLayoutInput, frame: Box) {
+  const cardHeight = toolbar === 'menu' ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
+  const rowsTop = frame.bottom - (toolbar === 'row' ? TOOLBAR_ROW_HEIGHT : 0) - (hasMembershipCard ? cardHeight : 0);
+  const toolBoxes = [
+    ...(toolbar === 'menu' ? [MENU_BUTTON] : []),
+    ...(rowsTop < frame.bottom ? [{ ...frame, top: rowsTop + 6 }] : []),
+  ];
+  return { toolBoxes, freeArea: { ...frame, bottom: rowsTop } };
 }
 
-/**
- * Places the Partition button at the bottom of a phone's view, where it covers no server. Returns null if it can't.
- */
-function placeButton(
-  { serverRadius }: RingLayout,
-  serverPositions: readonly Point[],
-  { right, bottom }: Box,
-): Box | null {
-  const { width, height } = BUTTON;
-  const lefts = [(right - width) / 2, right - width - 4, 4];
-  const boxes = lefts.map((left) => ({ left, right: left + width, top: bottom - height - 4, bottom: bottom - 4 }));
-  return (
-    boxes.find((box) => serverPositions.every((p) => distanceToBox(p, box) >= serverRadius * SERVER_CLEARANCE_RADII)) ??
-    null
-  );
+/** Clients go in the corners if they fit, and otherwise in a list that takes its space from the ring. */
+function layOutRingAndClients(input: StageLayoutInput, area: Box, toolBoxes: readonly Box[]) {
+  const { size, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
+  const ring = layOutRing(size, area);
+  const needsStatus = showsClientNumbers || clientCount > 1;
+  const clients = placeClientsInCorners(clientCount, needsStatus, {
+    serverPositions: ring.positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+    frame: area,
+    obstacles: toolBoxes,
+  });
+  // In a small view, the membership card takes the place of the list.
+  if (clients || !needsStatus || (hasMembershipCard && toolbar === 'menu')) return { ring, clients: clients ?? [] };
+  const { placements, serverArea } = layOutClientList(clientCount, area);
+  return { ring: layOutRing(size, serverArea), clients: placements };
 }
 
-/** Returns the free part of the toolbar row, from the last tool to the next occupied box. */
-function freeToolbarSpace({ right, bottom }: Box, allOccupiedBoxes: readonly Box[]): Box {
-  const row = { left: TOOLS_END, top: bottom - MARGIN - TOOL_HEIGHT, right: right - MARGIN, bottom: bottom - MARGIN };
-  const obstacleEdges = allOccupiedBoxes
-    .filter((box) => box.left > TOOLS_END && boxesOverlap(box, row))
-    .map(({ left }) => left);
-  return { ...row, right: Math.min(row.right, ...obstacleEdges) };
+const pointsOf = (ids: readonly number[], positions: readonly Point[]) => ids.flatMap((id) => positions[id] ?? []);
+
+function bandBetween(
+  sides: StageLayoutInput['sides'],
+  positions: readonly Point[],
+  { mode, serverRadius }: RingLayout,
+  area: Box,
+  obstacles: readonly Box[],
+): PartitionBand | null {
+  if (sides.length !== 2 || mode !== 'ring') return null;
+  const clearance = serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2;
+  const [firstSide, secondSide] = sides.map((side) => pointsOf(side, positions));
+  const band = separatingBand(firstSide!, secondSide!, clearance, insetBox(area, PARTITION_BAND_WIDTH / 2));
+  return band && trimBand(band, obstacles);
 }
 
-/** Caches the result of `defaultClientPlacement`, which is needed again for every cut and every step of a drag. */
-let defaultClientCache: { readonly key: string; readonly client: ClientPlacement | null } = {
-  key: '',
-  client: null,
-};
+type Drawing = Pick<StageLayout, 'frame' | 'compact' | 'ring' | 'positions' | 'partitionBand' | 'fontScale'>;
 
-/**
- * Returns the client's position in a view without cuts, dragged servers or extra labels. Reserving that spot keeps the
- * client from jumping. Returns null if the view is already in that state.
- */
-function defaultClientPlacement(input: StageLayoutInput): ClientPlacement | null {
-  const { width, height, size, cuts, draggedPositions, labeledServers, chipCount, isPresentation, hasPartitionButton } =
-    input;
-  if (cuts.length + draggedPositions.size + labeledServers.length === 0) return null;
-  const key = [width, height, size, chipCount, isPresentation, hasPartitionButton].join();
-  if (defaultClientCache.key !== key) {
-    const undisturbedInput = {
-      ...input,
-      cuts: [],
-      sides: [],
-      groups: [],
-      draggedPositions: new Map(),
-      labeledServers: [],
-      clientCount: 1,
-      isDrawing: false,
-    };
-    defaultClientCache = { key, client: layOutAroundClients(undisturbedInput, null).clients[0] ?? null };
-  }
-  return defaultClientCache.client;
+const filledSlots = (slots: readonly LabelSlot[]) => slots.filter(({ lineCount }) => lineCount > 0);
+
+/** Labels choose their places first, unless that leaves no room for a caption. */
+function layOutText(input: StageLayoutInput, drawing: Drawing, obstacles: readonly Box[]) {
+  const labelSlots = layOutLabels(input, drawing, obstacles);
+  const captions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots)]);
+  if (!captions.includes(null)) return { labelSlots, captions };
+  const firstCaptions = layOutCaptions(input, drawing, obstacles);
+  const obstaclesWithCaptions = [...obstacles, ...firstCaptions.filter((box) => box !== null)];
+  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: firstCaptions };
+}
+
+function layOutLabels(input: StageLayoutInput, drawing: Drawing, obstacles: readonly Box[]): readonly LabelSlot[] {
+  const { size, labeledServers, showsDetails, groups = NO_GROUPS } = input;
+  const { ring, positions, compact } = drawing;
+  const labelsAll = ring.mode === 'ring' && (!compact || showsDetails);
+  return placeServerLabels({
+    ...ring,
+    ...drawing,
+    ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
+    obstacles,
+    outlineCenterlines: groups.flatMap((ids) => {
+      const members = pointsOf(ids, positions);
+      const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
+      return outlineCenterline({ members, nonMembers, center: ring.center });
+    }),
+    // A label may overlap an outline slightly, because text doesn't fill its line box.
+    outlineRadius: MAX_OUTLINE_RADIUS * ring.serverRadius - 4,
+  });
+}
+
+/** Returns a box for each side of the partition and then for each captioned group, or null where there is no room. */
+function layOutCaptions(
+  input: StageLayoutInput,
+  drawing: Drawing,
+  otherBoxes: readonly Box[],
+): readonly (Box | null)[] {
+  const { size, sides, groups = NO_GROUPS, hasGroupCaptions, showsDetails } = input;
+  const { frame, ring, positions, partitionBand, compact } = drawing;
+  const obstacles = [...otherBoxes];
+  const connectedGroups = size > MAX_LINKED_SERVERS ? [] : partitionBand ? sides : [range(1, size + 1)];
+  const surroundings = {
+    serverPositions: positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII + 4,
+    frame,
+    obstacles,
+    partitionBand,
+    links: connectedGroups
+      .map((ids) => pointsOf(ids, positions))
+      .flatMap((points) => points.flatMap((a, i) => points.slice(i + 1).map((b) => ({ a, b })))),
+  };
+  const place = (ids: readonly number[], isPartitionSide: boolean, sizes: readonly (typeof CAPTION_SIZE)[]) => {
+    for (const captionSize of sizes) {
+      const box = placeCaption({ ...captionSize, members: pointsOf(ids, positions), isPartitionSide }, surroundings);
+      if (!box) continue;
+      obstacles.push(box);
+      return box;
+    }
+    return null;
+  };
+  const sideSizes = showsDetails && !compact ? [DETAILED_CAPTION_SIZE, CAPTION_SIZE] : [CAPTION_SIZE];
+  return [
+    ...sides.map((ids, i) => (i < MAX_SIDE_CAPTIONS ? place(ids, true, sideSizes) : null)),
+    ...(hasGroupCaptions ? groups.map((ids) => place(ids, false, GROUP_CAPTION_SIZES)) : []),
+  ];
 }

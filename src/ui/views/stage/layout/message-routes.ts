@@ -11,7 +11,7 @@ export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
 /** Each direction of a link keeps this many pixels to the right, so that opposite messages never overlap. */
 const LANE_OFFSET = 6;
 /** The gap between a client and its messages. */
-const CLIENT_GAP = 14;
+const CLIENT_GAP = 10;
 /** A duplicate travels this many pixels beside its original. */
 const DUPLICATE_OFFSET = 10;
 
@@ -67,7 +67,7 @@ function cachedDetour(
 }
 
 function detourTo(server: number, client: ClientPlacement, stageLayout: StageLayout): MessageRoute | null {
-  const { positions, ring, labelSlots, clients, toolbarSpace, frame } = stageLayout;
+  const { positions, ring, labelSlots, clients, toolBoxes, frame } = stageLayout;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
   const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
@@ -78,7 +78,7 @@ function detourTo(server: number, client: ClientPlacement, stageLayout: StageLay
     serverPositions: positions.filter((_, id) => id > 0 && id !== server),
     serverRadius: ring.serverRadius,
     obstacles: [
-      ...(toolbarSpace ? [{ ...toolbarSpace, left: 0 }] : []),
+      ...toolBoxes,
       ...labelSlots.filter(({ lineCount }) => lineCount > 0),
       ...clients.filter((other) => other !== client).map(({ nameBox }) => nameBox),
     ],

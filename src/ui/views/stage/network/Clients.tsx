@@ -40,6 +40,8 @@ interface ClientsProps {
   readonly isDimmed: boolean;
 }
 
+const NAME_FONT_SIZE = 13.5;
+
 /** Draws the clients. They use a neutral color, because they have no term. */
 export const Clients = memo(function Clients({ stageLayout, selectedClientId, isDimmed }: ClientsProps) {
   const clientOperations = useStore((state) => state.clientOperations);
@@ -51,7 +53,6 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
     const wrongResponse = wrongResponseLine(conflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(nameBox);
-    const fontSize = Math.max(place.statusLineCount === 2 ? 16 : 14, (nameBox.bottom - nameBox.top) * 0.46);
     return (
       <g
         key={id}
@@ -64,8 +65,8 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
       >
         <rect className={styles.token} {...rectOf(nameBox, 0)} />
         {selectedClientId === id && <rect className={styles.selected} {...rectOf(nameBox, 4)} />}
-        <text className={styles.name} x={x} y={y + fontSize * 0.35} fontSize={fontSize}>
-          {isSingleClient ? stageText.client : stageText.targetName({ kind: 'client', client: id })}
+        <text className={styles.name} x={x} y={y + NAME_FONT_SIZE * 0.35} fontSize={NAME_FONT_SIZE}>
+          {isSingleClient ? stageText.client : stageText.clientName(id)}
         </text>
         {isWrong && (
           <g className={styles.alarm} transform={`translate(${nameBox.right - 1} ${nameBox.top + 1})`}>
@@ -76,7 +77,11 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
         {operation && (
           <StatusLines
             placement={place}
-            lines={[clientStatusLine(operation), wrongResponse ?? responseSourceTexts(operation)]}
+            lines={[
+              clientStatusLine(operation),
+              wrongResponse ?? (isSingleClient ? [] : responseSourceTexts(operation)),
+            ]}
+            hideInQuestion={isSingleClient}
           />
         )}
       </g>
@@ -97,38 +102,39 @@ function responseSourceTexts({ outcome, target }: ClientOperationState): readonl
   return outcome === 'pending' ? stageText.noResponseYet : [];
 }
 
-const LINE_HEIGHT = 18;
+const STATUS_FONT_SIZE = 13;
+const LINE_HEIGHT = 17;
 const GAP = 10;
 
 /** Draws as many status lines as there is room for, using the longest text that fits on each. */
 function StatusLines({
   placement,
   lines,
+  hideInQuestion,
 }: {
   readonly placement: ClientPlacement;
   readonly lines: readonly (readonly string[])[];
+  /** Whether a lesson question hides the lines. A numbered client's status stays, because questions rely on it. */
+  readonly hideInQuestion: boolean;
 }) {
   const { nameBox, right, bottom } = placement;
-  // Several clients are stacked in a list. Only those have a `messageAnchor`, the point where their messages start.
+  // Only the clients in a list have a `messageAnchor`, the point where their messages start.
   const isBesideName = placement.messageAnchor !== undefined;
   const left = isBesideName ? nameBox.right + GAP : placement.left;
   const top = isBesideName
     ? boxCenter(nameBox).y - (placement.statusLineCount * LINE_HEIGHT) / 2
     : bottom - placement.statusLineCount * LINE_HEIGHT;
-  const fontSize = isBesideName ? 13.5 : 14.5;
   return lines.slice(0, placement.statusLineCount).map((texts, i) => (
     <text
       key={i}
       className={i === 0 ? styles.line : styles.more}
       x={isBesideName ? left : (left + right) / 2}
       y={top + (i + 1) * LINE_HEIGHT - 5}
-      fontSize={fontSize}
+      fontSize={STATUS_FONT_SIZE}
       textAnchor={isBesideName ? 'start' : undefined}
-      // `data-spoiler` hides text during a lesson question. A numbered client's status stays, because questions rely on
-      // it.
-      data-spoiler={isBesideName ? undefined : ''}
+      data-spoiler={hideInQuestion ? '' : undefined}
     >
-      {firstThatFits(texts, right - left, fontSize)}
+      {firstThatFits(texts, right - left, STATUS_FONT_SIZE)}
     </text>
   ));
 }

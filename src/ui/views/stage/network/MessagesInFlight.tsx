@@ -1,3 +1,4 @@
+import { sort } from 'd3';
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -24,7 +25,8 @@ import type { SnapshotLabel } from '../servers/snapshot-notes.ts';
 import { isClientMessage, MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
 import { selectPausedTime } from './use-messages.ts';
 
-const LABEL_SIZE = 13.5;
+export const MESSAGE_LABEL_SIZE = 13;
+export const SELECTION_RING_RADIUS = 20;
 
 interface MessagesInFlightProps {
   readonly stageLayout: StageLayout;
@@ -65,7 +67,8 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   // While paused, place all labels together, so that none overlaps a server, a route or another label.
   const pausedLabels = useMemo(() => {
     if (Number.isNaN(pausedTime) || !showsGlyphs || !hasRoomForLabels) return null;
-    const list = byLabelPriority(messages).flatMap((message) => {
+    const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
+    const list = selectedFirst.flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
       const route = routeBetween(message, stageLayout);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
@@ -74,14 +77,15 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       const labelWidth =
         collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
           ? 0
-          : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
+          : textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
       return [{ id, group: `${from} ${kind}`, route, routeDistance, labelWidth }];
     });
-    const { positions, ring, occupiedBoxes } = stageLayout;
+    const { positions, ring, occupiedBoxes, frame } = stageLayout;
     return placeStationaryLabels(list, {
       serverPositions: positions.slice(1),
       serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
       occupiedBoxes,
+      frame,
     });
   }, [
     messages,
@@ -93,6 +97,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     collapsedCounts,
     collapsedIds,
     pausedTime,
+    selectedMessageId,
   ]);
   // Draw the counts last, so that they are above the other messages' lines.
   const drawOrder = [
@@ -112,8 +117,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         isLabeled={
           !collapsedIds.has(id) &&
           !hasSnapshotLabel(message, snapshotLabels) &&
-          ((pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && labeledIds.has(id)) ||
-            (id === selectedMessageId && !stageLayout.compact))
+          (pausedLabels ? pausedLabels.has(id) : hasRoomForLabels && (labeledIds.has(id) || id === selectedMessageId))
         }
         pausedLabel={pausedLabels?.get(id) ?? null}
         isSelected={id === selectedMessageId}
@@ -128,6 +132,10 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
 
 const hasSnapshotLabel = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotLabel[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
+
+/** A reply's line is dashed. The kinds 'stored', 'mismatch', 'oldTerm' and 'snapshotPart' answer a leader. */
+const isReply = ({ kind }: MessageInFlight): boolean =>
+  /Granted|Refused|stored|mismatch|oldTerm|snapshotPart|clientAnswer/.test(kind);
 
 const colorSlotOf = (message: MessageInFlight) =>
   isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
@@ -153,6 +161,7 @@ const MessageLine = memo(function LineView(props: RouteProps) {
     <g
       className={styles.flight}
       data-kind={message.kind}
+      data-reply={isReply(message) || undefined}
       data-term={colorSlotOf(message)}
       data-unknown={isDimmed || undefined}
     >
@@ -194,7 +203,7 @@ const MovingMessage = memo(function FlightView(props: MovingMessageProps) {
   const isCollapsed = collapsedCount !== null;
   const route = useRoute(props);
   const text = isLabeled ? inFlightMessageLabel(message) : '';
-  const labelWidth = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
+  const labelWidth = useMemo(() => textWidth(text, MESSAGE_LABEL_SIZE, true), [text]);
   const labelPlacement = useMemo(() => {
     if (text === '' || pausedLabel) return pausedLabel;
     const { positions, ring, occupiedBoxes } = stageLayout;
@@ -231,6 +240,7 @@ const MovingMessage = memo(function FlightView(props: MovingMessageProps) {
       ref={root}
       className={styles.flight}
       data-kind={kind}
+      data-reply={isReply(message) || undefined}
       data-term={colorSlotOf(message)}
       data-unknown={isDimmed || undefined}
     >
@@ -242,7 +252,7 @@ const MovingMessage = memo(function FlightView(props: MovingMessageProps) {
       {reducedMotion && !isCollapsed && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={uprightTransform}>
-          {isSelected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
+          {isSelected && <circle className={styles.selection} r={SELECTION_RING_RADIUS} />}
           {!isCollapsed && (
             <MessageShape
               kind={kind}
@@ -260,6 +270,7 @@ const MovingMessage = memo(function FlightView(props: MovingMessageProps) {
         <g ref={label}>
           <text
             className={styles.label}
+            data-selected={isSelected ? '' : undefined}
             transform={uprightTransform}
             x={labelPlacement.x}
             y={labelPlacement.y}

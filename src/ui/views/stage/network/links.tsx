@@ -9,7 +9,7 @@ import {
   type PartitionBand,
   bandCrossingFraction,
 } from '../../../geometry/stage/partition.ts';
-import { horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
+import { segmentsPath } from '../../../geometry/paths.ts';
 import { pointBetween, distance, type Point } from '../../../geometry/plane.ts';
 import { createRoute, pointOnRoute, routeProgress, shortenRoute } from '../../../geometry/stage/routes.ts';
 import type { Run } from '../../../../sim/state/types.ts';
@@ -31,12 +31,14 @@ interface LinksProps {
   readonly selected: { readonly from: number; readonly to: number } | null;
   /** The links that the Cut tool's current stroke crosses. */
   readonly linksToCut: readonly LinkShape[];
+  /** The messages whose own lines replace the lines of their links. */
+  readonly messages: readonly Pick<MessageInFlight, 'from' | 'to'>[];
 }
 
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
-export const NetworkLinks = memo(function NetworkLinks({ stageLayout, selected, linksToCut }: LinksProps) {
+export const NetworkLinks = memo(function NetworkLinks({ stageLayout, selected, linksToCut, messages }: LinksProps) {
   const { ring, links, partitionBand } = stageLayout;
   const { center, rx, ry } = ring;
   const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
@@ -47,13 +49,13 @@ export const NetworkLinks = memo(function NetworkLinks({ stageLayout, selected, 
       linksToCut.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
   );
-  // An `open` link works, and a `crossing` link is one that the partition's band cuts.
+  const busyKeys = new Set(messages.map(({ from, to }) => linkKey(from, to)));
+  const idleLinks = linksWithState('open').filter(({ from, to }) => !busyKeys.has(linkKey(from, to)));
   return (
     <g fill="none">
       {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
       {ring.mode === 'denseRing' && <ellipse className={styles.ring} cx={center.x} cy={center.y} rx={rx} ry={ry} />}
-      <path className={styles.open} d={segmentsPath(linksWithState('open'))} />
-      <path className={styles.crossing} d={segmentsPath(linksWithState('crossing'))} />
+      <path className={styles.open} d={segmentsPath(idleLinks)} />
       <path className={hasManyCuts ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
       {linksWithState('oneWay').map((link) => (
         <OneWay key={linkKey(link.from, link.to)} link={link} stageLayout={stageLayout} />
@@ -101,8 +103,7 @@ function Hatching({ band }: { band: PartitionBand }) {
   const halfWidth = PARTITION_BAND_WIDTH / 2;
   return (
     <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
-      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={PARTITION_BAND_WIDTH} />
-      <path className={styles.keyline} d={horizontalLinesPath(0, length, -halfWidth, halfWidth)} />
+      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={PARTITION_BAND_WIDTH} rx="2" />
     </g>
   );
 }

@@ -1,14 +1,11 @@
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { termColorSlot } from '../../../kit/term-colors.ts';
-import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
-import { boxesOverlap, boxContains, segmentIntersectsBox } from '../../../geometry/plane.ts';
+import { LABEL_LINE_HEIGHT, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { firstThatFits, textWidth } from '../../../geometry/text-width.ts';
-import type { StageLayout } from '../layout/arrangement.ts';
 import styles from './servers.module.css';
 import { chunksWidth } from './snapshot-notes.ts';
 import { SnapshotChunks } from './SnapshotTransfers.tsx';
-import { stageText } from '../text.ts';
 
 interface LabelProps {
   readonly slot: LabelSlot;
@@ -33,79 +30,84 @@ interface LabelProps {
   readonly quorumSize: number;
   /** How the server differs in the compared branch or the planned configuration, or '' if it doesn't. */
   readonly diffLabel: string;
+  /** Alternative texts for the first-visit hint, which replaces the status lines. */
+  readonly hintVariants?: string;
+  /** The width of the cluster view, which no text may leave. */
+  readonly viewWidth: number;
 }
+
+const ROLE_FONT_SIZE = 15;
+const STATUS_FONT_SIZE = 13.5;
+const MIN_FONT_SIZE = 13;
+
+/** Draws one line of a label, given the y of the line's top. */
+type Row = (top: number) => ReactNode;
 
 /** Draws a server's role, status lines and votes in its label slot. */
 export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
-  const { slot, fontScale, roleVariants, statusVariants, hideInQuestion, term, quorumSize, diffLabel } = props;
-  const { secondStatusVariants = '', ballots = '', isPreVote = false, receivedChunks = 0, totalChunks = 0 } = props;
+  const { slot, fontScale } = props;
   if (slot.lineCount === 0) return null;
-  const width = slot.right - slot.left;
-  const x = leftEdgeIn(slot, 0);
-  const roleSize = Math.max(14, 17.4 * fontScale);
-  const lineSize = Math.max(13, 14.5 * fontScale);
-  const [text, secondLineText] = [statusVariants, secondStatusVariants].map((texts) =>
-    firstThatFits(texts.split('\n'), width, lineSize),
-  );
-  // `diffLabel` replaces the last line, even if that is the role, because the icon's shape shows the role too.
-  const lastLine = slot.lineCount === 3 && ballots !== '' ? 2 : slot.lineCount;
-  const isTaken = (row: number) => diffLabel !== '' && row === lastLine;
-  // With only two lines, the vote boxes replace the status line, which would say the same thing.
-  const showsBallotsInsteadOfStatus = slot.lineCount === 2 && ballots !== '';
-  const rowTop = slot.top + roleSize * 1.3 + (showsBallotsInsteadOfStatus ? 0 : lineSize * 1.5);
+  const rows = rowsOf(props);
+  const lineHeight = LABEL_LINE_HEIGHT * fontScale;
+  const spareHeight = (slot.lineCount - rows.length) * lineHeight;
+  const top = slot.top + spareHeight * { below: 0, beside: 0.5, above: 1 }[slot.side];
   return (
     <g className={styles.label} textAnchor={slot.anchor}>
-      {!isTaken(1) && (
-        <text className={styles.role} x={x} y={slot.top + roleSize * 0.98} fontSize={roleSize}>
-          {firstThatFits(roleVariants.split('\n'), width, roleSize, true) || roleVariants.split('\n').at(-1)}
-        </text>
-      )}
-      {slot.lineCount > 1 && !showsBallotsInsteadOfStatus && !isTaken(2) && (
-        <text
-          className={styles.line}
-          x={x}
-          y={slot.top + roleSize * 0.98 + lineSize * 1.3}
-          fontSize={lineSize}
-          data-spoiler={hideInQuestion || undefined}
-        >
-          <SubscriptText text={text!} inSvg />
-        </text>
-      )}
-      {totalChunks > 0 && (
-        <g
-          data-term={termColorSlot(term)}
-          transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${rowTop})`}
-        >
-          <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
-        </g>
-      )}
-      {secondLineText !== '' && hasSecondLine(slot, ballots, diffLabel) && (
-        <text
-          className={styles.line}
-          x={x}
-          y={slot.top + roleSize * 0.98 + lineSize * 2.6}
-          fontSize={lineSize}
-          data-spoiler={hideInQuestion || undefined}
-        >
-          <SubscriptText text={secondLineText!} inSvg />
-        </text>
-      )}
-      {diffLabel !== '' && (
-        <text
-          className={styles.diffLabel}
-          x={x}
-          y={slot.top + roleSize * 0.98 + lineSize * 1.3 * (lastLine - 1)}
-          fontSize={lineSize}
-        >
-          <SubscriptText text={diffLabel} inSvg />
-        </text>
-      )}
-      {ballots !== '' && slot.lineCount > 1 && !(showsBallotsInsteadOfStatus && isTaken(2)) && (
-        <Ballots slot={slot} top={rowTop} term={term} ballots={ballots} isPreVote={isPreVote} quorumSize={quorumSize} />
-      )}
+      {rows.map((row, i) => (
+        <g key={i}>{row(top + i * lineHeight)}</g>
+      ))}
     </g>
   );
 });
+
+/** Returns the lines that fit in the slot, from top to bottom. */
+function rowsOf(props: LabelProps): readonly Row[] {
+  const { slot, fontScale, roleVariants, statusVariants, hideInQuestion, term, quorumSize, diffLabel, viewWidth } =
+    props;
+  const { secondStatusVariants = '', hintVariants = '', ballots = '', isPreVote = false } = props;
+  const { receivedChunks = 0, totalChunks = 0 } = props;
+  const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
+  const fit = (variants: string, size = statusSize, isBold = false) =>
+    firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
+  const textRow = (text: string, fontSize: number, attributes: object): Row[] => {
+    if (text === '') return [];
+    // A role or a difference is drawn even if it is wider than the slot, so move it back into the view.
+    const width = textWidth(text, fontSize);
+    const left = leftEdgeIn(slot, width);
+    const x = leftEdgeIn(slot, 0) + Math.max(0, Math.min(left, viewWidth - width)) - left;
+    return [
+      (top) => (
+        <text {...attributes} x={x} y={top + 0.74 * LABEL_LINE_HEIGHT * fontScale} fontSize={fontSize}>
+          <SubscriptText text={text} inSvg />
+        </text>
+      ),
+    ];
+  };
+  const statusRow = (variants: string) =>
+    textRow(fit(variants), statusSize, { className: styles.line, 'data-spoiler': hideInQuestion || undefined });
+
+  const roleText = fit(roleVariants, roleSize, true) || roleVariants.split('\n').at(-1)!;
+  // `data-control` keeps the hint out of exported images.
+  const hint = textRow(fit(hintVariants), statusSize, { className: styles.hint, 'data-control': '' });
+  const textRows = [
+    ...textRow(roleText, roleSize, { className: styles.role }),
+    ...(hint.length > 0 ? hint : [...statusRow(statusVariants), ...statusRow(secondStatusVariants)]),
+  ];
+  const ballotRow: Row = (top) => <Ballots {...{ slot, term, ballots, isPreVote, quorumSize }} top={top + 4} />;
+  const chunkRow: Row = (top) => (
+    <g
+      data-term={termColorSlot(term)}
+      transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${top + 2})`}
+    >
+      <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
+    </g>
+  );
+  // These rows replace text from the bottom up. A difference can even replace the role, which the icon's shape shows too.
+  const diffRows = textRow(diffLabel, statusSize, { className: styles.diffLabel });
+  const hasRoomForBoxes = slot.lineCount - diffRows.length > 1;
+  const boxRows = !hasRoomForBoxes ? [] : ballots !== '' ? [ballotRow] : totalChunks > 0 ? [chunkRow] : [];
+  return [...textRows.slice(0, slot.lineCount - diffRows.length - boxRows.length), ...diffRows, ...boxRows];
+}
 
 export const hasSecondLine = ({ lineCount }: LabelSlot, ballots: string, diffLabel: string): boolean =>
   lineCount === 3 && ballots === '' && diffLabel === '';
@@ -127,7 +129,7 @@ function Ballots({ slot, top, term, ballots, isPreVote, quorumSize }: BallotsPro
   const width = slot.right - slot.left;
   const gap = 3.6;
   const barGap = 10;
-  const boxSize = Math.min(14.5, (width - barGap) / ballots.length - gap);
+  const boxSize = Math.min(13.5, (width - barGap) / ballots.length - gap);
   const totalWidth = ballots.length * (boxSize + gap) + barGap - gap;
   const left = leftEdgeIn(slot, totalWidth);
   const sortedBallots = [...ballots].sort((a, b) => rank(a) - rank(b));
@@ -155,7 +157,7 @@ function Ballots({ slot, top, term, ballots, isPreVote, quorumSize }: BallotsPro
       })}
       <path
         className={styles.bar}
-        d={`M${left + quorumSize * (boxSize + gap) - gap + (barGap + gap) / 2},${top - 4}v${boxSize + 8}`}
+        d={`M${left + quorumSize * (boxSize + gap) - gap + (barGap + gap) / 2},${top - 3}v${boxSize + 6}`}
       />
     </g>
   );
@@ -165,42 +167,3 @@ function Ballots({ slot, top, term, ballots, isPreVote, quorumSize }: BallotsPro
 const MIN_DASHED_BOX = 8;
 
 const rank = (vote: string) => (vote === '1' ? 0 : vote === '0' ? 1 : 2);
-
-const HINT_SIZE = 15;
-/** Half the size of a message glyph, in pixels. */
-const GLYPH_RADIUS = 11;
-
-/** The first-visit hint: a ring around the leader, and a note that double-clicking crashes it. */
-export function LeaderHint({ leader, stageLayout }: { readonly leader: number; readonly stageLayout: StageLayout }) {
-  const { frame, positions, ring, labelSlots, occupiedBoxes, links } = stageLayout;
-  const at = positions[leader]!;
-  const slot = labelSlots[leader]!;
-  const isTouch = typeof matchMedia === 'function' && matchMedia('(pointer: coarse)').matches;
-  const text = isTouch ? stageText.hintTouch : stageText.hint;
-  const width = textWidth(text, HINT_SIZE, true);
-  const left = leftEdgeIn(slot, width);
-  // Use the line that a candidate's votes would take, unless a link or other text crosses it.
-  const box = { left, right: left + width, top: slot.bottom - 4 - HINT_SIZE, bottom: slot.bottom };
-  const isFree =
-    slot.lineCount === 3 &&
-    boxContains(frame, box) &&
-    !occupiedBoxes.some((other) => other !== slot && boxesOverlap(other, box)) &&
-    !links.some(({ a, b }) => segmentIntersectsBox(a, b, box, GLYPH_RADIUS));
-  if (!isFree) return null;
-  return (
-    <g data-control="">
-      <g transform={`translate(${at.x} ${at.y})`}>
-        <circle className={styles.hintRing} r={ring.serverRadius * 1.65} />
-      </g>
-      <text
-        className={styles.hint}
-        x={leftEdgeIn(slot, 0)}
-        y={slot.bottom - 4}
-        fontSize={HINT_SIZE}
-        textAnchor={slot.anchor}
-      >
-        {text}
-      </text>
-    </g>
-  );
-}

@@ -1,13 +1,15 @@
 /** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import { hasSecondLine, ServerLabel } from './ServerLabel.tsx';
 import { isElecting } from './tokens.tsx';
 import { quorumKnownTo } from './membership-status.ts';
 import type { SnapshotLabel } from './snapshot-notes.ts';
-import { type StageCluster, roleLabel, serverStatusLines, snapshotInFlightTo } from './status-lines.ts';
+import { isStaleLeader, type StageCluster, roleLabels, serverStatusLines, snapshotInFlightTo } from './status-lines.ts';
 import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
 import type { ServerPerspective } from './use-server-perspective.ts';
+import { stageText } from '../text.ts';
 
 interface Props {
   readonly stageLayout: StageLayout;
@@ -18,7 +20,7 @@ interface Props {
   /** The snapshot transfers that already have a label on their link. */
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly ignoredRequests: readonly IgnoredRequestMark[];
-  /** The leader whose second line is taken by the first-visit hint, or 0 for none. */
+  /** The leader that shows the first-visit hint, or 0 for none. */
   readonly hintedLeader: number;
 }
 
@@ -31,7 +33,8 @@ export function ServerLabels({
   ignoredRequests,
   hintedLeader,
 }: Props) {
-  const { labelSlots, fontScale } = stageLayout;
+  const { labelSlots, fontScale, frame, showsDetails } = stageLayout;
+  const showsVerdicts = useStore(selectShowsVerdicts);
   // `viewAs` is the server whose perspective is shown, or 0. `diffLabels` describes how servers differ in the compared
   // branch or the planned configuration. Each list of variants has alternative texts, of which the first that fits is
   // shown.
@@ -50,6 +53,7 @@ export function ServerLabels({
       term: currentTerm,
       hideInQuestion: role === 'leader',
       diffLabel,
+      viewWidth: frame.right,
     };
     if (viewAs !== 0 && viewAs !== id) {
       const { roleVariants = [''], statusVariants = [] } = beliefs.get(id) ?? {};
@@ -72,15 +76,19 @@ export function ServerLabels({
       recentReplyCount: replyCounts[id],
       ignoredCandidates,
       snapshotLabel,
+      omitsRoutine: !showsDetails,
     });
+    // A server can't know that it is stale, and a lesson may be asking about it.
+    const isStale = !showsDetails && showsVerdicts && viewAs === 0 && isStaleLeader(server, cluster);
     const incomingSnapshot = lineCount === 1 || snapshotLabel ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
         {...sharedProps}
-        roleVariants={roleLabel(server, cluster, slot.lineCount)}
+        roleVariants={[...(isStale ? [stageText.staleLeader] : []), ...roleLabels(server, cluster)].join('\n')}
         statusVariants={line.join('\n')}
-        secondStatusVariants={incomingSnapshot || id === hintedLeader ? '' : secondLine.join('\n')}
+        secondStatusVariants={incomingSnapshot ? '' : secondLine.join('\n')}
+        hintVariants={id === hintedLeader ? hintVariants().join('\n') : ''}
         ballots={ballots}
         isPreVote={role === 'preCandidate'}
         receivedChunks={incomingSnapshot?.receivedChunks}
@@ -89,6 +97,8 @@ export function ServerLabels({
     );
   });
 }
+
+const hintVariants = () => (matchMedia('(pointer: coarse)').matches ? stageText.hintTouch : stageText.hint);
 
 function ballotsOf({ role, status, votes }: ServerState, voters: readonly number[]): string {
   if (!isElecting(role) || status !== 'up') return '';

@@ -92,7 +92,7 @@ export function placeSnapshotLabels(snapshots: string, stageLayout: StageLayout)
   return labels;
 }
 
-export const TITLE_FONT_SIZE = 15;
+export const TITLE_FONT_SIZE = 13.5;
 export const ENTRY_FONT_SIZE = 13;
 export const CHUNK_BOX = { width: 22, height: 17, gap: 4 };
 const HEIGHT = 44;

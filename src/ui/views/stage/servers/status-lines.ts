@@ -1,5 +1,4 @@
 /** Chooses the status lines for a server, and for a side of a partition. */
-import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { pendingElection } from '../../../components/quorum/pending-decisions.ts';
 import {
   formatClock,
@@ -17,15 +16,23 @@ import { stageText } from '../text.ts';
 
 export type StageCluster = Pick<State, 'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
-/** Returns a server's main label. Being down, paused or a non-voter takes priority over the role. */
-export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lineCount']): string {
-  if (server.status === 'down') return stageText.down;
-  if (server.status === 'paused') return server.isPausedWithClockRunning ? stageText.stalled : stageText.paused;
+/**
+ * Returns the alternatives for a server's main label, longest first. Being down, paused or a non-voter takes priority
+ * over the role.
+ */
+export function roleLabels(server: ServerState, cluster: StageCluster): readonly string[] {
+  if (server.status === 'down') return [stageText.down];
+  if (server.status === 'paused') return [server.isPausedWithClockRunning ? stageText.stalled : stageText.paused];
   const membershipText = membershipLabel(server, cluster);
-  if (membershipText !== '') return membershipText;
-  // A slot with only one line is also narrow.
-  return lines === 1 && server.role === 'preCandidate' ? stageText.preVote : stageText.role[server.role];
+  if (membershipText !== '') return [membershipText];
+  return [stageText.role[server.role], ...(server.role === 'preCandidate' ? [stageText.preVote] : [])];
 }
+
+/** Whether a server still acts as the leader, although another server has been elected in a later term. */
+export const isStaleLeader = ({ role, status, currentTerm }: ServerState, { servers }: StageCluster): boolean =>
+  role === 'leader' &&
+  status === 'up' &&
+  servers.some((other) => other?.role === 'leader' && other.currentTerm > currentTerm);
 
 /** Inputs for the status lines that don't come from the server's own state. */
 export interface ServerStatusContext {
@@ -39,6 +46,8 @@ export interface ServerStatusContext {
   readonly ignoredCandidates?: readonly number[];
   /** The label that this server's incoming snapshot already has on its link, if any. */
   readonly snapshotLabel?: { readonly isBrief: boolean } | undefined;
+  /** Whether to omit the lines for normal operation, which the headline, the logs and the side panel cover. */
+  readonly omitsRoutine?: boolean;
 }
 
 /** Alternative texts, longest first. The first that fits is shown. */
@@ -58,7 +67,7 @@ export function serverStatusLines(
   if (isBusy) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
   const [shortRoleLine] = roleLines(server, cluster, { ...context, lineCount: 1 });
-  return secondReadLine || context.lineCount !== 2
+  return secondReadLine || context.lineCount !== 2 || shortRoleLine.length === 0
     ? [firstReadLine, secondReadLine ?? []]
     : [shortRoleLine, firstReadLine];
 }
@@ -71,7 +80,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   const membershipText = membershipLine(server, cluster);
   const { voterCount, quorumSize } = quorumKnownTo(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), membershipText];
-  const logStart = snapshotIndex === 0 ? [] : stageText.logStartsAt(snapshotIndex + 1);
+  const logStart = snapshotIndex === 0 || context.omitsRoutine ? [] : stageText.logStartsAt(snapshotIndex + 1);
   const { ignoredCandidates = [], recentReplyCount } = context;
   if (role === 'follower') {
     const line = followerLine(server, cluster, context);
@@ -82,7 +91,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   // The target of a leadership transfer, or 0 for none.
   const { transferee = 0 } = server;
   if (recentReplyCount === undefined) {
-    const line = transferee === 0 ? leaderLine(server, cluster) : stageText.transferring(transferee);
+    const line = transferee === 0 ? leaderLine(server, cluster, context) : stageText.transferring(transferee);
     // The group captions already show the counts for C_old and C_new.
     if (isJoint(cluster)) return [membershipText, isCommitting(server, cluster) ? stageText.needsBothMajorities : []];
     return membershipText.length === 0 ? [line, logStart] : [membershipText, line];
@@ -93,7 +102,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
     ? stageText.quorumCheckInProgress(recentReplyCount, voterCount)
     : stageText.quorumCount(recentReplyCount, voterCount, quorumSize);
   if (transferee !== 0) return [stageText.transferring(transferee), countLine];
-  if (isCommitting(server, cluster)) return [leaderLine(server, cluster), countLine];
+  if (isCommitting(server, cluster)) return [leaderLine(server, cluster, context), countLine];
   if (context.lineCount !== 2) return [countLine, []];
   return isStillCounting
     ? stageText.quorumCheckInProgressLines(recentReplyCount, voterCount)
@@ -115,10 +124,12 @@ const isJoint = ({ membership }: StageCluster): boolean => membership.current.ou
 const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
   whyLeaderIsIsolated(cluster, server) === '' && leaderCommitProgress(cluster, server).needs !== 'nothing';
 
-function leaderLine(server: ServerState, cluster: StageCluster): Line {
+function leaderLine(server: ServerState, cluster: StageCluster, { omitsRoutine }: ServerStatusContext): Line {
+  if (omitsRoutine && isStaleLeader(server, cluster)) return [];
   if (whyLeaderIsIsolated(cluster, server) !== '')
     return hasStaleTerm(server, cluster) ? stageText.staleAndIsolated : stageText.cannotCommit;
   const progress = leaderCommitProgress(cluster, server);
+  if (omitsRoutine && progress.needs !== 'currentTermEntry') return [];
   switch (progress.needs) {
     case 'nothing':
       return server.commitIndex === 0 ? stageText.nothingCommitted : stageText.committed(server.commitIndex);
@@ -162,7 +173,7 @@ export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageClust
 function followerLine(
   server: ServerState,
   cluster: StageCluster,
-  { snapshotLabel, lineCount }: ServerStatusContext,
+  { snapshotLabel, lineCount, omitsRoutine }: ServerStatusContext,
 ): Line {
   const { leaderId, votedFor, currentTerm, id } = server;
   const leader = cluster.servers[leaderId];
@@ -180,10 +191,11 @@ function followerLine(
     leader.status === 'up' &&
     leader.currentTerm === currentTerm &&
     !isCut(cluster, leaderId, id);
-  if (hearsLeader) return stageText.following(leaderId);
+  if (hearsLeader) return omitsRoutine ? [] : stageText.following(leaderId);
   if (currentTerm < highestTerm(cluster)) return stageText.stillInTerm(currentTerm);
   if (leaderId !== 0) return stageText.lostContact(leaderId);
-  return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waitingForLeader;
+  if (votedFor !== 0 && votedFor !== id) return stageText.votedFor(votedFor);
+  return omitsRoutine ? [] : stageText.waitingForLeader;
 }
 
 /**

@@ -37,6 +37,12 @@ interface ServerIconProps extends ServerShapeProps {
   readonly sideLetter: string;
 }
 
+const MIN_FONT_SIZE = 13;
+/** A smaller icon shows a two-digit id without the S. */
+const MIN_RADIUS_FOR_LONG_NAME = 16;
+/** On a small icon, this distance keeps the bullet off the server's name. */
+const MIN_BULLET_OFFSET = 14;
+
 /** Draws a server. The shape shows its role, and the bullet shows its term. */
 export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
   const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membershipStyle, isDimmed } = props;
@@ -46,6 +52,9 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
   const isDiamond = isElecting(role) && !isDown;
   // Move the bullet down if it would cover the server's name, as a three-digit term would.
   const lowersBullet = isDiamond || term > 99;
+  const nameSize = Math.max(MIN_FONT_SIZE, (id > 9 ? 0.66 : 0.77) * r);
+  const name = id > 9 && r < MIN_RADIUS_FOR_LONG_NAME ? id : `S${id}`;
+  const bulletOffset = (isLowered: boolean) => Math.max(MIN_BULLET_OFFSET, (isLowered ? 1 : 0.87) * r);
   return (
     <g
       className={styles.token}
@@ -60,13 +69,14 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
       <path
         className={styles.outline}
         d={outlinePath(isDown ? 'circle' : OUTLINE_OF_ROLE[role], r * outlineScale)}
+        strokeWidth={Math.max(1.6, (isDown || role === 'leader' || role === 'candidate' ? 0.065 : 0.1) * r)}
         {...(role === 'preCandidate' && !isDown && diamondDashes(5))}
       />
       {isDown && (
         <path
           className={styles.cross}
           d={`M${-0.95 * r},${-0.95 * r} ${0.95 * r},${0.95 * r}M${0.95 * r},${-0.95 * r} ${-0.95 * r},${0.95 * r}`}
-          strokeWidth={0.09 * r}
+          strokeWidth={0.07 * r}
         />
       )}
       {status !== 'up' && (
@@ -74,16 +84,16 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
       )}
       <text
         className={styles.id}
-        y={(role === 'leader' && !isDown ? 0.4 : 0.3) * r}
-        fontSize={0.82 * r * (id > 9 ? 0.84 : 1)}
+        y={(role === 'leader' && !isDown ? 0.1 * r : 0) + 0.36 * nameSize}
+        fontSize={nameSize}
       >
-        S{id}
+        {name}
       </text>
       <TermBulletShape
         term={term}
-        radius={Math.max(10, 0.36 * r)}
-        x={(isDiamond ? 1.02 : 0.82) * r}
-        y={(lowersBullet ? 1.02 : 0.82) * r}
+        radius={Math.max(9, 0.35 * r)}
+        x={bulletOffset(isDiamond || role === 'leader')}
+        y={bulletOffset(lowersBullet)}
       />
       {sideLetter !== '' && (
         <g transform={`translate(${-0.95 * r} ${-r})`}>
@@ -134,7 +144,10 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     animator,
   } = props;
   const ringScale = timerRingRadius(hasWideTimerRing);
-  const timer = { id, radius: r * ringScale, width: r * 0.13, animator };
+  const timer = { id, radius: r * ringScale, width: Math.max(2, r * 0.1), animator };
+  // A crown is taller than a circle, and its corners reach farther.
+  const hasCrown = role === 'leader' && status !== 'down';
+  const highlightRadius = r * Math.max(ringScale + 0.26, hasCrown ? 1.72 : 0);
   return (
     <g
       className={styles.ground}
@@ -142,8 +155,10 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
       data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
-      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (ringScale + 0.2)} />
-      {highlight !== 'none' && <circle className={styles[highlight]} r={r * (ringScale + 0.32)} />}
+      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (ringScale + 0.28)} />
+      {highlight !== 'none' && (
+        <circle className={styles[highlight]} cy={hasCrown ? -0.1 * r : 0} r={highlightRadius} />
+      )}
       {status !== 'down' && role !== 'leader' && membershipStyle !== 'learner' && <Timer {...timer} />}
       {membershipStyle === 'learner' && (
         <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />

@@ -1,0 +1,80 @@
+import { selectGoneMessageId } from '../../../components/selection-actions/use-why-message-is-gone.ts';
+import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
+import { boxAround, type Box, type Point } from '../../../geometry/plane.ts';
+import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/stage/message-labels.ts';
+import { placeStationaryLabels } from '../../../geometry/stage/resting-labels.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
+import { type MessageRoute, pointOnRoute, routePath } from '../../../geometry/stage/routes.ts';
+import { textWidth } from '../../../geometry/text-width.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
+import { actions, type MessageRecord, useStore } from '../../../store/index.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
+import { MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
+import { MESSAGE_LABEL_SIZE, SELECTION_RING_RADIUS } from './MessagesInFlight.tsx';
+import styles from './network.module.css';
+
+/** Returns the selected message if it has been delivered or lost, and otherwise null. */
+export function useEndedMessage(): MessageRecord | null {
+  const message = useWorkerQuery(actions.fetchMessage, useStore(selectGoneMessageId))?.message;
+  return message && message.endEventId >= 0 ? message : null;
+}
+
+interface EndedMessagePlacement {
+  readonly message: MessageRecord;
+  readonly isLost: boolean;
+  /** The part of the route up to the glyph. */
+  readonly route: MessageRoute;
+  readonly at: Point;
+  readonly label: MessageLabelPlacement | undefined;
+  /** The space of the glyph and its label. */
+  readonly boxes: readonly Box[];
+}
+
+/** Puts a delivered message next to its receiver, and a lost one halfway there. Returns null if it has no route. */
+export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayout): EndedMessagePlacement | null {
+  const { positions, ring, occupiedBoxes, frame } = stageLayout;
+  // A message to a crashed server travels the whole way.
+  const isLostOnTheWay = !['delivered', 'queued', 'down'].includes(message.status);
+  const fate = isLostOnTheWay ? 'lose' : 'arrive';
+  const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, stageLayout);
+  if (!wholeRoute) return null;
+  const length = Math.max(0, wholeRoute.length - (isLostOnTheWay ? 0 : SELECTION_RING_RADIUS));
+  const route = { ...wholeRoute, length };
+  const at = pointOnRoute(route, length);
+  const labelWidth = textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
+  const label = placeStationaryLabels([{ id: message.id, group: '', route, routeDistance: length, labelWidth }], {
+    serverPositions: positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+    occupiedBoxes,
+    frame,
+  }).get(message.id);
+  const glyphBox = boxAround(at, { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS });
+  const boxes = label ? [glyphBox, messageLabelBox(at, label, labelWidth)] : [glyphBox];
+  return { message, isLost: isLostOnTheWay || message.status === 'down', route, at, label, boxes };
+}
+
+/** Draws the selected message where it ended, so that its details still refer to something on the screen. */
+export function EndedMessage({ message, isLost, route, at, label }: EndedMessagePlacement) {
+  const { kind, term, entryCount } = message;
+  const badgeOffset = 0.75 * SELECTION_RING_RADIUS;
+  return (
+    <g data-ended={isLost ? 'lost' : 'delivered'}>
+      <path className={styles.endedRoute} d={routePath(route)} />
+      <g transform={`translate(${at.x} ${at.y})`}>
+        <circle className={styles.selection} r={SELECTION_RING_RADIUS} />
+        <MessageShape kind={kind} term={term} entryCount={entryCount} unit={MESSAGE_GLYPH_HALF_HEIGHT} />
+        {isLost && (
+          <g transform={`translate(${badgeOffset} ${-badgeOffset})`}>
+            <FaultShape kind="circledCross" unit={7.5} />
+          </g>
+        )}
+        {label && (
+          <text className={styles.label} data-selected="" x={label.x} y={label.y} textAnchor={label.anchor}>
+            {inFlightMessageLabel(message)}
+          </text>
+        )}
+      </g>
+    </g>
+  );
+}
