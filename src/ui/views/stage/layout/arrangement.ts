@@ -109,10 +109,10 @@ export const CAPTION_SIZE = { width: 116, height: 20 };
 const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
 /** More captions than this would crowd the view. */
 const MAX_SIDE_CAPTIONS = 5;
-/** A group's caption has a row of boxes below its text, if there is room. */
+/** A group's caption has a second line, if there is room. */
 const GROUP_CAPTION_SIZES = [
-  { width: 150, height: 38 },
-  { width: 130, height: 20 },
+  { width: 150, height: 36 },
+  { width: 140, height: 18 },
 ];
 /** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
 const MAX_LINKED_SERVERS = 9;

@@ -1,14 +1,13 @@
 /** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
-import { type ServerState, useStore } from '../../../store/index.ts';
+import { useStore } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
-import { hasSecondLine, ServerLabel } from './ServerLabel.tsx';
-import { isElecting } from './tokens.tsx';
-import { quorumKnownTo } from './membership-status.ts';
+import { ServerLabel } from './ServerLabel.tsx';
 import type { SnapshotLabel } from './snapshot-notes.ts';
 import { isStaleLeader, type StageCluster, roleLabels, serverStatusLines, snapshotInFlightTo } from './status-lines.ts';
 import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
 import type { ServerPerspective } from './use-server-perspective.ts';
+import { voteTallyRows } from './VoteTally.tsx';
 import { stageText } from '../text.ts';
 
 interface Props {
@@ -45,11 +44,9 @@ export function ServerLabels({
     const { id, role, currentTerm } = server;
     const slot = labelSlots[id]!;
     const diffLabel = diffLabels.get(id) ?? '';
-    const { voters, quorumSize } = quorumKnownTo(cluster, id);
     const sharedProps = {
       slot,
       fontScale,
-      quorumSize,
       term: currentTerm,
       hideInQuestion: role === 'leader',
       diffLabel,
@@ -66,8 +63,8 @@ export function ServerLabels({
         />
       );
     }
-    const ballots = ballotsOf(server, voters);
-    const lineCount = hasSecondLine(slot, ballots, diffLabel) ? 2 : 1;
+    const tallyRows = voteTallyRows(server, cluster);
+    const lineCount = slot.lineCount === 3 && tallyRows.length === 0 && diffLabel === '' ? 2 : 1;
     const snapshotLabel = snapshotLabels.find(({ to }) => to === id);
     const ignoredCandidates = ignoredRequests.flatMap(({ from, to }) => (to === id ? [from] : []));
     const [line, secondLine] = serverStatusLines(server, cluster, {
@@ -89,7 +86,7 @@ export function ServerLabels({
         statusVariants={line.join('\n')}
         secondStatusVariants={incomingSnapshot ? '' : secondLine.join('\n')}
         hintVariants={id === hintedLeader ? hintVariants().join('\n') : ''}
-        ballots={ballots}
+        tallyRows={tallyRows.length > 0 ? tallyRows : undefined}
         isPreVote={role === 'preCandidate'}
         receivedChunks={incomingSnapshot?.receivedChunks}
         totalChunks={incomingSnapshot?.totalChunks}
@@ -99,9 +96,3 @@ export function ServerLabels({
 }
 
 const hintVariants = () => (matchMedia('(pointer: coarse)').matches ? stageText.hintTouch : stageText.hint);
-
-function ballotsOf({ role, status, votes }: ServerState, voters: readonly number[]): string {
-  if (!isElecting(role) || status !== 'up') return '';
-  // One digit per voter: 0 for no reply, 1 for granted and 2 for denied.
-  return voters.map((id) => votes[id] ?? 0).join('');
-}
