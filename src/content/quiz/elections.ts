@@ -5,7 +5,7 @@
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import fourVotes from '../lessons/syllabus/elections/four-votes.json?raw';
 import type { QuizItem } from './types.ts';
-import farApart from './far-apart.json?raw';
+import farApart from './runs/far-apart.json?raw';
 
 export const elections: readonly QuizItem[] = [
   {

@@ -2,13 +2,17 @@
  * Quiz items about membership changes. An item's `proof` is a run that demonstrates the answer, and `at` is the label
  * of the relevant event in that run.
  */
+import competingChanges from './runs/competing-changes.json?raw';
+import disjointMajorities from './runs/disjoint-majorities.json?raw';
+import promotedLearner from './runs/promoted-learner.json?raw';
+import twoVotersOneDown from './runs/two-voters-one-down.json?raw';
 import type { QuizItem } from './types.ts';
-import threeToNine from './three-to-nine.json?raw';
+import threeToNine from './runs/three-to-nine.json?raw';
 
 export const membership: readonly QuizItem[] = [
   {
     id: 'q31',
-    proof: { run: { scenario: 'figure-10' }, at: 'two-leaders' },
+    proof: { run: { text: disjointMajorities }, at: 'two-leaders' },
     variants: [
       {
         text: 'A leader switches its cluster directly from three servers to five with a single configuration entry. Why is this unsafe?',
@@ -106,7 +110,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q19',
-    proof: { run: { scenario: 'bug-of-2015' }, at: 's1-leads-again' },
+    proof: { run: { text: competingChanges }, at: 's1-leads-again' },
     isHard: true,
     variants: [
       {
@@ -179,7 +183,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q21',
-    proof: { run: { scenario: 'learner-votes' }, at: 's2-leads' },
+    proof: { run: { text: promotedLearner }, at: 's2-leads' },
     variants: [
       {
         text: 'A learner (a non-voting member) receives a RequestVote RPC. What does the learner do?',
@@ -229,7 +233,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q32',
-    proof: { run: { scenario: 'remove-before-add' }, at: 'stuck' },
+    proof: { run: { text: twoVotersOneDown }, at: 'stuck' },
     variants: [
       {
         text: 'All three servers in a cluster are running, and you want to replace one of them with a new server, which will catch up before it becomes a voter. Which order lets the cluster tolerate a crash at every step?',

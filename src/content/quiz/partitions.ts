@@ -4,14 +4,15 @@
  * An item's `proof` is the labeled point of a scenario that demonstrates the answer. Its `claims` are the model checker
  * claims that back its general statements.
  */
+import lateCommit from './runs/late-commit.json?raw';
 import type { QuizItem } from './types.ts';
-import voteForTheLoser from './vote-for-the-loser.json?raw';
+import voteForTheLoser from './runs/vote-for-the-loser.json?raw';
 
 export const partitions: readonly QuizItem[] = [
   {
     id: 'q12',
     isHard: true,
-    proof: { run: { scenario: 'deposed-leader-commits' }, at: 's1-commits' },
+    proof: { run: { text: lateCommit }, at: 's1-commits' },
     claims: [
       'a-deposed-leader-can-commit',
       'stale-leader-cannot-commit-new-entries',

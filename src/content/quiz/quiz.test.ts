@@ -1,5 +1,6 @@
 /** Checks that apply to every quiz item. */
 import { expect, test } from 'vitest';
+import { messagesInFlight } from '../../sim/index.ts';
 import { correctOptions } from '../../formats/multiple-choice.ts';
 import { playLessonRun } from '../lessons/testing/lesson-runs.ts';
 import { LESSONS } from '../lessons/index.ts';
@@ -21,7 +22,7 @@ test('every item has a caption for its proof run', () => {
   expect(Object.keys(PROOF_CAPTIONS).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
 });
 
-test.each(QUIZ.map((item) => [item.id, item] as const))('%s has several variants and a proof run', (id, item) => {
+test.each(QUIZ.map((item) => [item.id, item] as const))('%s has several variants', (id, item) => {
   expect(item.variants.length).toBeGreaterThanOrEqual(item.isHard ? 3 : 2);
   expect(new Set(item.variants.map(({ text }) => text)).size).toBe(item.variants.length);
   for (const { text, answers } of item.variants) {
@@ -33,7 +34,19 @@ test.each(QUIZ.map((item) => [item.id, item] as const))('%s has several variants
       if (!right) expect(misconception, text).toBeTruthy();
     }
   }
-  const { problems, worldAt } = playLessonRun(item.proof.run);
+});
+
+/** Enough for one round of requests from the leader of nine servers. */
+const MAX_WAITING_MESSAGES = 8;
+
+test.each(QUIZ.map(({ id, proof }) => [id, proof] as const))('%s has a proof run that is easy to read', (_, proof) => {
+  const { problems, worldAt } = playLessonRun(proof.run);
   expect(problems).toEqual([]);
-  expect(worldAt(item.proof.at).events).toBeGreaterThan(0);
+  const world = worldAt(proof.at);
+  expect(world.events).toBeGreaterThan(0);
+  if (!world.isClockManual) return;
+  // Under the manual clock, messages pile up unless the run delivers or drops them.
+  expect(messagesInFlight(world).length).toBeLessThanOrEqual(MAX_WAITING_MESSAGES);
+  // At the end of a run, the headline asks for the next event instead of describing the cluster.
+  expect(world.events).toBeLessThan(worldAt('end').events);
 });

@@ -4,6 +4,7 @@
  * `proof` is the labeled point of a run that demonstrates the answer, and `claims` lists the model checker claims that
  * support the item's general statements.
  */
+import inheritedWrite from './runs/inherited-write.json?raw';
 import type { QuizItem } from './types.ts';
 
 export const replication: readonly QuizItem[] = [
@@ -89,7 +90,7 @@ export const replication: readonly QuizItem[] = [
   },
   {
     id: 'q14',
-    proof: { run: { scenario: 'leader-crash-entry-survives' }, at: 'both-committed' },
+    proof: { run: { text: inheritedWrite }, at: 'both-committed' },
     claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     variants: [
       {

@@ -3,6 +3,7 @@
  *
  * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show.
  */
+import snapshotOfAPrefix from './runs/snapshot-of-a-prefix.json?raw';
 import type { QuizItem } from './types.ts';
 
 export const snapshots: readonly QuizItem[] = [
@@ -107,7 +108,7 @@ export const snapshots: readonly QuizItem[] = [
   },
   {
     id: 'q30',
-    proof: { run: { scenario: 'snapshot-keeps-suffix' }, at: 'kept' },
+    proof: { run: { text: snapshotOfAPrefix }, at: 'kept' },
     variants: [
       {
         text: 'A follower has entries 1 through 20, which match the leader’s log. The follower’s acknowledgment is delayed, so the leader sends it a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',
