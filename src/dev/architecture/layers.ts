@@ -55,6 +55,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   headline: ['spacetime'],
   learn: ['editor'],
   'lesson-player': ['side-panel'],
+  practice: ['log-editor'],
   projector: ['lesson-player', 'side-panel'],
   share: ['print'],
   'side-panel': ['scenario'],

@@ -1,4 +1,4 @@
-import type { ShortcutRow } from '../../views/dialogs/ShortcutsDialog.tsx';
+import type { ShortcutRow } from '../../components/shortcuts/ShortcutList.tsx';
 import type { KeyChord } from './chord.ts';
 import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
 import { shortcutText } from './shortcut-text.ts';

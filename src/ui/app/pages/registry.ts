@@ -9,6 +9,8 @@ export const pages: Readonly<Partial<Record<State['page'], LazyComponent<object>
   savedScenarios: Learn,
   teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),
   editor: lazyComponent(async () => (await import('../../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
+  practice: lazyComponent(async () => (await import('../../views/practice/Practice.tsx')).Practice),
+  help: lazyComponent(async () => (await import('../help/HelpWithShortcuts.tsx')).HelpWithShortcuts),
   quiz: lazyComponent(async () => (await import('../../views/quiz/Quiz.tsx')).Quiz),
   experiment: lazyComponent(async () => (await import('../../views/experiment/Experiment.tsx')).Experiment),
   logEditor: lazyComponent(async () => (await import('../../views/log-editor/LogEditor.tsx')).LogEditor),

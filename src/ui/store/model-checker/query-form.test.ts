@@ -93,6 +93,15 @@ test('bounds that the user has set are kept when the question changes', async ()
   expect(bounds.reads).toBeGreaterThan(0);
 });
 
+test('a preset’s bounds apply to the search, and the query is recorded for the page’s link', async () => {
+  const { queryForm, newestSearch, state } = await openPage();
+  await queryForm.applyPreset({ ...SMALL_CLUSTER_QUERY, bounds: { steps: 2 } });
+  const { question, bounds } = newestSearch().query;
+  expect(bounds.steps).toBe(2);
+  expect(state().shownModelCheck).toEqual({ ...SMALL_CLUSTER_QUERY, question, bounds: { steps: 2 } });
+  await queryForm.leave();
+});
+
 test('a stopped search can be resumed, and leaving the page terminates all workers', async () => {
   const { queryForm, results, newestSearch, workers } = await openPage();
   await queryForm.applyPreset(SMALL_CLUSTER_QUERY);

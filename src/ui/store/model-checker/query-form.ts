@@ -10,6 +10,7 @@ import type {
 } from '../../../workers/model-checker/protocol.ts';
 import { whyCommandsBlocked } from '../lessons/restrictions.ts';
 import type { LessonState } from '../lessons/state.ts';
+import type { PageActions } from '../playback/pages.ts';
 import type { RunState } from '../run/state.ts';
 import type { SharingActions } from '../sharing/sharing.ts';
 import type { SliceStore } from '../slice.ts';
@@ -80,7 +81,7 @@ export const toModelCheckQuery = ({ start, question, bounds, customBounds }: Mod
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly actions: Pick<SharingActions, 'fetchStateHash'>;
+  readonly actions: Pick<SharingActions, 'fetchStateHash'> & Pick<PageActions, 'setShownModelCheck'>;
 }
 
 export function createQueryForm(
@@ -128,10 +129,15 @@ export function createQueryForm(
     const { bounds, disabledRules } = await client.request({ type: 'proposeCheck', start, question });
     changeForm({ bounds, disabledRules });
   }
-  const search = (form: ModelCheckForm) => show({ kind: 'searchResult', id: results.search(toModelCheckQuery(form)) });
+  function showSearch({ start, question, customBounds }: ModelCheckForm, id: number): void {
+    actions.setShownModelCheck({ start, question, bounds: customBounds });
+    show({ kind: 'searchResult', id });
+  }
+  const search = (form: ModelCheckForm) => showSearch(form, results.search(toModelCheckQuery(form)));
   async function listNextOutcomes({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
     const outcomes = await client.request({ type: 'getNextOutcomes', start });
+    actions.setShownModelCheck({ start, question: 'next' });
     show({
       kind: 'nextOutcomes',
       start,
@@ -144,15 +150,20 @@ export function createQueryForm(
     return { outcome, run: await client.request({ type: 'playChoices', start, choices }) };
   }
 
-  async function applyPreset({ start, question }: ModelCheckPreset): Promise<void> {
+  async function applyPreset({ start, question, bounds }: ModelCheckPreset): Promise<void> {
     if (start?.kind === 'rule') {
       const necessity = await client.request({ type: 'getRuleNecessity', rule: start.rule });
       if (necessity.kind !== 'search') {
         await fillForm(await getCurrentStart(), null);
+        actions.setShownModelCheck({ start });
         return show({ kind: 'ruleNecessity', rule: start.rule, necessity });
       }
     }
-    const form = await fillForm(start ?? (await getCurrentStart()), typeof question === 'object' ? question : null);
+    const form = await fillForm(
+      start ?? (await getCurrentStart()),
+      typeof question === 'object' ? question : null,
+      bounds,
+    );
     if (question === 'next') await listNextOutcomes(form);
     else if (start || question) search(form);
     else show({ kind: 'nothing' });
@@ -180,7 +191,7 @@ export function createQueryForm(
           ([name, limit]) => form.bounds[name as keyof ModelCheckBounds] !== limit,
         );
         changeForm({ customBounds: Object.fromEntries(customBounds) });
-        show({ kind: 'searchResult', id: bounds ? results.search({ ...query, bounds }) : id });
+        showSearch(getState().form!, bounds ? results.search({ ...query, bounds }) : id);
       }),
     listNextOutcomes: () => withForm(listNextOutcomes),
     selectOutcome: (outcome) =>

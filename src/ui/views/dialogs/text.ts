@@ -1,17 +1,5 @@
 export const dialogText = {
   close: 'Close',
-  shortcuts: {
-    title: 'Keyboard shortcuts',
-    search: 'Search shortcuts',
-    singleKeysOff:
-      'Single-key shortcuts are turned off. The arrow keys, Enter, Esc, and shortcuts with Ctrl or Cmd still work.',
-    turnOnSingleKeys: 'Turn on single-key shortcuts',
-    tour: 'New here?',
-    startTour: 'Take the two-minute tour',
-    none: (text: string) => `No shortcuts match “${text}”. Try “crash”, “cut” or “speed”.`,
-    /** The situation in which a shortcut applies. */
-    when: (condition: string) => ` (${condition})`,
-  },
   newRun: {
     title: 'New run',
     servers: 'Servers',

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { type ExperimentState, experimentActions, useExperiment } from '../../store/experiment/index.ts';
-import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { Page } from '../../components/page/Page.tsx';
 import { ExperimentControls, ProgressAnnouncement } from './controls.tsx';
 import { ExperimentPlot } from './ExperimentPlot.tsx';
 import { PredictionOutcome, Prediction } from './Prediction.tsx';
@@ -15,7 +15,7 @@ export function Experiment() {
   const isPredicting = useExperiment(selectIsPredicting);
   useEffect(() => experimentActions.leave, []);
   return (
-    <OverlayPage title={experimentText.title} subtitle={experimentText.subtitle}>
+    <Page title={experimentText.title} header={{ sentence: experimentText.subtitle, parent: 'practice' }}>
       <div className={styles.page}>
         <section className={styles.about}>
           <h2>{experimentText.setupTitle}</h2>
@@ -41,6 +41,6 @@ export function Experiment() {
         </section>
       </div>
       <ProgressAnnouncement />
-    </OverlayPage>
+    </Page>
   );
 }

@@ -19,8 +19,8 @@ export const statisticText = ({ time, isLowerBound }: TrialTime): string =>
 const trials = (n: number) => `${formatInteger(n)} ${n === 1 ? 'trial' : 'trials'}`;
 
 export const experimentText = {
-  title: 'Why randomize election timeouts?',
-  subtitle: 'After the leader crashes, how long does the cluster take to elect a new one?',
+  title: 'Election timeout experiment',
+  subtitle: 'Why randomize election timeouts? Measure how long the cluster takes to replace a crashed leader.',
   setupTitle: 'Setup',
   setupScenario:
     'The cluster has five servers. The leader, S1, crashes at a random time between two heartbeats. Its last heartbeat resets the election timers of all four followers at the same time. ' +

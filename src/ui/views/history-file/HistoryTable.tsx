@@ -61,7 +61,7 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
                   <b>{label}</b>
                   {responseTime === null && ` (${historyFileText.unknown})`}
                 </td>
-                <td title={source}>
+                <td>
                   <code>{source}</code>
                 </td>
               </tr>

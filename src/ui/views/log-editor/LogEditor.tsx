@@ -1,5 +1,5 @@
-import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
-import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { Page } from '../../components/page/Page.tsx';
 import { Button, NumberField, ToggleGroup } from '../../kit/controls/index.ts';
 import { MAX_FIRST_INDEX, omittedEntriesText } from '../../../narration/log-text.ts';
 import { actions, useStore } from '../../store/index.ts';
@@ -15,6 +15,7 @@ import {
   saveEditorForm,
   loadEditorForm,
   resizeForm,
+  toLogPuzzle,
   DRAFT_SIZES,
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
@@ -37,7 +38,14 @@ const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 
  * them.
  */
 export function LogEditor() {
-  const [form, setForm] = useState(() => loadEditorForm(useStore.getState().logEditorSize));
+  const [form, setForm] = useState(() => {
+    const { logPuzzle, logEditorSize } = useStore.getState();
+    return loadEditorForm(logPuzzle, logEditorSize);
+  });
+  useEffect(() => {
+    actions.setLogPuzzle(toLogPuzzle(saveEditorForm(form)));
+    actions.setLogEditorSize(form.draft.length);
+  }, [form]);
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
   const analysis = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
@@ -47,8 +55,7 @@ export function LogEditor() {
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
   const typedCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
   const change = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
-    setForm(saveEditorForm(newForm));
-    actions.setLogEditorSize(newForm.draft.length);
+    setForm(newForm);
     setLastPaste(paste);
   };
   const pasteAt = (rowIndex: number, text: string, replacesField: boolean): boolean => {
@@ -68,7 +75,11 @@ export function LogEditor() {
     return '';
   };
   return (
-    <OverlayPage title={logEditorText.title} subtitle={logEditorText.subtitle}>
+    <Page
+      title={logEditorText.title}
+      header={{ sentence: logEditorText.subtitle, parent: 'practice' }}
+      className={styles.toolPage}
+    >
       <div className={styles.page}>
         <button
           type="button"
@@ -77,12 +88,7 @@ export function LogEditor() {
         >
           {logEditorText.shortSummary(analysis.result?.electability)} <span>{logEditorText.why}</span>
         </button>
-        <section
-          ref={formElement}
-          className={styles.form}
-          aria-label={logEditorText.title}
-          data-many={draft.length >= 7 || undefined}
-        >
+        <section ref={formElement} className={styles.form} aria-label={logEditorText.form}>
           <div className={styles.presets}>
             <span aria-hidden="true">{logEditorText.startWith}</span>
             <span role="group" aria-label={logEditorText.startWith}>
@@ -158,7 +164,7 @@ export function LogEditor() {
         </footer>
       </div>
       <AnalysisAnnouncement text={analysisSummary(analysis)} />
-    </OverlayPage>
+    </Page>
   );
 }
 

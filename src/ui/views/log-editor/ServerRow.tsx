@@ -1,5 +1,4 @@
 import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useRef, useState } from 'react';
-import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { MAX_TYPED_TERM } from '../../../narration/log-text.ts';
@@ -23,6 +22,9 @@ interface Props {
   /** Returns false to let the field insert the text. */
   readonly onPaste: (text: string, replacesField: boolean) => boolean;
 }
+
+/** On a touch screen, focusing a field would open a keyboard that covers the page. */
+const hasKeyboard = (): boolean => !matchMedia('(pointer: coarse)').matches;
 
 const STATES = [
   { value: 'up', label: logEditorText.up },
@@ -53,7 +55,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
       <input
         className={styles.log}
         data-log
-        ref={id === 1 ? markInitialFocus : undefined}
+        autoFocus={id === 1 && hasKeyboard()}
         aria-label={logEditorText.logOf(id)}
         aria-invalid={problem !== undefined}
         aria-describedby={message ? messageId : undefined}

@@ -1,4 +1,5 @@
 /** The state of the log editor's form, and the analysis of that state. */
+import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 import {
   type Electability,
@@ -12,6 +13,7 @@ import {
   withCurrentTerms,
 } from '../../../narration/safety/impossible-logs.ts';
 import { parseLogs } from '../../../narration/log-text.ts';
+import { deepEqual } from '../../store/deep-equal.ts';
 
 export interface DraftRow {
   /** The server's log, as typed. */
@@ -130,7 +132,25 @@ function toLogProblem(problem: StartingLogProblem): DraftProblem {
   return { ...commonFields, server: problem.server, index: problem.index };
 }
 
-/** The form is kept in memory, so that reopening the editor restores it. */
+/** Returns the part of the form that a link contains, or null if the user has entered nothing. */
+export function toLogPuzzle({ draft, firstIndex }: LogEditorForm): LogPuzzle | null {
+  const servers = draft.map(({ text, term, isDown }) => ({ text, term, isDown }));
+  const isBlank =
+    firstIndex === 1 && servers.every(({ text, term, isDown }) => text === '' && term === null && !isDown);
+  return isBlank ? null : { firstIndex, servers };
+}
+
+/** The form as the user left it. Unlike the puzzle in the store, it remembers the rows of removed servers. */
 let savedForm = createEditorForm([]);
-export const loadEditorForm = (size: number): LogEditorForm => resizeForm(savedForm, size);
 export const saveEditorForm = (form: LogEditorForm): LogEditorForm => (savedForm = form);
+
+/** Returns the form for a puzzle. `size` applies unless the puzzle is new, as it is after opening a link. */
+export function loadEditorForm(puzzle: LogPuzzle | null, size: number): LogEditorForm {
+  if (puzzle === null) return createEmptyForm(size);
+  const showsPuzzle = (form: LogEditorForm) => deepEqual(toLogPuzzle(form), puzzle);
+  if (showsPuzzle(savedForm) && !savedForm.draft.every(({ isExample }) => isExample))
+    return resizeForm(savedForm, size);
+  const exampleForm = Object.values(exampleDrafts).map(createEditorForm).find(showsPuzzle);
+  const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
+  return exampleForm ?? { ...createEditorForm(draft), firstIndex: puzzle.firstIndex };
+}

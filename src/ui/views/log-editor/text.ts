@@ -19,8 +19,9 @@ const describeEntries = ({
 };
 
 export const logEditorText = {
-  title: 'Log editor',
-  subtitle: 'Type the term of each entry. The analysis updates as you type.',
+  title: 'Log puzzles',
+  form: 'Logs of the servers',
+  subtitle: 'Type the term of each entry to see which servers can win and which entries are safe.',
   startWith: 'Start with',
   examples: { figure7: 'Figure 7', figure8: 'Figure 8(c)' },
   emptyLogs: 'Empty logs',

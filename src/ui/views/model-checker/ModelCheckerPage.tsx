@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { Page } from '../../components/page/Page.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import {
   modelCheckResults,
@@ -30,13 +30,15 @@ export function ModelCheckerPage() {
   const page = useRef<HTMLDivElement>(null);
   const resultSection = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (output.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
-    else if (output.kind !== 'waiting') revealResult(resultSection.current!, page.current!);
+    if (output.kind === 'nothing')
+      page.current!.querySelector<HTMLElement>('input:checked')?.focus({ preventScroll: true });
+    else if (output.kind !== 'waiting') revealResult(resultSection.current!);
   }, [output.kind, searchId]);
   return (
-    <OverlayPage
+    <Page
       title={modelCheckerText.title}
-      subtitle={modelCheckerText.subtitle}
+      header={{ sentence: modelCheckerText.subtitle, parent: 'practice' }}
+      className={styles.toolPage}
       onEscape={modelCheckResults.stopAll}
     >
       <div ref={page} className={styles.page}>
@@ -48,7 +50,7 @@ export function ModelCheckerPage() {
         </section>
       </div>
       <ResultAnnouncement id={searchId} />
-    </OverlayPage>
+    </Page>
   );
 }
 
@@ -56,9 +58,10 @@ export function ModelCheckerPage() {
  * Scrolls to the result and focuses it. A user who is in the form keeps the focus, unless the page had to scroll, as on
  * a phone.
  */
-function revealResult(resultSection: HTMLElement, page: HTMLElement): void {
+function revealResult(resultSection: HTMLElement): void {
+  const page = resultSection.closest('main')!;
   resultSection.scrollTop = 0;
-  page.scrollTop = resultSection.offsetTop;
+  page.scrollTop += resultSection.getBoundingClientRect().top - page.getBoundingClientRect().top;
   if (!document.activeElement?.closest('form') || page.scrollTop > 0) resultSection.focus({ preventScroll: true });
 }
 

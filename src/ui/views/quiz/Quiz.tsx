@@ -1,24 +1,26 @@
-import { sum } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
-import { Button, cx } from '../../kit/controls/index.ts';
+import { Page } from '../../components/page/Page.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
+import { pageText } from '../../components/page/text.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { buttonClassName, icons } from '../../kit/controls/index.ts';
 import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
-import { OverlayPage, useAsyncResult, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
-import { SidebarRow } from '../../components/page/SidebarRow.tsx';
+import { forgetExampleRun, getSavedQuizView, openExampleRun, type QuizViewState, type QuizVisit } from './proof-run.ts';
 import { QuizQuestionCard } from './QuizQuestionCard.tsx';
-import { dismissReturnNotice, openExampleRun, type QuizViewState, takeSavedQuizView } from './proof-run.ts';
+import { QuestionList, QuizResults } from './QuizResults.tsx';
+import { QuizSectionPicker, QuizSidebar } from './QuizSidebar.tsx';
 import {
-  firstQuestionOf,
   DUE_SECTION_ID,
   nextQuestionAfter,
-  type QuizPosition,
+  OVERVIEW_ID,
   positionOfQuestion,
+  type QuizPosition,
   type QuizSection,
   quizSections,
+  startingQuestion,
 } from './sections.ts';
-import { QuestionList, QuizResults } from './QuizResults.tsx';
 import { quizText } from './text.ts';
-import pageStyles from '../../components/page/OverlayPage.module.css';
-import sidebarStyles from '../../components/page/Sidebar.module.css';
 import styles from './Quiz.module.css';
 
 interface Content {
@@ -31,27 +33,13 @@ async function fetchContent(): Promise<Content> {
   return { syllabus, due };
 }
 
-const toLessons = () => actions.setPage('learn');
-
-/** The sidebar id for the overview of all questions. */
-const OVERVIEW_ID = 'all';
-
 /** The quiz page, with review questions and the user's results. */
 export function Quiz() {
   const [content, retry] = useAsyncResult(fetchContent);
-  // The quiz question to open, or null to start with the due questions.
-  const preset = useStore((state) => state.quizPreset);
-  useEffect(dismissReturnNotice, []);
-  // The class `roomy` hides the button in a narrow window.
-  const lessonsButton = (
-    <Button variant="headline" className={pageStyles.roomy} onClick={toLessons}>
-      {quizText.lessons}
-    </Button>
-  );
   return (
-    <OverlayPage title={quizText.title} subtitle={quizText.subtitle} navigation={lessonsButton}>
+    <Page title={quizText.title} className={content ? styles.page : undefined}>
       {content ? (
-        <Questions key={preset ? `${preset.item}/${preset.variantIndex}` : ''} {...content} preset={preset} />
+        <Questions {...content} />
       ) : (
         <PageLoadStatus
           text={content === null ? quizText.failed : quizText.loading}
@@ -59,74 +47,94 @@ export function Quiz() {
           onRetry={retry}
         />
       )}
-    </OverlayPage>
+    </Page>
   );
 }
 
-/**
- * Returns the initial view: the one saved before showing an example run, a requested question, the first due question,
- * or otherwise the overview.
- */
-function initialView({ syllabus, due: dueQuestions }: Content, preset: State['quizPreset']): QuizViewState {
-  const savedView = takeSavedQuizView();
-  if (savedView) return savedView;
-  const requestedPosition = preset
-    ? positionOfQuestion(quizSections(syllabus, dueQuestions), preset.item, preset.variantIndex)
-    : null;
-  const firstPosition =
-    requestedPosition ?? (dueQuestions.length > 0 ? { sectionId: DUE_SECTION_ID, questionIndex: 0 } : null);
-  return { dueQuestions, visits: firstPosition ? [{ ...firstPosition, submittedOption: -1 }] : [] };
+const sectionIdOf = (visits: readonly QuizVisit[]): string => visits.at(-1)?.sectionId ?? OVERVIEW_ID;
+
+/** Returns the visit to the question that the store asks for, or no visit for the overview. */
+function requestedVisits(sections: readonly QuizSection[], state: State): readonly QuizVisit[] {
+  const { quizPreset, pageSection, progress } = state;
+  const position =
+    (quizPreset && positionOfQuestion(sections, quizPreset.item, quizPreset.variantIndex)) ??
+    startingQuestion(sections, pageSection, progress);
+  return position ? [{ ...position, submittedOption: -1 }] : [];
 }
 
-/**
- * Lays out the topics on the left, the current question in the middle, and the question list and results on the right.
- */
-function Questions({ preset, ...content }: Content & { readonly preset: State['quizPreset'] }) {
+/** Returns the view that was saved before showing an example run, unless another question or topic is requested. */
+function initialView({ syllabus, due }: Content): QuizViewState {
+  const state = useStore.getState();
+  const savedView = getSavedQuizView();
+  if (savedView && !state.quizPreset && ['', sectionIdOf(savedView.visits)].includes(state.pageSection))
+    return savedView;
+  return { dueQuestions: due, visits: requestedVisits(quizSections(syllabus, due), state) };
+}
+
+/** Lays out the topics on the left, the current question in the middle, and the section's questions on the right. */
+function Questions(content: Content) {
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
-  const [view, setView] = useState(() => initialView(content, preset));
+  const [view, setView] = useState(() => initialView(content));
   // `visits` lists the questions that the user has opened, with the current one last.
   const { dueQuestions, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, dueQuestions), [syllabus, dueQuestions]);
+  useEffect(forgetExampleRun, []);
+  // Follow the sidebar's links, the browser's Back button and the search.
+  useEffect(
+    () =>
+      useStore.subscribe((state, previousState) => {
+        const isNewPreset = state.quizPreset !== null && state.quizPreset !== previousState.quizPreset;
+        if (!isNewPreset && state.pageSection === previousState.pageSection) return;
+        setView((currentView) =>
+          !isNewPreset && state.pageSection === sectionIdOf(currentView.visits)
+            ? currentView
+            : { ...currentView, visits: requestedVisits(sections, state) },
+        );
+      }),
+    [sections],
+  );
+
   // A visit's `submittedOption` is -1 until the user submits an answer.
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.sectionId);
   const question = visit && section?.questions[visit.questionIndex];
   const nextQuestion = nextQuestionAfter(sections, visit ?? { sectionId: OVERVIEW_ID, questionIndex: -1 }, progress);
-
-  const goToQuestion = ({ sectionId, questionIndex }: QuizPosition) =>
-    setView({ dueQuestions, visits: [...visits, { sectionId, questionIndex, submittedOption: -1 }] });
-  const choose = (id: string) => {
-    const chosenSection = sections.find((candidate) => candidate.id === id);
-    if (chosenSection) goToQuestion(firstQuestionOf(chosenSection, progress));
-    else setView({ dueQuestions, visits: [] });
+  const setVisits = (newVisits: readonly QuizVisit[]) => {
+    setView({ dueQuestions, visits: newVisits });
+    if (sectionIdOf(newVisits) !== sectionIdOf(visits)) actions.setPage('quiz', sectionIdOf(newVisits));
   };
+  const goToQuestion = ({ sectionId, questionIndex }: QuizPosition) =>
+    setVisits([...visits, { sectionId, questionIndex, submittedOption: -1 }]);
+  const isEndOfReview = section?.id === DUE_SECTION_ID && visit?.questionIndex === section.questions.length - 1;
   return (
-    <div className={cx(pageStyles.columns, styles.quiz)}>
-      <QuizSidebar sections={sections} selectedSectionId={section?.id ?? OVERVIEW_ID} onChoose={choose} />
-      <div className={pageStyles.middle}>
+    <>
+      <QuizSidebar sections={sections} currentSectionId={sectionIdOf(visits)} progress={progress} />
+      <div className={styles.content}>
+        <header className={styles.header}>
+          <h1>{quizText.heading(section?.title ?? quizText.all)}</h1>
+          <QuizSectionPicker sections={sections} currentSectionId={sectionIdOf(visits)} />
+          <PageLink page="practice" className={buttonClassName()} aria-label={pageText.backTo(pageText.names.practice)}>
+            <icons.ChevronLeft />
+            {pageText.names.practice}
+          </PageLink>
+        </header>
         {section && visit && question ? (
           <QuizQuestionCard
-            key={visits.length}
+            key={`${visits.length} ${section.id} ${visit.questionIndex}`}
             question={question}
             position={quizText.position(visit.questionIndex + 1, section.questions.length)}
             submittedOption={visit.submittedOption}
-            note={
-              visit.submittedOption >= 0 &&
-              section.id === DUE_SECTION_ID &&
-              visit.questionIndex === section.questions.length - 1
-                ? quizText.reviewFinished
-                : ''
-            }
+            note={visit.submittedOption >= 0 && isEndOfReview ? quizText.reviewFinished : ''}
             nextLabel={quizText.next[nextQuestion.kind](
               sections.find(({ id }) => id === nextQuestion.sectionId)!.title,
             )}
             onAnswer={(chosenOption) => {
-              setView({ dueQuestions, visits: [...visits.slice(0, -1), { ...visit, submittedOption: chosenOption }] });
+              setVisits([...visits.slice(0, -1), { ...visit, submittedOption: chosenOption }]);
               actions.answerQuiz(question, chosenOption);
             }}
             onNext={() => goToQuestion(nextQuestion)}
-            onPrevious={visits.length > 1 ? () => setView({ dueQuestions, visits: visits.slice(0, -1) }) : null}
+            onPrevious={visits.length > 1 ? () => setVisits(visits.slice(0, -1)) : null}
             onShowExampleRun={() => void openExampleRun(question, view)}
           />
         ) : (
@@ -143,7 +151,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
           </div>
         )}
       </div>
-      <aside className={styles.aside} aria-label={quizText.results}>
+      <div className={styles.aside}>
         {section && (
           <QuestionList
             title={quizText.list}
@@ -154,50 +162,7 @@ function Questions({ preset, ...content }: Content & { readonly preset: State['q
           />
         )}
         <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
-      </aside>
-    </div>
-  );
-}
-
-interface SidebarProps {
-  readonly sections: readonly QuizSection[];
-  readonly selectedSectionId: string;
-  readonly onChoose: (section: string) => void;
-}
-
-/** Lists the questions that are due, the overview, and the topics. The class `packs` styles a list of sidebar rows. */
-function QuizSidebar({ sections, selectedSectionId, onChoose }: SidebarProps) {
-  const row = (id: string, title: string, count: number) => (
-    <SidebarRow
-      key={id}
-      title={title}
-      count={count}
-      accessibleName={quizText.sectionName(title, count)}
-      isSelected={id === selectedSectionId}
-      onSelect={() => onChoose(id)}
-    />
-  );
-  const due = sections.find(({ id }) => id === DUE_SECTION_ID);
-  const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
-  return (
-    <nav className={sidebarStyles.sidebar} aria-label={quizText.sidebar}>
-      <div className={sidebarStyles.rows}>
-        {due && (
-          <>
-            <h2>{quizText.reviewTitle}</h2>
-            <ul className={sidebarStyles.packs}>{row(DUE_SECTION_ID, due.title, due.questions.length)}</ul>
-          </>
-        )}
-        <h2>{quizText.topics}</h2>
-        <ul className={sidebarStyles.packs}>
-          {row(
-            OVERVIEW_ID,
-            quizText.all,
-            sum(topics, ({ questions }) => questions.length),
-          )}
-          {topics.map(({ id, title, questions }) => row(id, title, questions.length))}
-        </ul>
       </div>
-    </nav>
+    </>
   );
 }

@@ -26,24 +26,18 @@ export async function openExampleRun({ item }: DueQuizItem, view: QuizViewState)
   await actions.openQuizExampleRun(item.id);
   // If the run failed to open, the quiz stays open and the action has already reported the error.
   if (useStore.getState().page !== 'run') return;
-  actions.setPhoneView('stage');
+  savedView = view;
   actions.openPanel('details');
-  const run = () => {
-    savedView = view;
-    actions.setPage('quiz');
-  };
+  const run = () => actions.setPage('quiz', view.visits.at(-1)?.sectionId);
   actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.backToQuiz, run });
 }
 
-/** Returns the view that was saved for returning from an example run, and clears it. */
-export function takeSavedQuizView(): QuizViewState | null {
-  const view = savedView;
-  savedView = null;
-  return view;
-}
+/** Returns the view that was saved for returning from an example run, or null. */
+export const getSavedQuizView = (): QuizViewState | null => savedView;
 
-/** Dismisses the notice with the Back button, which is not needed once the quiz is open again. */
-export function dismissReturnNotice(): void {
+/** Clears the saved view and the notice that leads back to it, once the quiz is open again. */
+export function forgetExampleRun(): void {
+  savedView = null;
   const { notices } = useStore.getState();
   for (const { id, button } of notices) if (button?.label === quizText.backToQuiz) actions.dismissNotice(id);
 }

@@ -10,6 +10,7 @@ import {
   type QuizPosition,
   positionOfQuestion,
   quizSections,
+  startingQuestion,
 } from './sections.ts';
 
 const item = (id: string): QuizItem => ({
@@ -115,6 +116,13 @@ describe('the next question', () => {
 test('a topic starts at its first unanswered question, even if another topic has missed questions', () => {
   const progress = progressWith(answer('q05/1', false), answer('q01/1', true));
   expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ sectionId: 'elections', questionIndex: 1 });
+});
+
+test('the quiz starts at the requested topic, or otherwise at the first due or unanswered question', () => {
+  const sectionsWithDue = quizSections(syllabus, [due('q05', 1)]);
+  const startAt = (id: string, from = sectionsWithDue) => startingQuestion(from, id, progressWith())?.sectionId;
+  expect(['safety', 'due', '', 'all'].map((id) => startAt(id))).toEqual(['safety', 'due', 'due', undefined]);
+  expect(startAt('unknown', sections)).toBe('elections');
 });
 
 test('answers are counted for each variant, and lesson predictions are counted separately', () => {

@@ -17,6 +17,8 @@ export interface QuizPosition {
 }
 
 export const DUE_SECTION_ID = 'due';
+/** The page that lists all questions, which is not a section of its own. */
+export const OVERVIEW_ID = 'all';
 const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
@@ -98,6 +100,21 @@ export function nextQuestionAfter(
 /** Returns the question that a section starts with: an unanswered one if possible, and then a missed one. */
 export const firstQuestionOf = (section: QuizSection, progress: LessonProgress): QuizPosition =>
   nextQuestionAfter([section], { sectionId: section.id, questionIndex: -1 }, progress);
+
+/**
+ * Returns the question that the quiz opens with for a section, or null for the overview. An unknown section gives the
+ * first due question, or otherwise the next question of the whole quiz.
+ */
+export function startingQuestion(
+  sections: readonly QuizSection[],
+  sectionId: string,
+  progress: LessonProgress,
+): QuizPosition | null {
+  if (sectionId === OVERVIEW_ID) return null;
+  const section = sections.find(({ id }) => id === sectionId);
+  if (section && section.id !== DUE_SECTION_ID) return firstQuestionOf(section, progress);
+  return nextQuestionAfter(sections, { sectionId: DUE_SECTION_ID, questionIndex: -1 }, progress);
+}
 
 export interface AnswerTally {
   readonly correctCount: number;

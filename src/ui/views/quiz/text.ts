@@ -1,20 +1,16 @@
 import { pluralize } from '../../../narration/index.ts';
 
-const questions = (n: number) => pluralize(n, 'question', 'questions');
-
 export const quizText = {
   title: 'Quiz',
-  subtitle: 'Test your understanding of Raft. Every answer comes with an explanation.',
+  heading: (section: string) => `Quiz: ${section}`,
   loading: 'Loading questions…',
   failed: 'The questions could not be loaded. Check your connection and try again.',
-  lessons: 'Lessons',
 
-  sidebar: 'Questions',
-  reviewTitle: 'Review',
   due: 'Due for review',
-  topics: 'Topics',
+  topics: 'Quiz topics',
+  topic: 'Topic',
   other: 'Other',
-  sectionName: (title: string, n: number) => `${title}, ${questions(n)}`,
+  answeredCount: (answered: number, total: number) => `${answered} of ${total} questions answered`,
   all: 'All questions',
 
   position: (n: number, total: number) => `Question ${n} of ${total}`,
@@ -32,13 +28,13 @@ export const quizText = {
   correctAnswer: 'Correct answer',
   showExampleRun: 'Show an example run',
   /** The label of the button that returns from an example run to the quiz. */
-  backToQuiz: 'Back',
+  backToQuiz: 'Back to the quiz',
   closeRule: 'Close rule',
   reviewFinished:
     'You have finished this review. After a few more lessons, you will get new questions on the same material.',
 
   results: 'Your results',
-  list: 'Questions in this section',
+  list: 'Questions',
   unanswered: 'Not answered yet',
   attemptSummary: (right: number, total: number) =>
     total === 1

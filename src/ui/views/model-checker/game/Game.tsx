@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
-import { OverlayPage, PageLoadStatus } from '../../../components/page/OverlayPage.tsx';
+import { Page } from '../../../components/page/Page.tsx';
+import { PageLoadStatus } from '../../../components/page/PageLoadStatus.tsx';
 import { game, useGame } from '../../../store/model-checker/index.ts';
 import { GameRoundView } from './GameRoundView.tsx';
 import { gameText } from './text.ts';
@@ -17,7 +18,11 @@ export function Game() {
   }, []);
   const { levels, round, scores, problem } = useGame();
   return (
-    <OverlayPage title={gameText.title} subtitle={gameText.subtitle}>
+    <Page
+      title={gameText.title}
+      header={{ sentence: gameText.subtitle, parent: 'practice' }}
+      className={pageStyles.toolPage}
+    >
       {round === null || problem !== '' ? (
         <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onRetry={() => void game.enter()} />
       ) : (
@@ -46,6 +51,6 @@ export function Game() {
           <GameRoundView round={round} />
         </div>
       )}
-    </OverlayPage>
+    </Page>
   );
 }

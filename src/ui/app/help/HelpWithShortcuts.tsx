@@ -1,0 +1,14 @@
+import { isMac } from '../../hooks/use-copy.ts';
+import { Help } from '../../views/help/Help.tsx';
+import { helpText } from '../../views/help/text.ts';
+import { formatChord, shortcutRows } from '../keyboard/shortcut-rows.ts';
+import { shortcuts } from '../keyboard/shortcuts.ts';
+
+const commonShortcuts = Object.entries(helpText.commonShortcuts).map(([name, description]) => {
+  const { chords, action } = shortcuts.find((shortcut) => shortcut.action === name)!;
+  const key = action === 'selectServer' ? `${chords[0]}–${chords.at(-1)}` : formatChord(chords[0]!, isMac());
+  return { description, keys: [key] };
+});
+
+/** The Help page with the shortcuts from the keyboard's table, which views can't import. */
+export const HelpWithShortcuts = () => <Help shortcuts={shortcutRows(isMac())} commonShortcuts={commonShortcuts} />;

@@ -1,0 +1,39 @@
+import { startTour } from '../../components/tour/first-visit.ts';
+import { Button, icons } from '../../kit/controls/index.ts';
+import styles from './Help.module.css';
+
+/** What Raftarium is, what it is based on, and what it stores. */
+export const About = () => (
+  <div className={styles.about}>
+    <p>
+      Raftarium is an interactive visualizer for the Raft consensus algorithm, made for students, teachers and anyone
+      who implements Raft. It runs a complete Raft implementation in your browser, on a simulated network. You can crash
+      servers, partition the network, step through every message, and ask why each event happened.
+    </p>
+    <Button variant="primary" onClick={startTour}>
+      <icons.Play />
+      Take the 2-minute tour
+    </Button>
+    <h2>Sources</h2>
+    <p>
+      Section numbers such as §5.3 and figure numbers refer to the extended version of{' '}
+      <a href="https://raft.github.io/raft.pdf" target="_blank" rel="noreferrer">
+        In Search of an Understandable Consensus Algorithm
+      </a>
+      , by Diego Ongaro and John Ousterhout. “Dissertation” means Diego Ongaro’s{' '}
+      <cite>Consensus: Bridging Theory and Practice</cite>. Rule ids such as CM-1 are Raftarium’s own.
+    </p>
+    <h2>Reproducible runs</h2>
+    <p>
+      The simulation is deterministic: the same seed and the same actions always produce the same run. A link therefore
+      reproduces a run exactly, on any device.
+    </p>
+    <h2>Your data</h2>
+    <p>
+      Raftarium needs no account and uploads nothing. Your last run, your progress and your preferences are stored only
+      in this browser.
+    </p>
+    <h2>License</h2>
+    <p>Raftarium is free software, available under the MIT license.</p>
+  </div>
+);

@@ -1,0 +1,55 @@
+import { GLOSSARY, type GlossaryEntry } from '../../../content/glossary/index.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { helpText } from './text.ts';
+import helpStyles from './Help.module.css';
+import styles from './Glossary.module.css';
+
+/** Returns the form of a term's name that appears in a URL, such as "split-vote". */
+const urlNameOf = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]+/g, '-');
+
+const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' });
+
+/** Every term with its definition, by topic. `requestedTerm` is the URL name of a term to highlight, or ''. */
+export function Glossary({ requestedTerm }: { readonly requestedTerm: string }) {
+  return GLOSSARY.map(({ title, entries }) => (
+    <section key={title} className={styles.topic}>
+      <h2>{title}</h2>
+      <dl>
+        {entries.map((entry) => (
+          <Term key={entry.name} entry={entry} isRequested={urlNameOf(entry.name) === requestedTerm} />
+        ))}
+      </dl>
+    </section>
+  ));
+}
+
+function Term({ entry, isRequested }: { readonly entry: GlossaryEntry; readonly isRequested: boolean }) {
+  const { name, definition, section, links } = entry;
+  return (
+    <div ref={isRequested ? scrollIntoView : undefined} aria-current={isRequested || undefined}>
+      <dt>{name}</dt>
+      <dd>
+        <SubscriptText text={definition} />
+      </dd>
+      <dd className={styles.references}>
+        <span>{section}</span>
+        {Object.entries(helpText.glossaryLinks).map(([kind, label]) => {
+          // A scenario's link is only its name.
+          const link = links.find((candidate) => candidate.startsWith(`${kind}/`))?.replace(/^scenario\//, '');
+          return (
+            link && (
+              <a
+                key={kind}
+                className={helpStyles.link}
+                href={`#${link}`}
+                aria-label={helpText.glossaryLinkName(label, name)}
+              >
+                {label}
+              </a>
+            )
+          );
+        })}
+      </dd>
+    </div>
+  );
+}

@@ -1,0 +1,103 @@
+import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
+import { Page } from '../../components/page/Page.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { pageText } from '../../components/page/text.ts';
+import { ShortcutKeys, ShortcutList, type ShortcutRow } from '../../components/shortcuts/ShortcutList.tsx';
+import { buttonClassName, cx, icons } from '../../kit/controls/index.ts';
+import { useStore } from '../../store/index.ts';
+import { About } from './About.tsx';
+import { Glossary } from './Glossary.tsx';
+import { Legend } from './legend/Legend.tsx';
+import { helpText } from './text.ts';
+import styles from './Help.module.css';
+
+type HelpSection = keyof typeof helpText.sections;
+
+const SECTION_ICONS = { legend: icons.Shapes, glossary: icons.List, shortcuts: icons.Keyboard, about: icons.Info };
+
+interface HelpProps {
+  readonly shortcuts: readonly ShortcutRow[];
+  /** The few shortcuts that the sidebar lists. */
+  readonly commonShortcuts: readonly Pick<ShortcutRow, 'keys' | 'description'>[];
+}
+
+/** The Help page: the legend, the glossary, the keyboard shortcuts, a link to the manual, and About. */
+export function Help({ shortcuts, commonShortcuts }: HelpProps) {
+  const [requestedSection = '', glossaryTerm = ''] = useStore((state) => state.pageSection).split('/');
+  const section = Object.hasOwn(helpText.sections, requestedSection) ? (requestedSection as HelpSection) : 'legend';
+  const { title, sentence } = helpText.sections[section];
+  return (
+    <Page title={`${helpText.title}: ${title}`} className={styles.page}>
+      <HelpSidebar currentSection={section} commonShortcuts={commonShortcuts} />
+      {/* The key resets the scroll position. The shortcuts have no controls, so the area itself takes the focus. */}
+      <div key={section} className={styles.content} tabIndex={section === 'shortcuts' ? 0 : undefined}>
+        <header className={styles.header}>
+          <h1>{title}</h1>
+          <p>{sentence}</p>
+          <PageLink page="run" className={cx(buttonClassName(), styles.back)}>
+            <icons.ChevronLeft />
+            {pageText.backTo(pageText.names.run)}
+          </PageLink>
+        </header>
+        {section === 'legend' && <Legend />}
+        {section === 'glossary' && <Glossary requestedTerm={glossaryTerm} />}
+        {section === 'shortcuts' && <ShortcutList rows={shortcuts} heading="h2" />}
+        {section === 'about' && <About />}
+      </div>
+    </Page>
+  );
+}
+
+function HelpSidebar({
+  currentSection,
+  commonShortcuts,
+}: Pick<HelpProps, 'commonShortcuts'> & { readonly currentSection: HelpSection }) {
+  const row = (section: HelpSection) => {
+    const Icon = SECTION_ICONS[section];
+    return (
+      <li>
+        <PageLink page="help" section={section} aria-current={section === currentSection ? 'page' : undefined}>
+          <Icon />
+          {helpText.sections[section].title}
+        </PageLink>
+      </li>
+    );
+  };
+  const footer = (
+    <div className={styles.commonShortcuts}>
+      <p>{helpText.commonShortcutsTitle}</p>
+      <dl>
+        {commonShortcuts.map(({ description, keys }) => (
+          <div key={description}>
+            <dt>{description}</dt>
+            <dd>
+              <ShortcutKeys keys={keys} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+  return (
+    <PageSidebar label={helpText.sectionList} title={helpText.title} footer={footer} className={styles.sidebar}>
+      <SidebarList>
+        {row('legend')}
+        {row('glossary')}
+        {row('shortcuts')}
+        {/* The single-file build has no manual next to it. */}
+        {!import.meta.env['VITE_SINGLE'] && (
+          <li>
+            <a href="manual/index.html" target="_blank">
+              <icons.Book />
+              {helpText.manual} <span className="visually-hidden">{helpText.opensInNewTab}</span>
+              <small>
+                <icons.External />
+              </small>
+            </a>
+          </li>
+        )}
+        {row('about')}
+      </SidebarList>
+    </PageSidebar>
+  );
+}

@@ -1,0 +1,122 @@
+/** The frames in which the legend draws its marks. Every drawing is centered on (0, 0). */
+import type { ComponentProps, ReactNode } from 'react';
+import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
+import { ServerSymbol } from '../../../components/server-symbol/ServerSymbol.tsx';
+import { Lifeline } from '../../../components/timeline/shapes.tsx';
+import type { RoleBar } from '../../../geometry/timeline/role-bars.ts';
+import { FaultShape, type FaultGlyphKind, type MessageGlyphKind, MessageShape } from '../../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../../kit/term-colors.ts';
+import styles from './drawings.module.css';
+
+/** The term of the servers and messages in the legend. */
+export const SAMPLE_TERM = 2;
+export const SERVER_RADIUS = 18;
+const WIDTH = 96;
+
+interface DrawingProps {
+  readonly height?: number;
+  readonly term?: number;
+  readonly children: ReactNode;
+}
+
+export const Drawing = ({ height = 32, term = SAMPLE_TERM, children }: DrawingProps) => (
+  <svg
+    width={WIDTH}
+    height={height}
+    viewBox={`${-WIDTH / 2} ${-height / 2} ${WIDTH} ${height}`}
+    data-term={termColorSlot(term)}
+  >
+    {children}
+  </svg>
+);
+
+/** A drawing that is as tall as a server with its timer ring. */
+export const TallDrawing = ({ children }: { readonly children: ReactNode }) => (
+  <Drawing height={56}>{children}</Drawing>
+);
+
+interface ServerDrawingProps extends Partial<ComponentProps<typeof ServerSymbol>> {
+  /** The radius of the election timer's ring. A server without a timer has no ring. */
+  readonly timerRadius?: number;
+  readonly children?: ReactNode;
+}
+
+export const ServerDrawing = ({ timerRadius, children, ...server }: ServerDrawingProps) => (
+  <TallDrawing>
+    {timerRadius && (
+      <g className={styles.timer} transform="rotate(-90)">
+        <circle r={timerRadius} />
+        <circle r={timerRadius} pathLength={100} strokeDasharray="76 100" />
+      </g>
+    )}
+    <ServerSymbol id={1} role="follower" status="up" term={SAMPLE_TERM} radius={SERVER_RADIUS} {...server} />
+    {children}
+  </TallDrawing>
+);
+
+/** A message on its way to the right. The line behind a reply is dashed. */
+export const MessageDrawing = ({ kind, isReply }: { readonly kind: MessageGlyphKind; readonly isReply?: boolean }) => (
+  // A PreVote message has the color of the term before the one that it proposes.
+  <Drawing term={kind.startsWith('client') ? 0 : SAMPLE_TERM}>
+    <path className={styles.termLine} d="M-38,0H-14" strokeDasharray={isReply ? '4 3' : undefined} />
+    <path className={styles.routeAhead} d="M25,0H38" />
+    <MessageShape
+      kind={kind}
+      term={SAMPLE_TERM + (kind.startsWith('preVote') ? 1 : 0)}
+      entryCount={1}
+      unit={11.5}
+      direction={0}
+    />
+  </Drawing>
+);
+
+/** Two small servers, with room for a link between them. */
+export const LinkDrawing = ({ children }: { readonly children: ReactNode }) => (
+  <Drawing term={1}>
+    {children}
+    <circle className={styles.smallServer} cx="-36" r="6" />
+    <circle className={styles.smallServer} cx="36" r="6" />
+  </Drawing>
+);
+
+interface PlacedFaultProps {
+  readonly kind: FaultGlyphKind;
+  readonly x?: number;
+  readonly y?: number;
+}
+
+export const PlacedFault = ({ kind, x = 0, y = 0 }: PlacedFaultProps) => (
+  <g transform={`translate(${x} ${y})`}>
+    <FaultShape kind={kind} unit={7.5} />
+  </g>
+);
+
+export const ENTRY_SIZE = { width: 45, height: 28 };
+
+/** A log entry of term 1. `marker` adds the bar after it or the line below it. */
+export function EntryDrawing({
+  marker,
+  ...entry
+}: Pick<ComponentProps<typeof EntryBox>, 'state' | 'cutCornersSize'> & {
+  readonly marker?: 'commitIndex' | 'applied';
+}) {
+  return (
+    <span className={styles.entryFrame} data-marker={marker}>
+      <EntryBox term={1} className={styles.entry} {...entry} />
+    </span>
+  );
+}
+
+const LIFELINE_HEIGHTS = { follower: 3, candidate: 10, leader: 12, paused: 8 };
+
+interface RowSegmentProps {
+  readonly barStyle: RoleBar['barStyle'];
+  readonly term?: number;
+  readonly from?: number;
+  readonly to?: number;
+}
+
+/** A part of a server's row in the timeline. */
+export const RowSegment = ({ barStyle, term = SAMPLE_TERM, from = -36, to = 36 }: RowSegmentProps) => (
+  <Lifeline bar={{ x: from, width: to - from, barStyle, term, role: 'follower' }} y={0} heights={LIFELINE_HEIGHTS} />
+);

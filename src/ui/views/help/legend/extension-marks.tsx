@@ -1,0 +1,101 @@
+import { IgnoredRequestMarks } from '../../../components/timeline/shapes.tsx';
+import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
+import { DiskWriteShape } from '../../../kit/glyphs/index.ts';
+import { Drawing, MessageDrawing, RowSegment, ServerDrawing } from './drawings.tsx';
+import type { LegendGroup } from './types.ts';
+import styles from './drawings.module.css';
+
+/** Three of five servers have replied, which is a majority. */
+const quorumRing = quorumRingPaths(29, 3, 5, 3);
+
+export const extensionMarks: LegendGroup = {
+  title: 'Extensions',
+  summary: 'These marks appear only with certain options, settings or membership changes.',
+  marks: [
+    {
+      name: 'Not a member',
+      drawing: <ServerDrawing membership="none" />,
+      definition:
+        'The server is not in the configuration, because it has been removed or has not been added yet. It does not count toward any majority (§6).',
+      example: 'removed-server',
+    },
+    {
+      name: 'CheckQuorum',
+      drawing: (
+        <ServerDrawing role="leader" radius={17}>
+          <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
+          <path className={styles.future} d={quorumRing.remainingArcs.path} />
+        </ServerDrawing>
+      ),
+      definition:
+        'The leader’s ring has a solid arc for itself and for each voter that has replied since the last check. The leader steps down if the arcs don’t reach the bar, which marks a majority (dissertation §6.2).',
+      example: 'isolated-leader-steps-down',
+    },
+    {
+      name: 'Leader lease',
+      drawing: (
+        <ServerDrawing role="leader" radius={22}>
+          <rect className={styles.lease} x="-15" y="15" width="20" height="4" />
+        </ServerDrawing>
+      ),
+      definition:
+        'The bar under the leader’s name shows the time left on its lease, during which it serves reads without contacting the other servers (dissertation §6.4.1).',
+      example: 'lease-read',
+    },
+    {
+      name: 'Disk write',
+      drawing: (
+        <Drawing>
+          <DiskWriteShape unit={11} />
+        </Drawing>
+      ),
+      definition:
+        'The server is writing its persistent state, which it must finish before it replies to an RPC (Figure 2). To see this mark, give disk writes a latency in Settings.',
+    },
+    {
+      name: 'PreVote reply',
+      drawing: <MessageDrawing kind="preVoteGranted" isReply />,
+      definition:
+        'A check mark means that the sender would vote for the pre-candidate, and a cross means that it would not. Granting a pre-vote changes neither currentTerm nor votedFor (dissertation §9.6).',
+      example: 'back-with-prevote',
+    },
+    {
+      name: 'Ignored request',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="follower" term={1} />
+          <path className={styles.termLine} d="M-16,-15 0,0" />
+          <IgnoredRequestMarks positions={[{ x: 0, y: 0 }]} radius={4} />
+        </Drawing>
+      ),
+      definition:
+        'With leader stickiness, a server ignores RequestVote if it heard from a leader within the minimum election timeout (§6).',
+      example: 'removed-server-ignored',
+    },
+    {
+      name: 'ReadIndex',
+      drawing: <MessageDrawing kind="readIndexRequest" />,
+      definition:
+        'A follower asks the leader how far it must apply its log before it serves a read. The reply has a check mark, or a cross if the request was rejected (dissertation §6.4).',
+      example: 'follower-read',
+    },
+    {
+      name: 'Chunk received',
+      drawing: <MessageDrawing kind="snapshotPart" isReply />,
+      definition: 'A follower acknowledges a chunk of an InstallSnapshot, and waits for the next chunk (§7).',
+      example: 'install-snapshot',
+    },
+    {
+      name: 'Client operation',
+      drawing: (
+        <Drawing>
+          <rect className={styles.hollow} x="-34" y="-7" width="68" height="14" rx="3" />
+          <circle className={styles.solid} cx="10" r="3.5" />
+        </Drawing>
+      ),
+      definition:
+        'In the timeline, the bar runs from a client’s request to its response. The dot is a linearization point, at which the operation appears to take effect. A dashed bar has an unknown outcome (§8).',
+      example: 'stale-read',
+    },
+  ],
+};

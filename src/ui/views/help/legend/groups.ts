@@ -1,0 +1,16 @@
+import { extensionMarks } from './extension-marks.tsx';
+import { logMarks } from './log-marks.tsx';
+import { messageMarks } from './message-marks.tsx';
+import { networkMarks } from './network-marks.tsx';
+import { serverMarks } from './server-marks.tsx';
+import { timelineMarks } from './timeline-marks.tsx';
+import type { LegendGroup } from './types.ts';
+
+export const LEGEND_GROUPS: readonly LegendGroup[] = [
+  serverMarks,
+  messageMarks,
+  logMarks,
+  networkMarks,
+  timelineMarks,
+  extensionMarks,
+];

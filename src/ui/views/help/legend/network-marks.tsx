@@ -1,0 +1,123 @@
+import { MessageShape } from '../../../kit/glyphs/index.ts';
+import { Drawing, LinkDrawing, MessageDrawing, PlacedFault } from './drawings.tsx';
+import type { LegendGroup } from './types.ts';
+import styles from './drawings.module.css';
+
+const LINK_PATH = 'M-30,0H30';
+
+export const networkMarks: LegendGroup = {
+  title: 'Network',
+  summary: 'Cuts, partitions, and lost messages are red.',
+  marks: [
+    {
+      name: 'Link',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.grayLine} d={LINK_PATH} />
+        </LinkDrawing>
+      ),
+      definition: 'Two servers can exchange messages in both directions. Each message takes a random time to arrive.',
+      example: 'normal-election',
+    },
+    {
+      name: 'Slow or lossy',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.faultLine} d="M-28,0H27" strokeDasharray="12 3 2 3" />
+          <path className={styles.faultLine} d="M19,-5l9,5 -9,5" />
+        </LinkDrawing>
+      ),
+      definition:
+        'Messages in this direction have an extra delay, or some of them are lost. The label on the arrow gives the amount. To try it, select a link in the Playground and choose More.',
+    },
+    {
+      name: 'Cut link',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.faultLine} d={LINK_PATH} strokeDasharray="4 3" />
+          <PlacedFault kind="circledCross" />
+        </LinkDrawing>
+      ),
+      definition: 'Every message between these two servers is lost. Their other links still work.',
+      example: 'few-links',
+    },
+    {
+      name: 'One-way cut',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.faultLine} d="M-28,-6H0" strokeDasharray="4 3" />
+          <PlacedFault kind="circledCross" x={4} y={-6} />
+          <path className={styles.grayLine} d="M27,7H-26m7,-4l-7,4 7,4" />
+        </LinkDrawing>
+      ),
+      definition: 'Messages arrive in the direction of the arrow, and are lost in the other direction.',
+      example: 'deaf-leader',
+    },
+    {
+      name: 'Partition',
+      drawing: (
+        <LinkDrawing>
+          <rect className={styles.band} x="-6" y="-15" width="12" height="30" rx="2" />
+        </LinkDrawing>
+      ),
+      definition:
+        'No message crosses the partition. Only a side that has a majority of the servers can elect a leader and commit new entries.',
+      example: 'minority-partition',
+    },
+    {
+      name: 'Lost message',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.termLine} d="M-30,0H2" />
+          <PlacedFault kind="lost" x={6} />
+        </LinkDrawing>
+      ),
+      definition:
+        'The network lost the message, you dropped it, or its receiver was down. The sender is not told about the loss.',
+      example: 'lesson/heals-itself/lost-messages',
+    },
+    {
+      name: 'Duplicate',
+      drawing: (
+        <LinkDrawing>
+          <path className={styles.termLine} d="M-30,0H-10" />
+          {[-4, 4].map((offset) => (
+            <g key={offset} transform={`translate(${offset} ${offset})`}>
+              <MessageShape kind="stored" term={1} unit={9.5} />
+            </g>
+          ))}
+        </LinkDrawing>
+      ),
+      definition:
+        'The network delivers two copies of one message. Raft’s RPCs are idempotent, so the second copy does no harm (§5.5).',
+      example: 'late-snapshot',
+    },
+    {
+      name: 'Client',
+      drawing: (
+        <Drawing>
+          <rect className={styles.solid} x="-18" y="-11" width="36" height="22" rx="3" />
+          <text className={styles.labelOnSolid} y="4.5">
+            C1
+          </text>
+        </Drawing>
+      ),
+      definition:
+        'A client sends reads and writes to the cluster. If it reaches a follower, the follower redirects it to the leader that it knows (§8).',
+      example: 'stale-read',
+    },
+    {
+      name: 'Client request',
+      drawing: <MessageDrawing kind="clientRequest" />,
+      definition: 'A client sends a write, a read or a request for a new session to a server (§8).',
+      example: 'retry-with-session',
+    },
+    {
+      name: 'Response',
+      drawing: <MessageDrawing kind="clientAnswer" isReply />,
+      definition:
+        'A server responds to a client with a result, a redirect or an error. The leader returns the result of a write after it has applied the entry (§5.3).',
+      example: 'log-replication',
+    },
+  ],
+};

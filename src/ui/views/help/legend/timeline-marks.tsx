@@ -1,0 +1,125 @@
+import { TermBulletShape } from '../../../kit/glyphs/index.ts';
+import { Drawing, PlacedFault, RowSegment, SAMPLE_TERM } from './drawings.tsx';
+import type { LegendGroup } from './types.ts';
+import styles from './drawings.module.css';
+
+export const timelineMarks: LegendGroup = {
+  title: 'Timeline',
+  summary: 'Each server has one row. Time runs from left to right.',
+  marks: [
+    {
+      name: 'Follower',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="follower" term={1} />
+        </Drawing>
+      ),
+      definition: 'The server is a follower during this time. The color shows its currentTerm.',
+      example: 'normal-election',
+    },
+    {
+      name: 'Candidate',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="candidate" />
+        </Drawing>
+      ),
+      definition: 'The server is a candidate during this time. The bar is hollow for a pre-candidate.',
+      example: 'split-vote',
+    },
+    {
+      name: 'Leader',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="leader" />
+        </Drawing>
+      ),
+      definition:
+        'The server acts as leader during this time. Two bars of different terms overlap until the stale leader learns about the newer term.',
+      example: 'leader-isolated',
+    },
+    {
+      name: 'Down',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="down" from={-22} />
+          <PlacedFault kind="crash" x={-30} />
+        </Drawing>
+      ),
+      definition: 'The server crashes at the cross, and stays down until it restarts.',
+      example: 'leader-crash-entry-lost',
+    },
+    {
+      name: 'New term',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="follower" term={1} to={0} />
+          <RowSegment barStyle="follower" from={0} />
+          <TermBulletShape term={SAMPLE_TERM} radius={9.5} />
+        </Drawing>
+      ),
+      definition:
+        'The server’s currentTerm increases, because it starts an election or receives a message with a higher term (§5.1).',
+      example: 'split-vote',
+    },
+    {
+      name: 'Request, reply',
+      drawing: (
+        <Drawing term={1}>
+          <path className={styles.termLine} d="M-18,-13 0,13" />
+          <path className={styles.termLine} d="M0,13 18,-13" strokeDasharray="3 2.5" />
+        </Drawing>
+      ),
+      definition:
+        'A line runs from the row and time at which a message is sent to the row and time at which it arrives. Requests are solid, and replies are dashed.',
+      example: 'log-replication',
+    },
+    {
+      name: 'Now',
+      drawing: (
+        <Drawing>
+          <path className={styles.grayLine} d="M-36,0H0" />
+          <path className={styles.future} d="M4,0H36" />
+          <path className={styles.inkLine} d="M0,-12V15" />
+          <circle className={styles.solid} cy="-12" r="3.5" />
+        </Drawing>
+      ),
+      definition: 'The playhead marks the time that the cluster and the logs show. Drag it to go back or forward.',
+      example: 'normal-election',
+    },
+    {
+      name: 'Restart',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="down" to={0} />
+          <RowSegment barStyle="follower" from={0} />
+          <PlacedFault kind="restart" />
+        </Drawing>
+      ),
+      definition: 'The server restarts as a follower, with the state that it had stored on disk.',
+      example: 'whole-cluster-restart',
+    },
+    {
+      name: 'Paused',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="paused" from={-24} to={24} />
+          <PlacedFault kind="pause" x={-32} />
+          <PlacedFault kind="resume" x={32} />
+        </Drawing>
+      ),
+      definition: 'The server is paused or stalled between these two marks.',
+      example: 'lease-paused',
+    },
+    {
+      name: 'Your action',
+      drawing: (
+        <Drawing>
+          <PlacedFault kind="command" />
+        </Drawing>
+      ),
+      definition: 'You or the scenario acted at this time, for example by dropping a message or changing a setting.',
+      example: 'split-vote',
+    },
+  ],
+};

@@ -1,0 +1,107 @@
+import { sum } from 'd3';
+import { type ReactNode, useId } from 'react';
+import { Page } from '../../components/page/Page.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { useSyllabus } from '../../components/question/use-syllabus.ts';
+import { Button, buttonClassName, cx } from '../../kit/controls/index.ts';
+import { actions, type State } from '../../store/index.ts';
+import { createEditorForm, exampleDrafts, toLogPuzzle } from '../log-editor/draft.ts';
+import {
+  ExperimentIllustration,
+  GameIllustration,
+  ModelCheckerIllustration,
+  QuizIllustration,
+} from './illustrations.tsx';
+import { SamplePuzzle } from './SamplePuzzle.tsx';
+import { practiceText } from './text.ts';
+import styles from './Practice.module.css';
+
+/** The page that introduces the five practice tools, with a card for each. */
+export function Practice() {
+  const quiz = useSyllabus()?.quiz;
+  const quizNote = quiz ? practiceText.quiz.note(sum(quiz, ({ variants }) => variants.length)) : '';
+  return (
+    <Page title={practiceText.title} header={{ sentence: practiceText.subtitle }} className={styles.page}>
+      <div className={styles.cards}>
+        <PuzzleCard />
+        <ToolCard page="quiz" {...practiceText.quiz} note={quizNote}>
+          <QuizIllustration />
+        </ToolCard>
+        <ToolCard page="game" {...practiceText.game}>
+          <GameIllustration />
+        </ToolCard>
+        <ToolCard page="modelChecker" {...practiceText.modelChecker}>
+          <ModelCheckerIllustration />
+        </ToolCard>
+        <ToolCard page="experiment" {...practiceText.experiment}>
+          <ExperimentIllustration />
+        </ToolCard>
+      </div>
+    </Page>
+  );
+}
+
+const EXAMPLE_NAMES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
+
+function openExample(name: keyof typeof exampleDrafts): void {
+  actions.setLogPuzzle(toLogPuzzle(createEditorForm(exampleDrafts[name])));
+  actions.setPage('logEditor');
+}
+
+function PuzzleCard() {
+  const { title, description, open, examples } = practiceText.puzzles;
+  const titleId = useId();
+  return (
+    <section className={cx(styles.card, styles.puzzles)} aria-labelledby={titleId}>
+      <div className={styles.body}>
+        <h2 id={titleId}>{title}</h2>
+        <p>{description}</p>
+        <div className={styles.actions}>
+          <PageLink page="logEditor" className={buttonClassName('primary')}>
+            {open}
+          </PageLink>
+          {EXAMPLE_NAMES.map((name) => (
+            <Button key={name} variant="quiet" onClick={() => openExample(name)}>
+              {examples[name]}
+            </Button>
+          ))}
+        </div>
+      </div>
+      <div className={styles.picture}>
+        <SamplePuzzle />
+      </div>
+    </section>
+  );
+}
+
+interface ToolCardProps {
+  readonly page: State['page'];
+  readonly title: string;
+  readonly description: string;
+  readonly note: string;
+  /** The text of the link that opens the tool. */
+  readonly open: string;
+  /** The illustration. */
+  readonly children: ReactNode;
+}
+
+function ToolCard({ page, title, description, note, open, children }: ToolCardProps) {
+  const titleId = useId();
+  return (
+    <section className={styles.card} aria-labelledby={titleId}>
+      <div className={styles.body}>
+        <h2 id={titleId}>{title}</h2>
+        <p>{description}</p>
+        <div className={styles.actions}>
+          <small>{note}</small>
+          <PageLink page={page} className={cx(buttonClassName(), styles.open)} aria-describedby={titleId}>
+            {open}
+          </PageLink>
+        </div>
+      </div>
+      <div className={styles.picture} aria-hidden="true">
+        {children}
+      </div>
+    </section>
+  );
+}

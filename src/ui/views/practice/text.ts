@@ -1,0 +1,49 @@
+/** The text of the Practice page. */
+import { pluralize } from '../../../narration/index.ts';
+
+export const practiceText = {
+  title: 'Practice',
+  subtitle: 'Prepare for an exam, or test your understanding of Raft.',
+  puzzles: {
+    title: 'Log puzzles',
+    description:
+      'Type the logs from an exam question. See which servers can win the next election, which entries are safe, and why.',
+    open: 'Enter logs',
+    examples: { figure7: 'Load Figure 7', figure8: 'Load Figure 8' },
+    sample: 'A solved log puzzle',
+    index: 'Index',
+    canWin: 'Can it win?',
+    verdict: (canWin: boolean) => (canWin ? 'Yes' : 'No'),
+    votes: (votes: number, servers: number) => `${votes} of ${servers} votes`,
+    safeEntry: (index: number, term: number) => `Entry ${index} of term ${term} is safe.`,
+    safeMeaning: 'No future leader can overwrite it.',
+  },
+  quiz: {
+    title: 'Quiz',
+    description: 'Answer questions by topic. Every answer links to a run that demonstrates it.',
+    note: (questions: number) => pluralize(questions, 'question', 'questions'),
+    open: 'Start quiz',
+    sampleQuestion: 'How many of 7 servers form a majority?',
+  },
+  game: {
+    title: 'Break it',
+    description: 'One rule of Raft is turned off. Deliver and drop messages until a safety property fails.',
+    note: 'A game with levels',
+    open: 'Play',
+    sampleRule: 'One vote per term',
+    sampleViolation: 'Election Safety violated',
+  },
+  modelChecker: {
+    title: 'Model checker: Can this happen?',
+    description: 'Search every order of events, up to a bound, for a run that violates a safety property.',
+    note: 'Starts from your current run',
+    open: 'Open',
+  },
+  experiment: {
+    title: 'Election timeout experiment',
+    description: 'Compare timeout ranges and measure how long the cluster has no leader.',
+    note: 'Based on Figure 16 (§9.3)',
+    open: 'Run',
+    axis: 'Time to elect a leader',
+  },
+} as const;

@@ -1,0 +1,71 @@
+import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { actions, type DueQuizItem, type LessonProgress } from '../../store/index.ts';
+import { DUE_SECTION_ID, OVERVIEW_ID, type QuizSection, tallyForQuestion } from './sections.ts';
+import { quizText } from './text.ts';
+import styles from './Quiz.module.css';
+
+interface SectionListProps {
+  readonly sections: readonly QuizSection[];
+  readonly currentSectionId: string;
+}
+
+const withOverview = (sections: readonly QuizSection[]): readonly QuizSection[] => [
+  ...sections,
+  {
+    id: OVERVIEW_ID,
+    title: quizText.all,
+    questions: sections.flatMap(({ id, questions }) => (id === DUE_SECTION_ID ? [] : questions)),
+  },
+];
+
+/** Links to the questions that are due, to each topic, and to the overview of all questions. */
+export function QuizSidebar({
+  sections,
+  currentSectionId,
+  progress,
+}: SectionListProps & { readonly progress: LessonProgress }) {
+  const countAnswered = (questions: readonly DueQuizItem[]) =>
+    questions.filter((question) => tallyForQuestion(question, progress).total > 0).length;
+  const rows = withOverview(sections);
+  const allQuestions = rows.at(-1)!.questions;
+  return (
+    <PageSidebar
+      label={quizText.topics}
+      title={quizText.title}
+      subtitle={quizText.answeredCount(countAnswered(allQuestions), allQuestions.length)}
+      className={styles.sidebar}
+    >
+      <SidebarList>
+        {rows.map(({ id, title, questions }) => {
+          const isTopic = id !== DUE_SECTION_ID && id !== OVERVIEW_ID;
+          return (
+            <li key={id}>
+              <PageLink page="quiz" section={id} aria-current={id === currentSectionId ? 'page' : undefined}>
+                {title} <small>{isTopic ? `${countAnswered(questions)}/${questions.length}` : questions.length}</small>
+              </PageLink>
+            </li>
+          );
+        })}
+      </SidebarList>
+    </PageSidebar>
+  );
+}
+
+/** Replaces the sidebar on narrow screens. */
+export function QuizSectionPicker({ sections, currentSectionId }: SectionListProps) {
+  return (
+    <select
+      className={styles.picker}
+      aria-label={quizText.topic}
+      value={currentSectionId}
+      onChange={({ currentTarget }) => actions.setPage('quiz', currentTarget.value)}
+    >
+      {withOverview(sections).map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
+}
