@@ -13,7 +13,7 @@ export function OpenPage({ page }: { readonly page: Exclude<State['page'], 'run'
   const PageContent = pages[page];
   return (
     <div className={styles.page}>
-      {!isLoading && PageContent && <PageContent key={pageLinkCount} />}
+      {!isLoading && <PageContent key={pageLinkCount} />}
       <Notices />
     </div>
   );

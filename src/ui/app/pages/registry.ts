@@ -4,7 +4,7 @@ import type { State } from '../../store/index.ts';
 const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.tsx')).Learn);
 
 /** The component of every page but the Playground. Each one loads when its page is first opened. */
-export const pages: Readonly<Partial<Record<State['page'], LazyComponent<object>>>> = {
+export const pages: Readonly<Record<Exclude<State['page'], 'run'>, LazyComponent<object>>> = {
   learn: Learn,
   savedScenarios: Learn,
   teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),

@@ -92,11 +92,6 @@ export const Dots = () => (
     <path d="M2.2 8h.01M8 8h.01M13.8 8h.01" strokeWidth="3.2" strokeLinecap="round" />
   </Icon>
 );
-export const Hamburger = () => (
-  <Icon width={20}>
-    <path d="M1 2.5h18M1 8h18M1 13.5h18" />
-  </Icon>
-);
 export const ChevronLeft = () => (
   <Icon>
     <path d="M10 3.5L5.5 8l4.5 4.5" strokeWidth="1.8" />
