@@ -30,17 +30,6 @@ export const appText = {
     branches: 'Rename, compare or delete the branches of this run.',
   },
 
-  sheet: {
-    sheet: 'Bottom panel',
-    page: 'Panel contents',
-    pages: { panel: 'Details', logs: 'Logs' },
-    size: {
-      peek: 'The panel is collapsed. Press to expand the panel halfway.',
-      half: 'The panel is half open. Press to expand the panel to full size.',
-      full: 'The panel is open. Press to collapse it.',
-    },
-  },
-
   modes: {
     cut: (oneWay: boolean, from: number) =>
       from === 0

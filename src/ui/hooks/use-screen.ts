@@ -65,5 +65,3 @@ export function useScreenClass(): ScreenClass {
   const layout = useLayout();
   return useStore((state) => state.presenting) ? 'presentation' : SCREEN_CLASS_BY_LAYOUT[layout];
 }
-
-export const useLogsPlacement = (): 'ownPage' | 'panelFooter' | null => 'ownPage';

@@ -6,7 +6,7 @@ import { keyboardModePrompt, type KeyboardMode } from '../keyboard/modes.ts';
 import styles from './Notices.module.css';
 import { appText } from '../text.ts';
 
-/** A non-modal bar under the headline that offers to continue the previous run or to restart a crashed simulation. */
+/** A non-modal bar above the cluster that offers to continue the previous run or to restart a crashed simulation. */
 export function NoticeBars() {
   const previousRun = useStore((state) => state.previousRun);
   const stopped = useStore((state) => state.phase === 'stopped');
@@ -49,7 +49,7 @@ export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
 const DISMISS_AFTER_MS = 8000;
 
 /**
- * Shows notices at the bottom of the cluster view, and problems as a bar under the headline. Problems and notices with
+ * Shows notices at the bottom of the logs, and problems as a bar above the headline. Problems and notices with
  * a button stay until they are dismissed, unless `autoDismiss` is set.
  */
 export function Notices({ autoDismiss = false }: { readonly autoDismiss?: boolean }) {

@@ -25,8 +25,7 @@ describe('without a link', () => {
   test('the page plays immediately at the automatic speed', async () => {
     await renderApp('/');
     expect(button('Pause', playbackControls())).toBeVisible();
-    // 'follow' is the value of the Auto option.
-    expect(speedMenu()).toHaveValue('follow');
+    expect(speedMenu()).toHaveValue('auto');
     await waitUntil(() => expect(headline()).toMatch(/^S\d is the leader of term 1/));
   });
 
@@ -53,16 +52,17 @@ test('the speed menu lists fixed steps, and keys choose among them', async () =>
   await press('-');
   expect(speedMenu()).toHaveValue('0.5');
   await press('a');
-  expect(speedMenu()).toHaveValue('follow');
+  expect(speedMenu()).toHaveValue('auto');
 });
 
 test('Undo and Redo name the action and apply to it', async () => {
   await openCluster({ seed: 7 });
   await doubleClickServer(2);
   expect(server(2)).toHaveAccessibleName(/down/);
-  await user.click(button('Undo crash S2', playbackControls()));
+  await user.click(button('Undo crash S2'));
   expect(server(2)).toHaveAccessibleName(/follower/);
-  await user.click(button('Redo crash S2', playbackControls()));
+  await user.click(button('More playback actions', playbackControls()));
+  await user.click(screen.getByRole('menuitem', { name: 'Redo crash S2' }));
   expect(server(2)).toHaveAccessibleName(/down/);
   await press('Control+z');
   expect(server(2)).toHaveAccessibleName(/follower/);

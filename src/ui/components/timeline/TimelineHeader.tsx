@@ -75,8 +75,8 @@ export const TimelineHeader = memo(function TimelineHeader({
     const placedItems = visibleItems.map((item) => {
       const side = labelSides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
-      // The label appears once the playhead has passed both the mark and the label.
-      return { ...item, side, span, labelShownAt: originTime + Math.max(item.x, span.to) / scale };
+      // The label appears once the playhead has passed the mark, and the playhead's flag has passed the label.
+      return { ...item, side, span, labelShownAt: originTime + Math.max(item.x, span.to + FLAG_OVERHANG) / scale };
     });
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
     const isFree = (x: number) =>
@@ -111,6 +111,9 @@ export const TimelineHeader = memo(function TimelineHeader({
     </g>
   );
 });
+
+/** The playhead's flag extends this many pixels to the left of the playhead. */
+const FLAG_OVERHANG = 26;
 
 /** Half the size of a mark that is drawn small because its neighbors are close. */
 const SMALL_MARK_RADIUS = 3.5;

@@ -1,12 +1,11 @@
 import { useShallow } from 'zustand/react/shallow';
-import { Button, cx } from '../../kit/controls/index.ts';
+import { Button } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { spoilerFreeHeadline } from '../lesson-player/headlines.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import headlineStyles from '../../components/headline/Headline.module.css';
-import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
+import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { ClickerButtons } from './ClickerButtons.tsx';
 import { toggleProjectorLogs } from './logs-visibility.ts';
 import styles from './projector.module.css';
@@ -41,8 +40,8 @@ export function ProjectorHeadline({ onOpenNotes }: { readonly onOpenNotes: () =>
   const disabledRules = disabledRuleIds.length > 0 && !hasViolation ? disabledRulesSummary(disabledRuleIds) : '';
   const secondLine = caption !== '' && !isLong(caption) ? caption : disabledRules || subtitle;
   return (
-    <header className={cx(headlineStyles.headline, styles.headline)} data-broken={hasViolation || undefined}>
-      <HeadlineText term={term} text={text} detail={secondLine} />
+    <header className={styles.headline} data-broken={hasViolation || undefined}>
+      <StatusHeadline term={term} text={text} detail={secondLine} />
       <nav className={styles.nav} aria-label={projectorText.presentation}>
         {/* These buttons are for the presenter, and fade out when the pointer is idle. */}
         <span className={styles.autoHide}>

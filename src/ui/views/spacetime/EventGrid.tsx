@@ -234,7 +234,7 @@ const ServerHeader = memo(function ServerHeader(props: {
               (status === 'up' && (role === 'leader' || role === 'candidate') && !isRoleUnknown) || undefined
             }
             y={serverRadius * (role === 'leader' && status !== 'down' ? 0.45 : 0.32)}
-            fontSize={Math.max(12, serverRadius * 0.82)}
+            fontSize={Math.max(13, serverRadius * 0.82)}
           >
             S{id}
           </text>

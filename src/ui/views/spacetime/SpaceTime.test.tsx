@@ -294,7 +294,7 @@ describe('the grid', () => {
 });
 
 test('"Zoom to causes" is enabled only when an event is selected', () => {
-  const html = () => renderToStaticMarkup(<SpaceTimeToolbar isInHeadline={false} />);
+  const html = () => renderToStaticMarkup(<SpaceTimeToolbar />);
   expect(html()).toContain('aria-disabled="true"');
   loadSampleState({ selection: { kind: 'event', event: 140 } });
   expect(html()).not.toContain('aria-disabled="true"');

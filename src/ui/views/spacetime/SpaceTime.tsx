@@ -147,11 +147,9 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
       // Marks the view for image export.
       data-picture="spaceTime"
     >
-      <div className={styles.toolbar}>
-        {isEmbedded ? <BackToNow look="plain" /> : <SpaceTimeToolbar isInHeadline={false} />}
-      </div>
-      <div ref={scroller} className={styles.scroller} {...pointer}>
-        <div className={styles.canvas} style={{ height: layout.height }} data-story={causalChain !== null || undefined}>
+      <div className={styles.toolbar}>{isEmbedded ? <BackToNow /> : <SpaceTimeToolbar />}</div>
+      <div ref={scroller} className={styles.scroller} data-scrolls="" {...pointer}>
+        <div className={styles.canvas} style={{ height: layout.height }}>
           <SpaceTimePlot
             {...{
               diagram,

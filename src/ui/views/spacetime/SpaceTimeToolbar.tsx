@@ -13,31 +13,25 @@ const selectHasPanned = (viewport: { readonly window: unknown }) => viewport.win
 const selectAreHeartbeatsCollapsed = (viewport: { readonly areHeartbeatsCollapsed: boolean }) =>
   viewport.areHeartbeatsCollapsed;
 
-/** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
-export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: boolean }) {
+/** The diagram's view controls. */
+export function SpaceTimeToolbar() {
   const selection = useStore((state) => state.selection);
   const collapsed = useDiagramViewport(selectAreHeartbeatsCollapsed);
-  const look = isInHeadline ? 'headline' : 'plain';
   const query = chainQueryFor(selection);
   return (
     <>
-      <BackToNow look={look} />
-      <Button variant={look} aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
+      <BackToNow />
+      <Button aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
         {spaceTimeText.collapse}
       </Button>
       <Button
-        variant={look}
         unavailable={query === null}
         tooltip={query === null ? spaceTimeText.zoomToCausesUnavailable : ''}
         onClick={() => query && void fitCauses(query)}
       >
         {spaceTimeText.zoomToCauses}
       </Button>
-      <Button
-        variant={isInHeadline ? 'headline' : 'primary'}
-        data-strong=""
-        onClick={() => actions.setHistoryView('timeline')}
-      >
+      <Button variant="primary" onClick={() => actions.setHistoryView('timeline')}>
         {spaceTimeText.back}
       </Button>
     </>
@@ -45,13 +39,9 @@ export function SpaceTimeToolbar({ isInHeadline }: { readonly isInHeadline: bool
 }
 
 /** Returns to the playhead. The button appears only after the user has panned away. */
-export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
+export function BackToNow() {
   return (
-    useDiagramViewport(selectHasPanned) && (
-      <Button variant={look} onClick={followPlayheadInDiagram}>
-        {spaceTimeText.backToNow}
-      </Button>
-    )
+    useDiagramViewport(selectHasPanned) && <Button onClick={followPlayheadInDiagram}>{spaceTimeText.backToNow}</Button>
   );
 }
 

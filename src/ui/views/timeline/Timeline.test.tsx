@@ -8,7 +8,7 @@ import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { TimelineData, TimelineMark } from '../../store/index.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { TimelineCommitFlags } from './overlays.tsx';
-import { TimelineHeader, markLabel } from '../../components/timeline/TimelineHeader.tsx';
+import { configurationLabel, TimelineHeader, markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { Timeline } from './Timeline.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
 import { TilePendingArrivals, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
@@ -148,6 +148,16 @@ test("an action's label names its target or its range", () => {
   expect(label('setOption', { option: 'preVote', state: 'on' })).toBe('PreVote on');
 });
 
+test('a configuration has the paper’s name during joint consensus, and otherwise lists its members', () => {
+  const old = { voters: [1, 2, 3], outgoing: [], learners: [] };
+  const next = { ...old, voters: [1, 2, 3, 4, 5] };
+  const joint = { ...next, outgoing: old.voters };
+  expect(configurationLabel(joint, old)).toBe('C_old,new');
+  expect(configurationLabel(next, joint)).toBe('C_new');
+  expect(configurationLabel(old, joint)).toBe('C_old');
+  expect(configurationLabel({ ...old, voters: [1, 2, 3, 4] }, old)).toMatch(/^Configuration S1/);
+});
+
 test('only faults are drawn in the danger color', () => {
   const headerProps = {
     bookmarks: [],
@@ -226,7 +236,6 @@ describe('the grid', () => {
 test('the timeline renders before any history has loaded', () => {
   const html = renderToStaticMarkup(<Timeline />);
   expect(html).toContain(timelineText.now);
-  expect(html).toContain(timelineText.zoomOut);
 });
 
 test.each([

@@ -34,6 +34,7 @@ import {
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
 import { CausalChainOverlay, TimelineCommitFlags, ForkLine, type HighlightRing, HighlightRings } from './overlays.tsx';
 import {
+  EDGE_INSET,
   FutureRows,
   playheadFlagOffset,
   playheadFlagWidth,
@@ -57,13 +58,10 @@ interface Props {
   readonly onZoomToHeartbeat: (x: number) => void;
 }
 
-/** The distance in pixels from the left edge to the term bullets. */
-const EDGE_INSET = 16;
-
 /** Selects the current time while paused, and NaN during playback. */
 const selectPausedTime = ({ playing, clock }: State) => (playing ? NaN : clock);
 /** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
-const FLAG_CLEARANCE = 10;
+const FLAG_CLEARANCE = 34;
 
 /**
  * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `TimelineGrid`
@@ -140,9 +138,8 @@ export const TimelinePlot = memo(function TimelinePlot({
   );
   const flag = useMemo(() => {
     const nowX = (pausedTime - originTime) * scale;
-    return Number.isNaN(pausedTime)
-      ? null
-      : { from: nowX - 2, to: nowX + playheadFlagOffset(flagMovesAside) + playheadFlagWidth(layout) };
+    const flagX = nowX + playheadFlagOffset(layout, flagMovesAside);
+    return Number.isNaN(pausedTime) ? null : { from: Math.min(nowX - 2, flagX), to: flagX + playheadFlagWidth(layout) };
   }, [pausedTime, originTime, scale, layout, flagMovesAside]);
   const ruler = axisHeight >= 20 && (
     <TimeTicks
@@ -176,18 +173,16 @@ export const TimelinePlot = memo(function TimelinePlot({
         <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
           {ruler}
           <ForkLine originTime={originTime} scale={scale} height={bottom} />
-          {headerHeight > 0 && (
-            <TimelineHeader
-              tiles={tiles}
-              bookmarks={bookmarks}
-              scale={scale}
-              originTime={originTime}
-              height={headerHeight}
-              rowsHeight={rowsHeight}
-              hidesLabels={layout.screen === 'phone'}
-              playheadFlag={flag}
-            />
-          )}
+          <TimelineHeader
+            tiles={tiles}
+            bookmarks={bookmarks}
+            scale={scale}
+            originTime={originTime}
+            height={headerHeight}
+            rowsHeight={rowsHeight}
+            hidesLabels={layout.screen === 'phone'}
+            playheadFlag={flag}
+          />
           <g transform={`translate(0 ${headerHeight})`}>
             {partitionBands}
             {tiles.map((tile) => (
@@ -221,7 +216,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         </SlidingStrip>
       </div>
       {/* Fade out labels at the edges, because a clipped number would read as a different number. */}
-      {headerHeight > 0 && <i className={styles.fadeLeft} style={{ top: 0, height: headerHeight }} />}
+      <i className={styles.fadeLeft} style={{ top: 0, height: headerHeight }} />
       {axisHeight >= 20 && (
         <>
           <i className={styles.fadeLeft} style={{ top: bottom + 4, height: axisHeight }} />
@@ -238,7 +233,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >
         <SlidingStrip stripRef={strips.latestMarksStrip}>
-          {headerHeight > 0 && (
+          {flagMovesAside && (
             <HeaderMarks tiles={tiles} originTime={originTime} scale={scale} height={headerHeight} until={until} />
           )}
           <g transform={`translate(0 ${headerHeight})`}>

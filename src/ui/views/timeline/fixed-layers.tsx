@@ -7,6 +7,9 @@ import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 import { timelineText } from '../../components/timeline/text.ts';
 
+/** The distance in pixels from the left edge to the term bullets, where the rows appear to start. */
+export const EDGE_INSET = 16;
+
 /** Shows each row's term at the left edge, on top of the scrolling plot. A term of -1 means no bullet. */
 export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout,
@@ -19,6 +22,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   const radius = bulletRadius(rowHeight);
   return (
     <svg className={shapeStyles.still} width="60" height={layout.height}>
+      <rect className={styles.edgeCover} y={headerHeight} width={EDGE_INSET} height={edgeTerms.length * rowHeight} />
       {edgeTerms.map(
         (term, i) =>
           term >= 0 && (
@@ -26,7 +30,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
               key={i}
               term={term}
               radius={radius}
-              x={Math.max(16, termBulletHalfWidth(term, radius))}
+              x={Math.max(EDGE_INSET, termBulletHalfWidth(term, radius))}
               y={headerHeight + (i + 0.5) * rowHeight}
             />
           ),
@@ -78,14 +82,15 @@ export const FutureRows = memo(function FutureRows({ layout, width }: { layout: 
 interface Props {
   readonly layout: RowLayout;
   readonly elementRef: RefCallback<HTMLElement>;
-  /** Whether a mark is at the playhead, so that the flag must move aside. */
+  /** Whether a mark is near the playhead, so that the flag must move aside. */
   readonly flagMovesAside: boolean;
 }
 
 /** The gap between the playhead and its flag that leaves room for a mark. */
 const FLAG_GAP = 13;
-/** Returns the x offset of the flag from the playhead. */
-export const playheadFlagOffset = (flagMovesAside: boolean): number => (flagMovesAside ? FLAG_GAP - 2 : -2);
+/** Returns the x offset of the flag's left edge from the playhead. */
+export const playheadFlagOffset = (layout: RowLayout, flagMovesAside: boolean): number =>
+  flagMovesAside ? FLAG_GAP - 2 : -playheadFlagWidth(layout) / 2;
 export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'presentation' ? 52 : 42);
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
@@ -93,21 +98,17 @@ export function Playhead({ layout, elementRef, flagMovesAside }: Props) {
   const { headerHeight, screen, axisHeight, height } = layout;
   const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 2 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
-  const [x, width] = [playheadFlagOffset(flagMovesAside), playheadFlagWidth(layout)];
+  const [x, width] = [playheadFlagOffset(layout, flagMovesAside), playheadFlagWidth(layout)];
   const flagHeight = screen === 'presentation' ? 22 : 20;
   const y = Math.max(1, (headerHeight - flagHeight) / 2 - 1);
   return (
     <div ref={elementRef} className={styles.nowLine}>
       <svg width="1" height={height}>
         <path className={styles.now} d={gap > 0 ? `M${gap},${y + 1}H0V${bottom}` : `M0,${y + 3}V${bottom}`} />
-        {headerHeight > 0 && (
-          <>
-            <rect className={styles.flag} x={x} y={y} width={width} height={flagHeight} rx="3" />
-            <text className={styles.flagText} x={x + width / 2} y={y + flagHeight / 2 + 4.5} textAnchor="middle">
-              {timelineText.now}
-            </text>
-          </>
-        )}
+        <rect className={styles.flag} x={x} y={y} width={width} height={flagHeight} rx="3" />
+        <text className={styles.flagText} x={x + width / 2} y={y + flagHeight / 2 + 4.5} textAnchor="middle">
+          {timelineText.now}
+        </text>
       </svg>
     </div>
   );

@@ -24,7 +24,7 @@ export function InlineSelect({ label, choices, current, onChange, children }: Pr
   return (
     <span className={styles.select}>
       <span aria-hidden="true">
-        <span className={styles.longLabel}>{label}: </span>
+        <span className={styles.selectLabel}>{label}: </span>
         {current.label}
       </span>
       <icons.ChevronDown />

@@ -1,16 +1,11 @@
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_ZOOM_LEVEL } from '../../geometry/time-axis/zoom-steps.ts';
-import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { RunOverview } from './RunOverview.tsx';
-import { timelineText } from '../../components/timeline/text.ts';
+import { transportText } from './text.ts';
 
 test('the overview is a slider whose text gives the current time and the end of the run', () => {
-  renderView(<RunOverview layout={rowLayout(5, 'desktop')} axis={timelineScale(DEFAULT_ZOOM_LEVEL, 904)} />, {
-    recordedEnd: { events: 300, now: 3_204_000 },
-  });
+  renderView(<RunOverview />, { recordedEnd: { events: 300, now: 3_204_000 } });
   expect(screen.getByRole('slider', { value: { max: 3204, now: 1288, text: /^1\.288 s of 3\.204 s/ } })).toBeVisible();
 });
 
@@ -18,5 +13,5 @@ test.each([
   [4, 4, '1.288 s of 3.204 s, S4 is the leader of term 4'],
   [0, 2, '1.288 s of 3.204 s, no leader, term 2'],
 ])("with leader id %i in term %i, the slider's text is “%s”", (leader, term, text) =>
-  expect(timelineText.sliderPosition(1_288_000, 3_204_000, leader, term)).toBe(text),
+  expect(transportText.sliderPosition(1_288_000, 3_204_000, leader, term)).toBe(text),
 );

@@ -1,34 +1,27 @@
 import { screen, within } from '@testing-library/react';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type State, useStore } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
-import { moreMenuItems, timeMenuItems } from './menus.tsx';
-import { Transport } from './Transport.tsx';
+import { speedMenuItems, transportMenuItems } from './menu-items.ts';
 import { transportText } from './text.ts';
+import { Transport } from './Transport.tsx';
+import { selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
-const button = (name: string) => screen.getByRole('button', { name });
-const menuItemIds = (narrow: boolean) => moreMenuItems(useStore.getState(), narrow).map(({ id }) => id);
+const buttonNames = () =>
+  screen.getAllByRole('button').map((button) => button.getAttribute('aria-label') ?? button.textContent);
 
 describe('the playback controls', () => {
-  test('have buttons for playing, stepping and jumping to key events', () => {
-    renderView(<Transport />);
-    for (const name of [
-      transportText.play,
-      transportText.stepBack,
-      transportText.step,
-      transportText.nextKeyEvent,
-      transportText.moreNavigation,
-    ])
-      expect(button(name)).toBeVisible();
+  const { play, stepBack, step, timeline, menu } = transportText;
+
+  test('have buttons for playing, stepping, jumping to key events and opening the timeline', () => {
+    renderView(<Transport />, { isTimelineExpanded: false });
+    expect(buttonNames()).toEqual([play, stepBack, step, 'Next key event', timeline, menu]);
   });
 
-  test('name the action that Undo reverts, or say that there is nothing to undo', () => {
-    renderView(<Transport />);
-    // The sample state's `undoLabel` is 'partition'.
-    expect(button('partition')).toBeVisible();
-    renderView(<Transport />, { undoLabel: '' });
-    expect(button(transportText.nothingToUndo)).toBeVisible();
+  test('leave out the advanced controls next to the welcome', () => {
+    renderView(<Transport />, { isWelcomeOpen: true, isTimelineExpanded: true });
+    expect(buttonNames()).toEqual([play, stepBack, step, timeline]);
   });
 
   test('show the actual speed only with Auto, or if the simulation cannot keep up', () => {
@@ -40,34 +33,57 @@ describe('the playback controls', () => {
       '20× of 100×',
     );
   });
-
-  test('have a button that returns from the space-time diagram', () => {
-    renderView(<Transport />, { historyView: 'spaceTime' });
-    expect(button(transportText.backToCluster)).toBeVisible();
-  });
 });
 
-describe('the More menu', () => {
-  beforeEach(() => loadSampleState());
+describe('the menu', () => {
+  function menuItems(width: number, changes: Partial<State> = {}) {
+    loadSampleState(changes);
+    const state = useStore.getState();
+    const visible = visibleControls({
+      width,
+      isPhone: width < 600,
+      isWelcomeOpen: false,
+      isGuided: false,
+      isManualClock: state.isManualClock,
+      isWaitingForChoice: selectIsWaitingForChoice(state),
+      isTimelineOpen: false,
+      showsSpaceTime: state.historyView === 'spaceTime',
+    });
+    return transportMenuItems(state, { visible, isTimelineOpen: false, openSpeedMenu: () => undefined });
+  }
+  const menuItemIds = (width: number, changes?: Partial<State>) => menuItems(width, changes).map(({ id }) => id);
 
-  test('includes every action that has no button on a phone', () => {
-    const hiddenIds = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
-    expect(hiddenIds.filter((id) => !menuItemIds(true).includes(id))).toEqual([]);
+  test('adds the actions that have no button on a phone', () => {
+    const desktopIds = menuItemIds(1000);
+    expect(menuItemIds(390).filter((id) => !desktopIds.includes(id))).toEqual([
+      'nextKeyEvent',
+      'speed',
+      'showTimeline',
+    ]);
+    expect(menuItemIds(390, { isManualClock: true, eventCount: Infinity })).toContain('randomEvent');
   });
 
+  test('marks the current speed', () => {
+    loadSampleState({ speedMode: { kind: 'fixed', speed: 2 } });
+    const labels = speedMenuItems(useStore.getState()).map(({ label }) => label);
+    expect(labels.filter((label) => label.includes('current'))).toEqual(['2× (current)']);
+  });
+
+  test('in the space-time diagram, leads back to the cluster and has Undo', () =>
+    expect(menuItemIds(1000, { historyView: 'spaceTime' })).toEqual(expect.arrayContaining(['backToCluster', 'undo'])));
+
   test('offers to switch to the clock that is not in use', () => {
-    expect(menuItemIds(false)).toContain('manual');
-    loadSampleState({ isManualClock: true });
-    expect(menuItemIds(false)).toContain('auto');
-    expect(menuItemIds(false)).not.toContain('manual');
+    expect(menuItemIds(1000)).toContain('manualClock');
+    expect(menuItemIds(1000, { isManualClock: true })).toContain('automaticClock');
+    expect(menuItemIds(1000, { isManualClock: true })).not.toContain('manualClock');
   });
 
   test('explains why the bookmark and branch lists are unavailable', () => {
-    const unavailableReason = (id: string) =>
-      moreMenuItems(useStore.getState(), false).find((item) => item.id === id)?.disabledReason;
+    const unavailableReason = (id: string, changes?: Partial<State>) =>
+      menuItems(1000, changes).find((item) => item.id === id)?.disabledReason;
     expect(unavailableReason('bookmarks')).toBe(transportText.noBookmarks);
     expect(unavailableReason('branches')).toBe(transportText.noBranches);
-    loadSampleState({ bookmarks: [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }] });
-    expect(unavailableReason('bookmarks')).toBe('');
+    const bookmarks = [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }];
+    expect(unavailableReason('bookmarks', { bookmarks })).toBe('');
   });
 });

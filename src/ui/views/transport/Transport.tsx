@@ -47,6 +47,7 @@ export function Transport() {
       tabIndex={-1}
       className={styles.transport}
       data-density={visible.density}
+      data-has-zoom={visible.zoom || undefined}
     >
       {!isWaitingForChoice && <PlayButton />}
       {isManualClock && !isGuided && <NextEventButton isPrimary={isWaitingForChoice} />}

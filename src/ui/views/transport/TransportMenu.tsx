@@ -17,8 +17,8 @@ interface OpenMenu {
 export function TransportMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const open = ({ currentTarget }: MouseEvent) => {
-    const { left, bottom } = currentTarget.getBoundingClientRect();
-    const position = { x: left, y: bottom + 4 };
+    const { left, top } = currentTarget.getBoundingClientRect();
+    const position = { x: left, y: top - 4, opensUpward: true };
     const openSpeedMenu = () =>
       setMenu({ label: transportText.speed, items: speedMenuItems(useStore.getState()), position });
     const items = transportMenuItems(useStore.getState(), { ...props, openSpeedMenu });

@@ -41,6 +41,7 @@ export function transportMenuItems(state: State, context: MenuContext): readonly
     ...(visible.nextKeyEvent ? [] : [menuItem('nextKeyEvent', 'Shift + →', actions.nextKeyEvent)]),
     ...viewItems,
     ...navigationItems(),
+    ...(showsSpaceTime ? [undoItem(state)] : []),
     ...editingItems(state),
   ];
 }
@@ -60,6 +61,13 @@ const navigationItems = (): readonly TransportMenuItem[] => [
   menuItem('goToTime', 'G', () => actions.openDialog('goToTime')),
   menuItem('keyEvents', '', () => actions.openDialog('keyEvents')),
 ];
+
+/** The space-time diagram replaces the cluster view, which has the Undo button. */
+const undoItem = ({ undoLabel }: State): TransportMenuItem => ({
+  ...menuItem('undo', 'Ctrl + Z', actions.undo),
+  label: undoLabel || transportText.menuItems.undo,
+  disabledReason: undoLabel === '' ? transportText.nothingToUndo : '',
+});
 
 const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State): readonly TransportMenuItem[] => [
   {

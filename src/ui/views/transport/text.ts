@@ -33,6 +33,7 @@ export const transportText = {
   cancel: 'Cancel',
 
   menu: 'More playback actions',
+  nothingToUndo: 'Nothing to undo',
   nothingToRedo: 'Nothing to redo',
   noBookmarks: 'You haven’t added any bookmarks yet.',
   noBranches: 'To create a branch, rewind and then take an action.',
@@ -49,6 +50,7 @@ export const transportText = {
     runUntil: 'Run until…',
     goToTime: 'Go to time…',
     keyEvents: 'Choose key events…',
+    undo: 'Undo',
     redo: 'Redo',
     notes: 'Add a note or question…',
     bookmark: 'Add a bookmark',

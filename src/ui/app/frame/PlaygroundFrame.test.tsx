@@ -1,0 +1,51 @@
+/** @module-tag slow */
+import { screen } from '@testing-library/react';
+import { expect, onTestFinished, test } from 'vitest';
+import { press, pressOn } from '../../testing/input.ts';
+import { button, openCluster, playbackControls, queryButton, queryServer, tab } from '../../testing/playground.ts';
+import { user } from '../../testing/render-app.tsx';
+
+async function openClusterIn(width: number, height: number): Promise<void> {
+  const { innerWidth, innerHeight } = window;
+  onTestFinished(() => void Object.assign(window, { innerWidth, innerHeight }));
+  Object.assign(window, { innerWidth: width, innerHeight: height });
+  await openCluster();
+}
+
+const queryTimeline = () => screen.queryByRole('region', { name: /^Timeline/ });
+const queryLogs = () => screen.queryByRole('region', { name: 'Logs' });
+
+test('on a laptop, the timeline opens with its button or with E, and brings its zoom buttons', async () => {
+  await openClusterIn(1366, 657);
+  expect([queryTimeline(), queryButton('Zoom in')]).toEqual([null, null]);
+  await user.click(button('Timeline', playbackControls()));
+  expect(queryTimeline()).toBeVisible();
+  for (let clicks = 0; clicks < 8; clicks++) await user.click(button('Zoom in'));
+  expect(button('Zoom in')).toHaveAttribute('aria-disabled', 'true');
+  await user.click(button('Zoom out'));
+  expect(button('Zoom in')).not.toHaveAttribute('aria-disabled');
+
+  await user.click(button('Timeline', playbackControls()));
+  expect(queryTimeline()).toBeNull();
+  await press('e');
+  expect(queryTimeline()).toBeVisible();
+  await press('e');
+  expect([queryTimeline(), queryLogs()]).toEqual([null, null]);
+  await press('e');
+  expect(queryLogs()).toBeVisible();
+  expect(queryTimeline()).toBeNull();
+});
+
+test('a small phone switches between the cluster and the logs, and shows both once the panel is collapsed', async () => {
+  await openClusterIn(390, 664);
+  expect(queryLogs()).toBeNull();
+  await user.click(button('Show the logs'));
+  expect(queryLogs()).toBeVisible();
+  await user.click(button('Show the cluster'));
+
+  await pressOn(button(/^The panel is half open/), 'ArrowDown');
+  expect(queryServer(1)).toBeVisible();
+  expect(queryLogs()).toBeVisible();
+  await user.click(tab('Events'));
+  expect(button(/^The panel is half open/)).toBeVisible();
+});

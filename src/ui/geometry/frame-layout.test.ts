@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import {
+  availableTimelineHeight,
+  halfSheetHeight,
+  layoutOf,
+  logsPlacementOf,
+  startsWithTimelineOpen,
+} from './frame-layout.ts';
+import { rowLayout } from './row-layout.ts';
+
+test.each([
+  [1920, 1080, 'wide', true],
+  [1440, 900, 'wide', true],
+  [1366, 657, 'wide', false],
+  [1280, 720, 'wide', false],
+  [1279, 800, 'medium', true],
+  [900, 700, 'medium', false],
+  [768, 1024, 'tablet', true],
+  [599, 900, 'phone', false],
+  [320, 568, 'phone', false],
+  [844, 390, 'short', false],
+  [568, 320, 'short', false],
+] as const)('a window of %i × %i gets the %s layout; the timeline starts open: %s', (width, height, layout, isOpen) => {
+  expect(layoutOf({ width, height })).toBe(layout);
+  expect(startsWithTimelineOpen({ width, height })).toBe(isOpen);
+});
+
+test.each([
+  [1366, 657, 166, 'beside'],
+  [1024, 700, 0, 'below'],
+  [1024, 700, 166, 'beside'],
+  [768, 1024, 480, 'beside'],
+  [844, 390, 0, 'beside'],
+  [667, 375, 0, 'instead'],
+] as const)('in a window of %i × %i with %i px taken, the logs are placed %s', (width, height, occupied, placement) =>
+  expect(logsPlacementOf({ width, height }, occupied)).toBe(placement),
+);
+
+test('a phone shows the cluster and the logs together if the bottom sheet leaves room', () => {
+  const [tall, small] = [
+    { width: 390, height: 844 },
+    { width: 390, height: 664 },
+  ];
+  expect(logsPlacementOf(tall, halfSheetHeight(tall, false))).toBe('below');
+  expect(logsPlacementOf(small, halfSheetHeight(small, false))).toBe('instead');
+  expect(logsPlacementOf(small, 45)).toBe('below');
+});
+
+test.each([
+  [1366, 657],
+  [1440, 900],
+  [1024, 700],
+  [768, 1024],
+])('the timeline has a row for each of five servers in a window of %i × %i', (width, height) => {
+  const availableHeight = availableTimelineHeight({ width, height });
+  const layout = rowLayout(5, 'desktop', availableHeight);
+  expect(layout.visibleRowCount).toBe(5);
+  expect(layout.height).toBeLessThanOrEqual(availableHeight);
+});
