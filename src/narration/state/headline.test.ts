@@ -110,6 +110,28 @@ describe('the headline', () => {
     );
   });
 
+  test('says that a candidate can’t win against more up-to-date logs, before the replies arrive (§5.4.1)', () => {
+    const servers = [downServer(1), follower(2), follower(3), follower(4), candidate(5, 2, [0, 0, 0, 0, 1])];
+    const detailOf = (view: readonly ServerView[], ...logs: string[]) => headlineOf(cluster(view, { logs })).detail;
+    expect(detailOf(servers, '1 1', '1 1', '1 1', '1', '1')).toBe(
+      'S5 can’t win for now: S1 is down, and S2 and S3 have logs that are more up to date.',
+    );
+    expect(detailOf(servers, '1', '1 1', '1 1', '1 1', '1')).toBe(
+      'S5 can’t win: S2, S3 and S4 have logs that are more up to date.',
+    );
+    expect(detailOf(servers, '1 1', '1 1', '1', '1', '1')).toBe('S5 has 1 of the 3 votes it needs.');
+    // S2 voted for S5 before its log grew, so its vote still counts.
+    expect(detailOf(servers.with(1, follower(2, 2, 5)), '1 1', '1 1', '1 1', '1', '1')).not.toContain('can’t win');
+  });
+
+  test('says when an entry will be committed, unless a rule is turned off', () => {
+    const view = cluster(fiveServers(leader(1, 1, 1)), { logs: ['1 1', '1 1', '1', '1', '1'] });
+    expect(headlineOf(view).detail).toBe('Entry 2 is on 2 of 5 servers. It will be committed once 3 servers store it.');
+    expect(headlineOf({ ...view, disabledRules: ['commitsByCount'] }).detail).toBe(
+      'Entry 2 is stored on 2 of 5 servers.',
+    );
+  });
+
   test('names the leader and says how far its log is replicated', () => {
     const logs = ['1 1', '1 1', '1 1', '1', '1'];
     const servers = fiveServers(leader(1, 1, 1));
@@ -200,13 +222,13 @@ describe('the headline', () => {
       },
     );
     expect(headlineText(candidacy)).toBe(
-      'Election: S4 needs 2 more votes. S1 is still acting as leader of term 3 on the other side of the partition.',
+      'Election: S4 needs 2 more votes. S1 is still acting as leader of term 3, but it reaches only 2 of 5 servers, so it can’t commit new entries.',
     );
     const afterElection = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], {
       network,
     });
     expect(headlineText(afterElection)).toBe(
-      'S4 is the leader of term 4. S1 is still acting as leader of term 3 on the other side of the partition.',
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3, but it reaches only 2 of 5 servers, so it can’t commit new entries.',
     );
     const afterHealing = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
     expect(headlineText(afterHealing)).toBe(
@@ -217,7 +239,7 @@ describe('the headline', () => {
     );
     const threeWaySplit = { ...afterElection, network: partitionInto([1], [2], [3, 4, 5]) };
     expect(headlineText(threeWaySplit)).toBe(
-      'S4 is the leader of term 4. S1 is still acting as leader of term 3 in another part of the partitioned network.',
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3, but it reaches only 1 of 5 servers, so it can’t commit new entries.',
     );
   });
 

@@ -1,7 +1,9 @@
 /** Tests the headline during membership changes, in which only voters count toward a majority. */
 import { expect, test } from 'vitest';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
+import { serverAccessibleName } from './accessible-names.ts';
 import { headlineOf } from './headline.ts';
+import { speakState } from './spoken-state.ts';
 import { candidate, cluster, server } from '../testing/clusters.ts';
 import type { ClusterView, MembershipView } from './cluster-view.ts';
 
@@ -34,7 +36,7 @@ const headlineText = (view: ClusterView) => {
   return `${text}. ${detail}`;
 };
 
-const JOINT_NOTE = 'During joint consensus, every decision needs a majority of C_old and a majority of C_new.';
+const JOINT_NOTE = 'Joint consensus needs a majority of each.';
 
 test('in joint consensus, an entry needs two majorities, and the headline names the missing one', () => {
   const configuration = configurationOf([3, 4, 5], { outgoing: [1, 2, 3] });
@@ -42,13 +44,38 @@ test('in joint consensus, an entry needs two majorities, and the headline names 
     headlineText(
       cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { membership: sharedConfiguration(configuration, 5, 2), logs }),
     );
-  expect(headlineFor('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 still needs a majority of C_new. ${JOINT_NOTE}`);
-  expect(headlineFor('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 still needs a majority of C_old. ${JOINT_NOTE}`);
+  expect(headlineFor('2 2', '2 2', '2 2', '2', '2')).toBe(
+    `Entry 2 still needs a majority of C_new. It is stored on 3 of 3 voters in C_old and 1 of 3 in C_new. ${JOINT_NOTE}`,
+  );
+  expect(headlineFor('2 2', '2', '2', '2 2', '2 2')).toBe(
+    `Entry 2 still needs a majority of C_old. It is stored on 1 of 3 voters in C_old and 2 of 3 in C_new. ${JOINT_NOTE}`,
+  );
   expect(headlineFor('2 2', '2', '2', '2', '2')).toBe(
-    `Entry 2 still needs majorities of both C_old and C_new. ${JOINT_NOTE}`,
+    `Entry 2 still needs majorities of both C_old and C_new. It is stored on 1 of 3 voters in C_old and 0 of 3 in C_new. ${JOINT_NOTE}`,
   );
   expect(headlineFor('2 2', '2 2', '2 2', '2 2', '2')).toBe(
-    'S1 is the leader of term 2. Entry 2 is stored on majorities of both C_old and C_new, but S1 hasn’t received enough acknowledgments yet.',
+    'S1 is the leader of term 2. Entry 2 is stored on 3 of 3 voters in C_old and 2 of 3 in C_new, but S1 hasn’t received enough acknowledgments yet.',
+  );
+});
+
+test('in joint consensus, a candidate’s votes are counted separately, also for screen readers', () => {
+  const membership = sharedConfiguration(configurationOf([1, 2, 3, 4, 5], { outgoing: [1, 2, 3] }), 5, 2);
+  const candidateS2 = candidate(2, 3, [0, 1, 0, 1, 1]);
+  const view = cluster([...followers(1), candidateS2, ...followers(3, 4, 5)], { membership });
+  expect(headlineText(view)).toBe(
+    `Election: S2 still needs a majority of C_old. S2 has 1 of 3 votes in C_old and 3 of 5 in C_new. ${JOINT_NOTE}`,
+  );
+  const spokenCounts = '1 of 3 votes in the old configuration and 3 of 5 in the new configuration';
+  expect(speakState(view)).toContain(spokenCounts);
+  expect(serverAccessibleName(candidateS2, view, null)).toContain(spokenCounts);
+});
+
+test('once the leader has appended C_new, only that majority counts', () => {
+  const step = { decidingConfiguration: 'new', isJoint: true } as const;
+  const membership = { ...sharedConfiguration(configurationOf([1, 4, 5]), 5, 2), step };
+  const view = cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { membership, logs: ['2 2', '2', '2', '2', '2'] });
+  expect(headlineText(view)).toBe(
+    'S1 now needs only a majority of C_new. Entry 2 is on 1 of 3 voters. It will be committed once 2 voters store it.',
   );
 });
 
@@ -60,7 +87,7 @@ test('learners and removed servers do not count toward a majority', () => {
     headlineText(
       cluster(servers, { membership: sharedConfiguration(configuration, 5), logs: ['2', '', '', '2', '2'] }),
     ),
-  ).toBe('S1 is the leader of term 2. Entry 1 is stored on 1 of 3 voters.');
+  ).toBe('S1 is the leader of term 2. Entry 1 is on 1 of 3 voters. It will be committed once 2 voters store it.');
   expect(headlineText(cluster(servers, { membership: sharedConfiguration(configuration, 5), logs }))).toMatch(
     /stored on 2 of 3 voters, but S1/,
   );

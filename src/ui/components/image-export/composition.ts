@@ -67,13 +67,18 @@ export function drawExportImage(
     });
     const context: ExportContext = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), lastId: 0 };
     root.append(context.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
-    for (const { region, element, x, y, height, hasOwnRow } of blocks) {
+    for (const { region, element, x, y, background } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // Extend a narrower view's background to the full width of the image.
       const { backgroundColor } = getComputedStyle(element);
-      if (hasOwnRow)
+      if (background)
         root.append(
-          createSvgElement('rect', { y: y + captionHeight, width, height, fill: toHexColor(backgroundColor) }),
+          createSvgElement('rect', {
+            y: background.y + captionHeight,
+            width,
+            height: background.height,
+            fill: toHexColor(backgroundColor),
+          }),
         );
       Object.assign(context, { left: left - x, top: top - y - captionHeight });
       const part = createSvgElement('g', { id: region });

@@ -1,16 +1,11 @@
 /** Finds the regions of the page that can be exported, and arranges them in an image. */
 
 /** The views that can be exported. Each marks its root element with `data-picture`. */
-const EXPORTABLE_VIEWS = ['stage', 'spaceTime', 'timeline', 'logs'] as const;
-type ExportableView = (typeof EXPORTABLE_VIEWS)[number];
-/**
- * 'heads' is the column of server labels next to the timeline. Logs that share the timeline's rows have no labels of
- * their own.
- */
-export type ExportRegion = ExportableView | 'heads';
+const EXPORTABLE_VIEWS = ['stage', 'logs', 'spaceTime', 'timeline'] as const;
+export type ExportRegion = (typeof EXPORTABLE_VIEWS)[number];
 
 /** One view, or all views that are on the screen. */
-export type ExportScope = ExportableView | 'all';
+export type ExportScope = ExportRegion | 'all';
 
 export function findRegion(part: ExportRegion): HTMLElement | null {
   const element = document.querySelector<HTMLElement>(`[data-picture=${part}]`);
@@ -25,10 +20,7 @@ export function availableExportScopes(): readonly ExportScope[] {
 
 /** Returns the visible regions that make up a scope. */
 export function regionsOf(scope: ExportScope): readonly ExportRegion[] {
-  // Logs that are not next to the timeline have `data-alone`, and draw their own server labels.
-  const needsLabels = scope === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
-  const regions: readonly ExportRegion[] =
-    scope === 'all' ? EXPORTABLE_VIEWS : needsLabels ? ['heads', scope] : [scope];
+  const regions: readonly ExportRegion[] = scope === 'all' ? EXPORTABLE_VIEWS : [scope];
   return regions.filter((region) => findRegion(region) !== null);
 }
 
@@ -42,40 +34,36 @@ export interface RegionBox {
 interface Placement {
   readonly x: number;
   readonly y: number;
-  /** Whether the region has its row of the image to itself. */
-  readonly hasOwnRow: boolean;
+  /** For the first region in a row of the image, the extent of that row, which gets the region's background. */
+  readonly background: { readonly y: number; readonly height: number } | null;
 }
 
 const GAP = 12;
 
 /**
- * Stacks the regions and centers them. Logs that are next to the timeline on the screen stay next to it, with their
- * rows aligned. The side panel and the playback controls leave no gap in the image.
+ * Stacks the regions and centers them. Logs that are next to the cluster view on the screen stay next to it. The
+ * headline, the side panel and the playback controls leave no gap in the image.
  */
 export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placement)[] {
-  const logsBox = boxes.find(({ region }) => region === 'logs');
-  const timelineBox = boxes.find(({ region }) => region === 'timeline' || region === 'heads');
-  const sideBySideBoxes =
-    timelineBox && logsBox && logsBox.left >= timelineBox.left + timelineBox.width - 1 ? [timelineBox, logsBox] : [];
-  const top = Math.min(...sideBySideBoxes.map((box) => box.top));
-  const imageWidth = Math.max(totalWidth(sideBySideBoxes), ...boxes.map(({ width }) => width));
-  let y = 0;
-  const stackedBoxes = boxes
-    .filter((box) => !sideBySideBoxes.includes(box))
-    .map((box) => {
-      const placedBox = { ...box, x: (imageWidth - box.width) / 2, y, hasOwnRow: true };
-      y += box.height + GAP;
-      return placedBox;
-    });
-  return [
-    ...stackedBoxes,
-    ...sideBySideBoxes.map((box, i) => ({
+  const stage = boxes.find(({ region }) => region === 'stage');
+  const logs = boxes.find(({ region }) => region === 'logs');
+  const pair = stage && logs && logs.left >= stage.left + stage.width - 1 ? [stage, logs] : [];
+  const rows = [pair, ...boxes.filter((box) => !pair.includes(box)).map((box) => [box])].filter(
+    (row) => row.length > 0,
+  );
+  const imageWidth = Math.max(...rows.map(totalWidth));
+  let nextTop = 0;
+  return rows.flatMap((row) => {
+    const rowTop = nextTop;
+    const rowHeight = Math.max(...row.map(({ height }) => height));
+    nextTop += rowHeight + GAP;
+    return row.map((box, i) => ({
       ...box,
-      x: totalWidth(sideBySideBoxes.slice(0, i)),
-      y: y + box.top - top,
-      hasOwnRow: false,
-    })),
-  ];
+      x: (imageWidth - totalWidth(row)) / 2 + totalWidth(row.slice(0, i)),
+      y: rowTop + (rowHeight - box.height) / 2,
+      background: i === 0 ? { y: rowTop, height: rowHeight } : null,
+    }));
+  });
 }
 
 const totalWidth = (boxes: readonly RegionBox[]): number => boxes.reduce((sum, { width }) => sum + width, 0);

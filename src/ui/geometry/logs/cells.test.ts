@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
   entryState,
-  columnLayout,
   entryAt,
   hasUnsafeCommitIndex,
   shortCommand,
@@ -38,32 +37,6 @@ function logs(rows: readonly string[], lastCommittedIndex = 0, firstIndex = 1): 
 }
 
 describe('log columns', () => {
-  test('fits seven cells in the default width', () => {
-    // The last argument says whether to show only terms.
-    const layout = columnLayout(372, logs(['1 1 2 3 3 3 3']).entries, false);
-    expect(layout).toEqual({ columnCount: 7, columnPitch: 53, cellWidth: 49 });
-  });
-
-  test('widens cells up to 88 px for long commands, so that fewer fit', () => {
-    const entry = {
-      index: 1,
-      term: 12,
-      command: 'account=1000',
-      committed: false,
-      isOnMajority: false,
-      willBeOverwritten: false,
-    };
-    const layout = columnLayout(372, [entry], false);
-    expect(layout.columnCount).toBe(4);
-    expect(layout.cellWidth).toBeLessThanOrEqual(88);
-  });
-
-  test('fits more cells when only terms are shown', () => {
-    expect(columnLayout(300, logs(['1 1']).entries, true).columnCount).toBe(7);
-  });
-
-  test('keeps at least one column at any width', () => expect(columnLayout(10, [], false).columnCount).toBe(1));
-
   test('shows the end of a long log, and starts a short log at its first index', () => {
     expect(visibleIndexRange(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
     expect(visibleIndexRange(logs(['1 1 1']), 7)).toEqual({ first: 1, last: 3 });

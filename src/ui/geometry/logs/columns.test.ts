@@ -24,26 +24,52 @@ function logs(...rows: readonly string[]): LogWindowData {
 }
 const figure7 = logs('1 1 1 4 4 5 5 6 6 6', '1 1 1 4', '1 1 1 4 4 5 5 6 6 6 7 7', '1 1 1 2 2 2 3 3 3 3 3');
 
-test('uses wide cells with full commands for short logs', () => {
-  // The third argument forces cells to show only terms.
-  expect(logColumns(372, logs('1 2', '1'), false)).toEqual({
-    columnCount: 4,
-    columnPitch: 92,
-    cellWidth: 88,
-    termsOnly: false,
-    fitsFullCommands: true,
-  });
-  expect(logColumns(372, logs('1 1 1 1 1 1 1'), false)).toMatchObject({
-    columnCount: 7,
-    cellWidth: 49,
-    fitsFullCommands: false,
-  });
+const ones = (count: number) => Array<string>(count).fill('1').join(' ');
+/** The width for entries in the logs column of a laptop. */
+const WIDTH = 315;
+const TALL_CELLS = { commands: 'ifAllFit', isStacked: true } as const;
+
+test('narrows the cells, then drops the commands, and then scrolls', () => {
+  const columnsFor = (length: number) => logColumns(WIDTH, logs(ones(length)), TALL_CELLS);
+  expect(columnsFor(1)).toMatchObject({ columnCount: 5, cellWidth: 57, termsOnly: false });
+  expect(columnsFor(4).cellWidth).toBe(57);
+  expect(columnsFor(5)).toMatchObject({ columnCount: 6, cellWidth: 48, termsOnly: false });
+  expect(columnsFor(7)).toMatchObject({ columnCount: 7, termsOnly: false });
+  expect(columnsFor(8)).toMatchObject({ columnCount: 9, termsOnly: true });
+  expect(columnsFor(40)).toMatchObject({ columnCount: 12, termsOnly: true });
+});
+
+test('fits all twelve indexes of Figure 7', () =>
+  expect(visibleIndexRange(figure7, logColumns(WIDTH, figure7, TALL_CELLS).columnCount)).toEqual({
+    first: 1,
+    last: 12,
+  }));
+
+test('never exceeds the available width, and keeps at least one column', () => {
+  for (let width = 60; width < 900; width += 37)
+    for (const commands of ['always', 'preferred', 'ifAllFit', 'never'] as const)
+      for (const length of [1, 5, 13, 40]) {
+        const { columnCount, columnPitch, cellWidth } = logColumns(width, logs(ones(length)), { commands });
+        expect(columnCount).toBeGreaterThanOrEqual(1);
+        expect((columnCount - 1) * columnPitch + cellWidth).toBeLessThanOrEqual(width);
+      }
+});
+
+test.each([
+  ['', 'no-op'],
+  ['account=1000', 'account=1000'],
+  [`x=${'9'.repeat(30)}`, 'set x'],
+  [`${'key'.repeat(9)}=1`, 'set'],
+])('writes the command "%s" as "%s", and never cuts it off', (command, text) => {
+  const window = logs('1');
+  const entry = { ...window.entries[0]!, command };
+  expect(logColumns(WIDTH, { ...window, entries: [entry] }, TALL_CELLS).commandOf(entry)).toBe(text);
 });
 
 test('reserves space after the last entry until the cells need it', () => {
-  const columnsFor = (row: string) => logColumns(372, logs(row), false, { reservedWidth: 165 });
-  expect(columnsFor('1 1 1').columnPitch * 3).toBeLessThanOrEqual(372 - 160);
-  expect(columnsFor('1 1 1 1 1 1 1')).toMatchObject({ columnCount: 7, cellWidth: 49 });
+  const columnsFor = (length: number) => logColumns(WIDTH, logs(ones(length)), { ...TALL_CELLS, reservedWidth: 92 });
+  expect(columnsFor(4).columnPitch * 4).toBeLessThanOrEqual(WIDTH - 87);
+  expect(columnsFor(7)).toMatchObject({ columnCount: 7, termsOnly: false });
 });
 
 test('finds the first index at which terms differ, ignoring missing entries', () => {
@@ -51,25 +77,22 @@ test('finds the first index at which terms differ, ignoring missing entries', ()
   expect(firstConflictIndex(logs('1 1 1', '1'))).toBe(Infinity);
 });
 
-test('shows only terms if that brings an old conflict into view', () => {
-  const layout = logColumns(372, figure7, false);
+const PREFERRED = { commands: 'preferred' } as const;
+
+test('drops preferred commands if that brings an old conflict into view', () => {
+  const layout = logColumns(WIDTH, figure7, PREFERRED);
   expect(layout.termsOnly).toBe(true);
-  expect(layout.cellWidth).toBeGreaterThanOrEqual(32);
   expect(visibleIndexRange(figure7, layout.columnCount).first).toBeLessThanOrEqual(4);
-  // On a wider page, the whole log fits.
-  expect(visibleIndexRange(figure7, logColumns(432, figure7, false).columnCount)).toEqual({ first: 1, last: 12 });
 });
 
-test('shows only terms if that brings all of a snapshot into view', () => {
-  const tenEntries = logs('1 1 1 1 1 1 1 1 1 1', '1 1');
-  expect(logColumns(372, tenEntries, false)).toMatchObject({ columnCount: 6, termsOnly: false });
-  expect(logColumns(372, tenEntries, false, { hasSnapshot: true })).toMatchObject({ columnCount: 10, termsOnly: true });
-  const longLog = logs(Array.from({ length: 30 }, () => '1').join(' '));
-  expect(logColumns(372, longLog, false, { hasSnapshot: true }).termsOnly).toBe(false);
+test('drops preferred commands if that brings all of a snapshot into view', () => {
+  const tenEntries = logs(ones(10), '1 1');
+  expect(logColumns(WIDTH, tenEntries, PREFERRED).termsOnly).toBe(false);
+  expect(logColumns(WIDTH, tenEntries, { ...PREFERRED, hasSnapshot: true }).termsOnly).toBe(true);
+  expect(logColumns(WIDTH, logs(ones(30)), { ...PREFERRED, hasSnapshot: true }).termsOnly).toBe(false);
 });
 
-test('keeps the commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
-  const thirtyTerms = Array.from({ length: 30 }, () => '3').join(' ');
-  expect(logColumns(372, logs(thirtyTerms, thirtyTerms), false).termsOnly).toBe(false);
-  expect(logColumns(372, logs(thirtyTerms, '3 2'), false).termsOnly).toBe(false);
+test('keeps preferred commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
+  expect(logColumns(WIDTH, logs(ones(30), ones(30)), PREFERRED).termsOnly).toBe(false);
+  expect(logColumns(WIDTH, logs(ones(30), '1 2'), PREFERRED).termsOnly).toBe(false);
 });

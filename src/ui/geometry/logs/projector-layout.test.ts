@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LogWindowData } from './cells.ts';
+import { CELL_GAP, type LogWindowData } from './cells.ts';
 import { projectorColumns, projectorRows, fitCommandFont } from './projector-layout.ts';
 
 /**
@@ -32,17 +32,19 @@ test('draws terms at about 50 px and commands at about 38 px on a 1080p projecto
 test('shows commands for up to four entries, and only terms for five or more', () => {
   const rows = projectorRows(HEIGHT, 5);
   const fourEntryLayout = projectorColumns(AVAILABLE_WIDTH, log(4), rows);
-  expect(fourEntryLayout).toMatchObject({ columnCount: 4, termsOnly: false, fitsFullCommands: true });
-  expect(4 * fourEntryLayout.columnPitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + 4);
-  expect(projectorColumns(AVAILABLE_WIDTH, log(1), rows)).toEqual(fourEntryLayout);
+  expect(fourEntryLayout).toMatchObject({ columnCount: 4, termsOnly: false });
+  expect(fourEntryLayout.commandOf(log(4).entries[0]!)).toBe('x=1');
+  expect(4 * fourEntryLayout.columnPitch).toBeLessThanOrEqual(AVAILABLE_WIDTH + CELL_GAP);
+  expect(projectorColumns(AVAILABLE_WIDTH, log(1), rows).cellWidth).toBe(fourEntryLayout.cellWidth);
   expect(projectorColumns(AVAILABLE_WIDTH, log(5), rows)).toMatchObject({ columnCount: 5, termsOnly: true });
   expect(projectorColumns(AVAILABLE_WIDTH, log(400), rows).columnCount).toBeLessThan(20);
 });
 
 test('abbreviates a command that doesn’t fit, and omits it instead of truncating it', () => {
   const rows = projectorRows(HEIGHT, 5);
-  expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, fitsFullCommands: false });
-  expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, fitsFullCommands: false });
+  const window = log(4, 'x=10');
+  expect(projectorColumns(270, window, rows).commandOf(window.entries[0]!)).toBe('');
+  expect(projectorColumns(300, window, rows).commandOf(window.entries[0]!)).toBe('x10');
   expect(projectorColumns(AVAILABLE_WIDTH, log(4, 'account=1000'), rows).termsOnly).toBe(true);
 });
 

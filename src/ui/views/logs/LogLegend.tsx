@@ -1,10 +1,10 @@
-import { type CSSProperties, memo } from 'react';
+import { memo } from 'react';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { cutCornersPath } from '../../geometry/logs/cut-corners.ts';
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
-import { type LegendItem, type LegendSource, useLegend } from './legend-items.ts';
+import { type LegendItem, type LegendSource, PROGRESS_ITEMS, useLegend } from './legend-items.ts';
 import styles from './LogLegend.module.css';
 import { Hatching } from './snapshots.tsx';
 import { logsText } from './text.ts';
@@ -17,6 +17,8 @@ interface LegendProps extends LegendSource {
 
 /** These items explain a text in a cell, so their label includes the mark. */
 const TEXT_ITEMS: readonly LegendItem[] = ['noop', 'register', 'duplicate'];
+/** The footer of the logs always has room for this many lines. */
+const RESERVED_LINES = 3;
 const CONFIGURATION_OUTLINE = cutCornersPath({ x: 0.7, y: 0.7, width: 20.6, height: 13.6 });
 
 /** The legend below the logs. It explains only the marks that are currently visible. */
@@ -27,14 +29,18 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
     if (item === 'match' || item === 'next') return logsText.legend[item](source.leader);
     return logsText.legend[item === 'open' && hasUnknownCommitStatus ? 'minority' : item];
   };
-  const style = { '--line-count': Math.ceil(items.length / 2) } as CSSProperties;
-  const children = items.map(({ item, term }) => (
-    <span key={item}>
+  // If the lines suffice, the entries go in the first column and the progress marks in the second.
+  const entryCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
+  const lineCount =
+    Math.max(entryCount, items.length - entryCount) <= RESERVED_LINES ? entryCount : Math.ceil(items.length / 2);
+  const gridAreaOf = (i: number) => (i < lineCount ? `${i + 1} / 1` : `${i - lineCount + 1} / 2`);
+  const children = items.map(({ item, term }, i) => (
+    <span key={item} style={{ gridArea: gridAreaOf(i) }}>
       {!TEXT_ITEMS.includes(item) && <Swatch item={item} term={term} />}
       {labelOf(item)}
     </span>
   ));
-  const props = { className: styles.legend, 'data-form': form, style, children };
+  const props = { className: styles.legend, 'data-form': form, children };
   return linksToHelp ? (
     <PageLink {...props} page="help" section="legend" title={logsText.openLegend} />
   ) : (

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
@@ -17,7 +17,6 @@ describe('the logs', () => {
     expect(cell('Entry 6 on S1, term 3, set x to 4, not committed.')).toBeVisible();
     expect(cell('Entry 5 on S3, term 3, set z to 7, committed, applied.')).toBeVisible();
     expect(cell('S5 has no entry 6.')).toBeVisible();
-    expect(shownText()).toContain('Logs at 1.288 s');
   });
 
   test('distinguish committed, uncommitted and missing entries', () => {
@@ -38,7 +37,6 @@ describe('the logs', () => {
   });
 
   test('have a legend that lists only the visible symbols, in their term colors', () => {
-    // Returns each item with its term. `known` is the item for the commitIndex bar.
     const legendItems = () =>
       [...document.querySelectorAll<HTMLElement>('[data-item][data-term]')].map(({ dataset }) => [
         dataset['item'],
@@ -46,11 +44,13 @@ describe('the logs', () => {
       ]);
     show();
     expect(legendItems()).toEqual([
-      ['committed', '3'],
+      ['committed', '1'],
       ['open', '3'],
-      ['known', '0'],
+      ['missing', '0'],
+      ['commitIndex', '0'],
       ['applied', '0'],
     ]);
+    expect(screen.getByRole('link', { name: /Committed/ })).toHaveAttribute('href', '#help/legend');
     // Every commitIndex is still 0.
     show({
       servers: sampleServers.map((server, id) =>
@@ -58,7 +58,7 @@ describe('the logs', () => {
       ),
     });
     expect(legendItems()).toEqual([
-      ['committed', '3'],
+      ['committed', '1'],
       ['open', '3'],
       ['missing', '0'],
     ]);
@@ -69,15 +69,30 @@ describe('the logs', () => {
     expect(count('[tabindex="0"]')).toBe(1);
   });
 
-  test('draw the commitIndex and applied markers of a crashed server as outlines', () => {
-    show({
-      servers: sampleServers.map((server, id) =>
-        id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : server,
-      ),
-    });
+  const withCrashedServer = sampleServers.map((server, id) =>
+    id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : server,
+  );
+
+  test('show that a crash keeps the log, but not commitIndex and lastApplied', () => {
+    show({ servers: withCrashedServer });
+    expect(screen.getByText('The log stays on disk.')).toBeVisible();
+    expect(screen.getAllByRole('row')[5]!.querySelector('i, [data-applied="yes"], [data-applied="hollow"]')).toBeNull();
+  });
+
+  test('give the indexes as numbers after a violation, and outline those that a crash has erased', () => {
+    const violation = {
+      check: 'commitRule',
+      event: 7,
+      conflictingEvent: -1,
+      servers: [1],
+      index: 2,
+      term: 2,
+      facts: {},
+    } as const;
+    show({ servers: withCrashedServer, violations: [violation] });
+    expect(screen.getAllByText(/^commitIndex \d, lastApplied \d$/)).toHaveLength(4);
     expect(count('[data-applied="hollow"]')).toBe(4);
-    expect(count('[data-hollow]')).toBe(1);
-    expect(shownText()).toContain('a crash resets commitIndex, not the log');
+    expect(screen.getByText('Before the crash')).toBeVisible();
   });
 
   test('flag a commitIndex that covers an uncommitted entry', () => {
@@ -89,6 +104,7 @@ describe('the logs', () => {
       ),
     });
     expect(count('[data-danger]')).toBe(1);
+    expect(screen.getByText('Unsafe commitIndex')).toBeVisible();
   });
 
   test('highlight the selected entry on every server that has it', () => {
@@ -102,6 +118,7 @@ describe('the logs', () => {
     show({ selection: { kind: 'server', server: 1 } });
     expect(shownText()).toContain('S1’s matchIndex');
     expect(shownText()).toContain('S1’s nextIndex');
+    expect(count('[role="grid"] [data-pointer="next"]')).toBe(4);
   });
 
   test('show the end of a long log, with its indexes and a button for earlier entries', () => {
@@ -110,6 +127,14 @@ describe('the logs', () => {
     expect(screen.getByRole('button', { name: 'Earlier entries' })).toBeVisible();
     expect(cell(/^Entry 1234 on S1/)).toBeVisible();
     expect(screen.queryByText('1')).toBeNull();
+  });
+
+  test('drop the commands of a long log, and bring them back on request', () => {
+    show({ logs: longLog(1234) });
+    expect(screen.queryByText('x=1')).toBeNull();
+    fireEvent.click(screen.getByRole('button', { name: 'Show commands' }));
+    expect(screen.getAllByText('x=1')[0]).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Hide commands' })).toBeVisible();
   });
 
   test('show a hint when there are no entries', () => {
@@ -124,7 +149,7 @@ describe('the logs', () => {
       },
     });
     expect(shownText()).toContain('No entries yet. Send a client write to add one.');
-    expect(count('[data-state="missing"]')).toBe(20);
+    expect(count('[data-state="missing"]')).toBe(25);
   });
 
   test('mark an entry as overwritten only if a conflicting entry is committed and no lesson question is open', () => {
@@ -164,9 +189,9 @@ describe('the logs', () => {
     showConflictingEntry(true);
     expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
     expect(cell('Entry 6 on S4, term 4, set y to 1, committed.')).toBeVisible();
-    expect(screen.getByText('will be overwritten')).toBeVisible();
+    expect(screen.getByText('Will be overwritten')).toBeVisible();
     showConflictingEntry(true, 'asking');
-    expect(document.body.innerHTML).not.toContain('will be overwritten');
+    expect(document.body.innerHTML).not.toMatch(/will be overwritten/i);
     expect(cell(/will be overwritten/)).toBeNull();
     showConflictingEntry(true, 'explaining');
     expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
@@ -224,7 +249,7 @@ describe('a log with a snapshot', () => {
     );
     expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving: 2 of 4 chunks received.');
     expect(count('[style*="width: 50%"]')).toBe(1);
-    expect(screen.getByText('snapshot arriving')).toBeVisible();
+    expect(screen.getByText('Snapshot arriving')).toBeVisible();
     // The follower loses its chunks and starts over. Then it installs the snapshot before the leader learns of that.
     showWithServers(leader(sending), makeServer(5, laggingState));
     expect(shownText()).toContain('0 of 4 chunks received');
@@ -276,9 +301,9 @@ describe('the logs with branches, the manual clock or one server’s perspective
 
   test('show the branch number only when there are several branches', () => {
     show({ branch: 1, branches: [branch(1)] });
-    expect(document.body.innerHTML).not.toContain('branch 1');
+    expect(document.body.innerHTML).not.toContain('Branch 1');
     show({ branch: 2, branches: [branch(1), branch(2)] });
-    expect(shownText()).toContain('branch 2');
+    expect(shownText()).toContain('Branch 2');
   });
 
   test('show whether each log is on disk when disk writes wait for the user', () => {
@@ -298,10 +323,10 @@ describe('the logs with branches, the manual clock or one server’s perspective
       isManualClock: true,
       servers: sampleServers.map((server, id) => (id === 2 ? writingServer : server)),
     });
-    expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
-    expect(screen.getAllByText('on disk')).toHaveLength(4);
+    expect(screen.getAllByText('In memory, not on disk')).toHaveLength(1);
+    expect(screen.getAllByText('On disk')).toHaveLength(4);
     show({ logs, network: slowDiskNetwork, isManualClock: false });
-    expect(document.body.innerHTML).not.toContain('on disk');
+    expect(document.body.innerHTML).not.toMatch(/on disk/i);
   });
 
   test('dim the other rows and show matchIndex when viewing as the leader', () => {

@@ -2,6 +2,7 @@
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
@@ -10,13 +11,17 @@ import { snapshotBlockText } from './snapshots.tsx';
 import { showsProgressOf } from './use-log-progress.ts';
 import type { VisibleLogs } from './use-visible-logs.ts';
 
+/** The items that mark how far a log has progressed, as opposed to those that describe its entries. */
+export const PROGRESS_ITEMS = ['commitIndex', 'unsafeCommitIndex', 'lostInCrash', 'applied', 'match', 'next'] as const;
+
 /**
  * The legend's items, in order. Among the entries, `open` is on less than a majority, `majority` is on a majority but
  * not committed, and `removed` will be overwritten. `register` is the command that starts a client session.
  */
 const LEGEND_ITEMS = [
   ...(['committed', 'majority', 'open', 'removed', 'missing', 'configuration', 'snapshot', 'arriving'] as const),
-  ...(['commitIndex', 'applied', 'lostInCrash', 'match', 'next', 'noop', 'register', 'duplicate'] as const),
+  ...(['noop', 'register', 'duplicate'] as const),
+  ...PROGRESS_ITEMS,
 ];
 export type LegendItem = (typeof LEGEND_ITEMS)[number];
 
@@ -45,6 +50,7 @@ const selectRowMarks =
     );
     return {
       commitIndex: withBar.length > 0,
+      unsafeCommitIndex: withBar.some(({ id, commitIndex }) => hasUnsafeCommitIndex(visible.window, id, commitIndex)),
       lostInCrash: withBar.some(({ status }) => status === 'down'),
       applied: showsApplied && servers.some(({ lastApplied }) => lastApplied >= visible.first),
       arriving: serverIds.some((id) => findIncomingSnapshot(state, id) !== null),

@@ -95,6 +95,7 @@ export const logsText = {
     snapshot: 'Snapshot',
     arriving: 'Snapshot arriving',
     commitIndex: 'commitIndex',
+    unsafeCommitIndex: 'Unsafe commitIndex',
     applied: 'Applied',
     lostInCrash: 'Before the crash',
     match: (leader: number) => `S${leader}’s matchIndex`,

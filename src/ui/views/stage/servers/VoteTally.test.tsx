@@ -1,0 +1,34 @@
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import type { Configuration } from '../../../../raft/core/types.ts';
+import { renderView } from '../../../testing/render-view.ts';
+import { makeServer, sampleState } from '../../../testing/scene.ts';
+import { VoteTally, voteTallyRows, voteTallySize } from './VoteTally.tsx';
+
+/** `votes` is indexed by server id: 0 for no reply, 1 for granted and 2 for denied. */
+function rowsOf(configuration: Configuration, votes: readonly number[]) {
+  const membership = { ...sampleState.membership, current: configuration, configurationsInUse: [] };
+  return voteTallyRows(makeServer(2, { role: 'candidate', votes }), { ...sampleState, membership });
+}
+
+test('draws separate tallies for C_old and C_new, with the granted votes first', () => {
+  const rows = rowsOf({ voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3], learners: [] }, [0, 2, 1, 0, 1, 1]);
+  const view = renderView(
+    <svg>
+      <VoteTally rows={rows} term={2} isPreVote={false} />
+    </svg>,
+  );
+  const votesIn = (group: string) =>
+    [...view.querySelectorAll(`[data-quorum="${group}"] [data-vote]`)].map((box) => box.getAttribute('data-vote'));
+  expect(votesIn('old')).toEqual(['granted', 'open', 'denied']);
+  expect(votesIn('new')).toEqual(['granted', 'granted', 'granted', 'open', 'denied']);
+  expect(rows.map(({ quorumSize }) => quorumSize)).toEqual([2, 3]);
+});
+
+test('has one row outside joint consensus, which fits a label at any cluster size', () => {
+  const rows = rowsOf({ voters: range(1, 52), outgoing: [], learners: [] }, [0, 0, 1]);
+  expect(rows).toMatchObject([{ group: 'all', grantedCount: 1, quorumSize: 26 }]);
+  expect(voteTallySize(rows).width).toBeLessThanOrEqual(116);
+});
+
+test('has no rows for a follower', () => expect(voteTallyRows(makeServer(2), sampleState)).toEqual([]));
