@@ -89,12 +89,6 @@ export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
   return Math.min(distanceToBox(a, box), distanceToBox(b, box), ...corners);
 }
 
-export function distanceBetweenBoxes(a: Box, b: Box): number {
-  const dx = Math.max(a.left - b.right, 0, b.left - a.right);
-  const dy = Math.max(a.top - b.bottom, 0, b.top - a.bottom);
-  return Math.hypot(dx, dy);
-}
-
 export function segmentIntersectsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
   const [left, top] = [box.left - margin, box.top - margin];
   const [right, bottom] = [box.right + margin, box.bottom + margin];

@@ -1,9 +1,11 @@
 import { type ComponentProps, type ComponentType, useEffect, useRef, useState } from 'react';
+import { useEndedMessage, wasDelivered } from '../../hooks/use-ended-message.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { icons, moveRovingFocus, recoverFocus, useTooltip } from '../../kit/controls/index.ts';
 import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
 import { useStore, whyCommandsBlocked } from '../../store/index.ts';
 import { ActionMenu } from './ActionMenu.tsx';
+import { endedMessageActions } from './menu-actions.ts';
 import { rowActionsFor } from './row-actions.ts';
 import {
   ACTION_CONTEXT_FIELDS,
@@ -15,7 +17,6 @@ import {
 } from './selection-action.ts';
 import styles from './SelectionActions.module.css';
 import { actionText } from './text.ts';
-import { useWhyMessageIsGone } from './use-why-message-is-gone.ts';
 
 /** The row of buttons for the selection. An unavailable action keeps its place, and says why when it is pressed. */
 export function SelectionActions() {
@@ -24,10 +25,17 @@ export function SelectionActions() {
   return <ActionRow key={actionText.targetName(selection)} target={selection} />;
 }
 
+function describeEndedMessage(message: ReturnType<typeof useEndedMessage>): string {
+  if (message === null) return '';
+  if (message === 'notSent') return actionText.reasons.notSent;
+  return wasDelivered(message) ? actionText.reasons.delivered : actionText.reasons.lost;
+}
+
 function ActionRow({ target }: { readonly target: ActionTarget }) {
   const rowActions = rowActionsFor(target, useStoreFields(...ACTION_CONTEXT_FIELDS));
   const whyBlocked = useStore(whyCommandsBlocked);
-  const whyMessageIsGone = useWhyMessageIsGone();
+  const endedMessage = useEndedMessage();
+  const whyMessageIsGone = describeEndedMessage(endedMessage);
   const whyAllDisabled = whyBlocked || whyMessageIsGone;
   const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly prompt?: PromptEffect } | null>(null);
   const [error, showError] = useTemporaryText();
@@ -38,6 +46,10 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
   if (rowActions.length === 0) return null;
 
   const targetName = actionText.targetName(target);
+  const endedMessageMenu: PromptEffect | undefined =
+    endedMessage !== null && endedMessage !== 'notSent'
+      ? { kind: 'choice', title: targetName, choices: endedMessageActions(endedMessage) }
+      : undefined;
   const press = (button: HTMLElement, disabledReason: string, effect?: SelectionAction['effect']) => {
     wasPressed.current = true;
     showError(disabledReason);
@@ -79,8 +91,8 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
             label={actionText.more}
             Icon={icons.Dots}
             aria-haspopup="menu"
-            aria-expanded={menu !== null && !menu.prompt}
-            {...buttonProps(rowActions.length, whyAllDisabled)}
+            aria-expanded={menu !== null && tabStop === rowActions.length}
+            {...buttonProps(rowActions.length, endedMessageMenu ? whyBlocked : whyAllDisabled, endedMessageMenu)}
           />
         )}
       </div>

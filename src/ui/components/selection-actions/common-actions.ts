@@ -50,6 +50,12 @@ export const operationAction = (kind: 'write' | 'read', target: ActionTarget): S
   }),
 });
 
+export const selectServerAction = (server: number): SelectionAction => ({
+  id: `select ${server}`,
+  label: actionText.selectServer(server),
+  effect: viewEffect(() => actions.select({ kind: 'server', server })),
+});
+
 /** Returns Isolate, or Reconnect if the server is already isolated. Both keep a partition among the other servers. */
 export function isolationAction(server: number, { network, serverCount }: ActionContext): SelectionAction {
   const peers = allServers(serverCount).filter((id) => id !== server);

@@ -1,6 +1,6 @@
 /** The items of the menu that a right click or the More button opens. */
 import { unsafeVariants } from '../../../narration/rules/unsafe-variants.ts';
-import { actions } from '../../store/index.ts';
+import { actions, type MessageRecord } from '../../store/index.ts';
 import { toggleClientLinkArgs } from '../clients/client-settings.ts';
 import { commandsForMessage, commandsForServer } from '../commands/available-commands.ts';
 import {
@@ -10,6 +10,7 @@ import {
   isolationAction,
   linkActions,
   operationAction,
+  selectServerAction,
 } from './common-actions.ts';
 import {
   type ActionContext,
@@ -40,6 +41,13 @@ export function menuActionsFor(target: ActionTarget, context: ActionContext): Se
       return [];
   }
 }
+
+/** Returns what remains to be done with a message that has been delivered or lost. */
+export const endedMessageActions = ({ from, to, sentAt }: MessageRecord): SelectionAction[] => [
+  { id: 'rewind', label: actionText.rewind, effect: viewEffect(() => actions.seek(sentAt)) },
+  // The id 0 stands for a client.
+  ...[from, to].filter((server) => server !== 0).map(selectServerAction),
+];
 
 /** Embeds and presentations have no side panel and can't open other pages. */
 const isFullApp = ({ embedded, presenting }: ActionContext): boolean => !embedded && !presenting;
@@ -93,7 +101,7 @@ function clientActions(client: number, context: ActionContext): SelectionAction[
     operationAction('write', target),
     operationAction('read', target),
     addClientAction(context),
-    ...(isFullApp(context) ? [settings] : []),
+    ...(isFullApp(context) && context.lesson === null ? [settings] : []),
     ...links,
   ];
 }

@@ -11,6 +11,7 @@ import {
   isolationAction,
   linkActions,
   operationAction,
+  selectServerAction,
 } from './common-actions.ts';
 import {
   type ActionContext,
@@ -135,12 +136,7 @@ function entryRow({ server, index, term }: Extract<ActionTarget, { kind: 'entry'
       Icon: icons.Search,
       effect: viewEffect(() => actions.openModelChecker({ question: { kind: 'entryLost', index, term } })),
     },
-    {
-      id: 'selectServer',
-      label: actionText.selectServer(server),
-      Icon: icons.ArrowRight,
-      effect: viewEffect(() => actions.select({ kind: 'server', server })),
-    },
+    { ...selectServerAction(server), Icon: icons.ArrowRight },
   ];
 }
 

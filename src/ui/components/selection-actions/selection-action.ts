@@ -12,6 +12,7 @@ export const ACTION_CONTEXT_FIELDS = [
   'messagesInFlight',
   'network',
   'viewAsServer',
+  'lesson',
   'embedded',
   'presenting',
 ] as const;

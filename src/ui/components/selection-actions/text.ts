@@ -36,6 +36,8 @@ export const actionText = {
   viewAs: (server: number) => `View as S${server}`,
   stopViewingAs: (server: number) => `Stop viewing as S${server}`,
 
+  rewind: 'Go back to when it was sent',
+
   addClient: 'Add client',
   addClientHelp: 'Adds another client.',
   isolateClientHelp: 'Cuts the links between this client and all servers.',

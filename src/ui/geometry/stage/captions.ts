@@ -1,5 +1,5 @@
 /** Places the caption of a group of servers, such as one side of a partition, in free space near those servers. */
-import { cross, mean, range, sort } from 'd3';
+import { cross, least, mean, range } from 'd3';
 import {
   boxAround,
   boxCenter,
@@ -22,6 +22,8 @@ export interface CaptionSurroundings {
   readonly obstacles: readonly Box[];
   /** The links that messages can travel on. */
   readonly links: readonly { readonly a: Point; readonly b: Point }[];
+  /** The links that the partition cuts. Only blocked messages are drawn on them. */
+  readonly blockedLinks: CaptionSurroundings['links'];
   /** The strip that is drawn between the two sides of a partition, or null if there is none. */
   readonly partitionBand: PartitionBand | null;
 }
@@ -39,11 +41,21 @@ interface Caption {
 const STEP = 8;
 /** The distance to keep from a link, which lets a message glyph pass. */
 const LINK_CLEARANCE = 18;
+/** The penalties for lines in the way, expressed as extra distance in pixels. */
+const COST = { onLink: 300, nearLink: 200, onBlockedLink: 130 };
 
 /** Returns the free box that is closest to the caption's servers, or null if there is none. */
 export function placeCaption(caption: Caption, surroundings: CaptionSurroundings): Box | null {
   const { width, height, members, isPartitionSide } = caption;
-  const { serverPositions, serverClearanceRadius, frame, obstacles, links, partitionBand: band } = surroundings;
+  const {
+    serverPositions,
+    serverClearanceRadius,
+    frame,
+    obstacles,
+    links,
+    blockedLinks,
+    partitionBand: band,
+  } = surroundings;
   if (members.length === 0) return null;
   const centroid = { x: mean(members, ({ x }) => x)!, y: mean(members, ({ y }) => y)! };
   const centers = cross(
@@ -56,11 +68,17 @@ export function placeCaption(caption: Caption, surroundings: CaptionSurroundings
     serverPositions.every((p) => distanceToBox(p, box) > serverClearanceRadius) &&
     !(band && segmentIntersectsBox(band.a, band.b, box, PARTITION_BAND_WIDTH)) &&
     !(band && isPartitionSide && !isOnSideOf(members[0]!, box, band));
-  const freeBoxes = sort(centers.map((center) => boxAround(center, caption)).filter(isFree), (box) =>
-    distance(boxCenter(box), centroid),
-  );
-  const clearsLinksBy = (gap: number) => (box: Box) => !links.some(({ a, b }) => segmentIntersectsBox(a, b, box, gap));
-  return freeBoxes.find(clearsLinksBy(LINK_CLEARANCE)) ?? freeBoxes.find(clearsLinksBy(2)) ?? freeBoxes[0] ?? null;
+  const costOf = (box: Box) => {
+    const touches = (lines: CaptionSurroundings['links'], gap: number) =>
+      lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, gap));
+    return (
+      distance(boxCenter(box), centroid) +
+      (touches(links, 2) ? COST.onLink : 0) +
+      (touches(links, LINK_CLEARANCE) ? COST.nearLink : 0) +
+      (touches(blockedLinks, 4) ? COST.onBlockedLink : 0)
+    );
+  };
+  return least(centers.map((center) => boxAround(center, caption)).filter(isFree), costOf) ?? null;
 }
 
 /** Whether the whole box is on the same side of the band as a server. */

@@ -36,7 +36,9 @@ const SIZES: readonly Size[] = [
 ];
 /** More clients than this go in a list, because the servers' labels need the other corners. */
 const MAX_CORNER_CLIENTS = 2;
-const MARGIN = { x: 6, y: 4 };
+const MARGIN = 6;
+/** A view that is at least this tall can afford a gap between its clients and the headline. */
+const ROOMY_HEIGHT = 340;
 /** The distance to keep from a link, where messages travel. */
 const LINK_CLEARANCE = 10;
 
@@ -63,8 +65,8 @@ export function placeClientsInCorners(
 
 /** Returns the upper left and the upper right corner, which are the largest because S1 is alone at the top. */
 function cornerPlacements(id: number, { width, height, statusLineCount }: Size, frame: Box): ClientPlacement[] {
-  const top = frame.top + MARGIN.y;
-  return [frame.left + MARGIN.x, frame.right - MARGIN.x - width].map((left) => {
+  const top = frame.top + (frame.bottom - frame.top >= ROOMY_HEIGHT ? 2 * MARGIN : MARGIN / 2);
+  return [frame.left + MARGIN, frame.right - MARGIN - width].map((left) => {
     const nameLeft = left + (width - NAME_SIZE.width) / 2;
     const nameBox = { left: nameLeft, right: nameLeft + NAME_SIZE.width, top, bottom: top + NAME_SIZE.height };
     return { id, left, top, right: left + width, bottom: top + height, nameBox, statusLineCount };

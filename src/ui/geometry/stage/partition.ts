@@ -77,6 +77,8 @@ export function trimBand({ a, b }: PartitionBand, obstacles: readonly Box[]): Pa
 
 /** The space for the Heal button on a band, which is enough for a touch screen. */
 const HEAL_BUTTON_SIZE = { width: 56, height: 44 };
+/** How far the button's center can be beyond the end of the band, in pixels. */
+const HEAL_BUTTON_OVERHANG = 16;
 
 /** Returns the free place on a band that is closest to its lower right end, or null if there is none. */
 export function placeHealButton(
@@ -90,11 +92,10 @@ export function placeHealButton(
 ): Box | null {
   const { frame, obstacles, serverPositions, serverClearanceRadius } = surroundings;
   const [start, end] = a.x + a.y > b.x + b.y ? [a, b] : [b, a];
-  // The ends come first, because messages cross the middle.
-  const fractions = range(0, 0.5, 0.02);
-  const boxes = [0, 0.2, 0.4]
-    .map((from) => fractions.filter((fraction) => fraction >= from && fraction < from + 0.2))
-    .flatMap((stretch) => [...stretch, ...stretch.map((fraction) => 1 - fraction)])
+  // The button can extend past an end of the band. The ends come before the middle, because messages cross there.
+  const fromEnd = range(-HEAL_BUTTON_OVERHANG / distance(a, b), 0.5, 0.015);
+  const boxes = [fromEnd.filter((fraction) => fraction < 0.2), fromEnd.filter((fraction) => fraction >= 0.2)]
+    .flatMap((fractions) => [...fractions, ...fractions.map((fraction) => 1 - fraction)])
     .map((fraction) => boxAround(pointBetween(start, end, fraction), HEAL_BUTTON_SIZE));
   const isFree = (box: Box) =>
     boxContains(frame, box) &&

@@ -37,16 +37,3 @@ export function ToggleGroup<Value extends string>(props: {
     </div>
   );
 }
-
-/** A toolbar of ordinary buttons, styled like a `ToggleGroup`. */
-export function ButtonRow(props: {
-  readonly label: string;
-  readonly children: ReactNode;
-  readonly className?: string | undefined;
-}) {
-  return (
-    <div role="group" aria-label={props.label} className={cx(styles.group, props.className)}>
-      {props.children}
-    </div>
-  );
-}

@@ -11,5 +11,5 @@ export { hasPassiveFocus, focusPassively, trackPassiveFocus } from '../focus/pas
 export { moveRovingFocus } from '../focus/roving-focus.ts';
 export { Slider } from './Slider.tsx';
 export { Tabs, tabPanelProps, type TabItem } from './Tabs.tsx';
-export { ButtonRow, ToggleGroup, type ToggleOption } from './ToggleGroup.tsx';
+export { ToggleGroup, type ToggleOption } from './ToggleGroup.tsx';
 export { useTooltip } from './use-tooltip.tsx';

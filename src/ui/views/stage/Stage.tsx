@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { useEndedMessage } from '../../hooks/use-ended-message.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import {
   type PlannedConfiguration,
@@ -31,7 +32,6 @@ import { isSelected, runDefaultAction, type StageTarget, type StageActionContext
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
 import { StageToolbar } from './controls/StageToolbar.tsx';
 import { showRejection } from './controls/tool-menu.ts';
-import { useEndedMessage } from './network/EndedMessage.tsx';
 import { useBlockedMessages } from './network/links.tsx';
 import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
 import { useServerPerspective } from './servers/use-server-perspective.ts';
@@ -206,7 +206,7 @@ export function Stage() {
       <Scene
         {...content}
         allMessagesInFlight={inFlight}
-        endedMessage={endedMessage}
+        endedMessage={endedMessage === 'notSent' ? null : endedMessage}
         groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
         blockedMessages={blocked}
         unansweredRequests={unanswered}

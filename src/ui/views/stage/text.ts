@@ -112,7 +112,7 @@ export const stageText = {
     `chunk ${chunk} of ${total}`,
   ],
   stillInTerm: (term: number) => [`still in term ${term}`, `term ${term}`],
-  lostContact: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
+  lostContact: (leader: number) => [`lost contact with S${leader}`, `can’t hear S${leader}`, `lost S${leader}`],
   waitingForLeader: ['waiting for a leader', 'waiting'],
 
   snapshotTitle: (last: number, chunk: number, total: number) =>

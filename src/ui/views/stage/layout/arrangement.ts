@@ -1,7 +1,7 @@
 /**
  * Computes the layout of the cluster view. It runs when the servers, the cuts or the size change, never on every frame.
  */
-import { range } from 'd3';
+import { cross, range } from 'd3';
 import { placeCaption } from '../../../geometry/stage/captions.ts';
 import { type ClientPlacement, placeClientsInCorners } from '../../../geometry/stage/client-placement.ts';
 import { layOutClientList } from '../../../geometry/stage/client-list.ts';
@@ -138,8 +138,19 @@ export const isCompactWidth = (width: number): boolean => width < COMPACT_MAX_WI
 export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
   width >= MIN_SIZE_FOR_TOOLBAR_ROW.width && height >= MIN_SIZE_FOR_TOOLBAR_ROW.height ? 'row' : 'menu';
 
-/** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
+/** Lays out the cluster view. A single unnumbered client gives up its corner if a caption needs it. */
 export function layOutStage(input: StageLayoutInput): StageLayout {
+  const layout = layOutWithClients(input);
+  const countCaptions = ({ sideCaptions, groupCaptions }: StageLayout) =>
+    [...sideCaptions, ...groupCaptions].filter((box) => box !== null).length;
+  const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length + layout.groupCaptions.length;
+  if (hasAllCaptions || layout.clients.length !== 1 || input.showsClientNumbers) return layout;
+  const layoutWithoutClient = layOutWithClients({ ...input, clientCount: 0 });
+  return countCaptions(layoutWithoutClient) > countCaptions(layout) ? layoutWithoutClient : layout;
+}
+
+/** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
+function layOutWithClients(input: StageLayoutInput): StageLayout {
   const { width, height, size, sides, draggedPositions, showsDetails = false } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = isCompactWidth(width);
@@ -266,16 +277,22 @@ function layOutCaptions(
   const { size, sides, groups = NO_GROUPS, hasGroupCaptions, showsDetails } = input;
   const { frame, ring, positions, partitionBand, compact } = drawing;
   const obstacles = [...otherBoxes];
-  const connectedGroups = size > MAX_LINKED_SERVERS ? [] : partitionBand ? sides : [range(1, size + 1)];
+  const linkedIds = size > MAX_LINKED_SERVERS ? [] : range(1, size + 1);
+  const allLinks = cross(linkedIds, linkedIds)
+    .filter(([from, to]) => from < to)
+    .map(([from, to]) => ({
+      a: positions[from]!,
+      b: positions[to]!,
+      isBlocked: partitionBand !== null && sides[0]!.includes(from) !== sides[0]!.includes(to),
+    }));
   const surroundings = {
     serverPositions: positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII + 4,
     frame,
     obstacles,
     partitionBand,
-    links: connectedGroups
-      .map((ids) => pointsOf(ids, positions))
-      .flatMap((points) => points.flatMap((a, i) => points.slice(i + 1).map((b) => ({ a, b })))),
+    links: allLinks.filter(({ isBlocked }) => !isBlocked),
+    blockedLinks: allLinks.filter(({ isBlocked }) => isBlocked),
   };
   const place = (ids: readonly number[], isPartitionSide: boolean, sizes: readonly (typeof CAPTION_SIZE)[]) => {
     for (const captionSize of sizes) {

@@ -1,4 +1,3 @@
-import { selectGoneMessageId } from '../../../components/selection-actions/use-why-message-is-gone.ts';
 import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
 import { boxAround, type Box, type Point } from '../../../geometry/plane.ts';
 import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/stage/message-labels.ts';
@@ -6,19 +5,13 @@ import { placeStationaryLabels } from '../../../geometry/stage/resting-labels.ts
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { type MessageRoute, pointOnRoute, routePath } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { wasDelivered } from '../../../hooks/use-ended-message.ts';
 import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
-import { actions, type MessageRecord, useStore } from '../../../store/index.ts';
+import type { MessageRecord } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import { MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
 import { MESSAGE_LABEL_SIZE, SELECTION_RING_RADIUS } from './MessagesInFlight.tsx';
 import styles from './network.module.css';
-
-/** Returns the selected message if it has been delivered or lost, and otherwise null. */
-export function useEndedMessage(): MessageRecord | null {
-  const message = useWorkerQuery(actions.fetchMessage, useStore(selectGoneMessageId))?.message;
-  return message && message.endEventId >= 0 ? message : null;
-}
 
 interface EndedMessagePlacement {
   readonly message: MessageRecord;
@@ -35,7 +28,7 @@ interface EndedMessagePlacement {
 export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayout): EndedMessagePlacement | null {
   const { positions, ring, occupiedBoxes, frame } = stageLayout;
   // A message to a crashed server travels the whole way.
-  const isLostOnTheWay = !['delivered', 'queued', 'down'].includes(message.status);
+  const isLostOnTheWay = !wasDelivered(message) && message.status !== 'down';
   const fate = isLostOnTheWay ? 'lose' : 'arrive';
   const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, stageLayout);
   if (!wholeRoute) return null;
@@ -51,7 +44,7 @@ export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayo
   }).get(message.id);
   const glyphBox = boxAround(at, { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS });
   const boxes = label ? [glyphBox, messageLabelBox(at, label, labelWidth)] : [glyphBox];
-  return { message, isLost: isLostOnTheWay || message.status === 'down', route, at, label, boxes };
+  return { message, isLost: !wasDelivered(message), route, at, label, boxes };
 }
 
 /** Draws the selected message where it ended, so that its details still refer to something on the screen. */
