@@ -48,7 +48,7 @@ describe('the layer check', () => {
     ['the same layer', 'sim/faults/crash.ts', `import { x } from '../world.ts';`],
     ['simulation types in a view', 'ui/views/A.tsx', `import type { Server } from '../../raft/types.ts';`],
     ['inline simulation types in a view', 'ui/views/A.tsx', `import { type Server } from '../../raft/types.ts';`],
-    ['a nested view', 'ui/views/phone/A.tsx', `import { B } from '../side-panel/B.tsx';`],
+    ['a nested view', 'ui/views/projector/A.tsx', `import { B } from '../side-panel/B.tsx';`],
     ['a higher layer in a test', 'sim/a.test.ts', `import { x } from '../history/index.ts';`],
     ['a package in a test', 'raft/a.test.ts', `import fc from 'fast-check';`],
     ['package.json in a script', 'dev/a.ts', `new URL('../../package.json', import.meta.url);`],

@@ -71,7 +71,11 @@ export function RowMarks(props: {
       ))}
       {row.faultMarks.map((sign, i) => (
         <g key={i} transform={`translate(${x + sign.x} ${y})`}>
-          <FaultShape kind={sign.kind} unit={glyphSize} />
+          {sign.kind === 'crash' ? (
+            <FaultShape kind="circledCross" unit={radius - 1} />
+          ) : (
+            <FaultShape kind={sign.kind} unit={glyphSize} />
+          )}
         </g>
       ))}
     </>

@@ -64,7 +64,8 @@ export function diagramLayout(
     clientRowHeight: clientRow,
     clients,
     height: header + row * Math.max(1, serverCount) + clientRowsHeight,
-    glyphHalfHeight: Math.max(9, Math.min(13, row * 0.17)),
+    // The smallest glyph still has room for an entry count in 13 px type.
+    glyphHalfHeight: Math.max(10.4, Math.min(13, row * 0.17)),
     bulletRadius: Math.max(9.5, Math.min(15, row * 0.2)),
     // A candidate's outline is 1.45 times as wide as a follower's, and must still fit in the gutter.
     serverRadius: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),

@@ -72,7 +72,8 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const [visibleFrom, visibleTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
   // Dim the other messages only if the causal chain is in view.
   const isChainVisible = causalChain !== null && isInView(causalChain, chainStrokes, visibleFrom, visibleTo);
-  const labeledBands = viewAs === 0 && !hidesLabels ? partitionBands : NO_BANDS;
+  const labeledBands =
+    viewAs === 0 && !hidesLabels && rowHeight >= MIN_ROW_HEIGHT_FOR_PARTITION_LABEL ? partitionBands : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, visibleTo + (visibleTo - visibleFrom));
   const bandLayer = (
@@ -156,7 +157,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         <g transform={`translate(0 ${headerHeight})`}>
           <PartitionLabels
             bands={labeledBands.filter(({ at: cutAt, until }) => cutAt <= visibleFrom && until > visibleFrom)}
-            x={() => 0}
+            x={() => EDGE_BULLET_WIDTH}
           />
         </g>
       </svg>
@@ -189,6 +190,10 @@ function useStrips({ originTime, axis, fixedOrigin }: SpaceTimePlotProps) {
   return useTranslateX(STRIPS, getOffsets);
 }
 
+/** In lower rows, a partition's label would cover the lifeline above it. */
+const MIN_ROW_HEIGHT_FOR_PARTITION_LABEL = 52;
+/** A label at the left edge starts after the term bullets there. */
+const EDGE_BULLET_WIDTH = 22;
 const NO_BANDS: readonly TimelinePartitionBand[] = [];
 
 /** Labels each partition at its start, or at the left edge if it started earlier. */

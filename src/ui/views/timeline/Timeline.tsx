@@ -35,7 +35,7 @@ import styles from '../../components/timeline/Timeline.module.css';
 /** The margin to the right of the plot. */
 const MARGIN = 20;
 /**
- * In a presentation, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
+ * In a presentation or on a phone, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
  * clipped.
  */
 const FLAG_WIDTH = 66;
@@ -57,7 +57,7 @@ export const Timeline = memo(function Timeline() {
   const automaticZoomLevel = useAutomaticZoomStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
   // A higher zoom level shows a longer time span.
   const zoomLevel = clampZoomLevel(automaticZoomLevel + zoom);
-  const reservedWidth = screen === 'presentation' ? FLAG_WIDTH : 0;
+  const reservedWidth = screen === 'presentation' || screen === 'phone' ? FLAG_WIDTH : 0;
   const axis = useMemo(() => timelineScale(zoomLevel, plotWidth, reservedWidth), [zoomLevel, plotWidth, reservedWidth]);
   useEffect(() => publishTimelineAxis(axis, automaticZoomLevel), [axis, automaticZoomLevel]);
   const zoomBy = (steps: number, x: number) => {

@@ -189,6 +189,7 @@ export const TimelinePlot = memo(function TimelinePlot({
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
             {causalChain && <CausalChainOverlay {...layerProps} chain={causalChain} />}
+            <SelectedMessageOverlay {...layerProps} />
             {tiles.map((tile) => (
               <TileMarks key={tile.index} {...tileProps(tile)} />
             ))}

@@ -156,6 +156,18 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
   );
 });
 
+/** Draws the selected message as a thick line, so that it stands out among the others. */
+export const SelectedMessageOverlay = memo(function SelectedMessageOverlay(props: TimelineLayerProps) {
+  const { tiles, originTime, scale, ids, rowHeight } = props;
+  const selectedId = useStore(({ selection }) => (selection.kind === 'message' ? selection.message : null));
+  if (selectedId === null) return null;
+  const message = tiles.flatMap(({ timeline }) => timeline.messages).findLast(({ id }) => id === selectedId);
+  if (!message) return null;
+  const range = { from: originTime, to: tiles.at(-1)?.to ?? 0, scale };
+  const { paths } = layOutTileStrokes([message], range, (server) => timelineRowY(ids, rowHeight, server));
+  return paths.map(({ key, linesPath }) => <path key={key} className={styles.selectedMessage} d={linesPath} />);
+});
+
 /** Returns the causes and effects of the selected event, or null if no event is selected or they haven't loaded. */
 export function useSelectedEventChain(): readonly EventRow[] | null {
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
