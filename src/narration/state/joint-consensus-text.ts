@@ -15,7 +15,7 @@ export const jointCountsText = (joint: JointCounts, noun: string): string =>
 /** Names the majorities that a decision still lacks. */
 export const missingMajoritiesText = (joint: JointCounts): string =>
   hasQuorum(joint.old) === hasQuorum(joint.new)
-    ? 'majorities of both C_old and C_new'
+    ? 'both majorities'
     : `a majority of ${hasQuorum(joint.old) ? 'C_new' : 'C_old'}`;
 
 /** Formats both counts for screen readers, which can't pronounce C_old. */

@@ -45,13 +45,13 @@ test('in joint consensus, an entry needs two majorities, and the headline names 
       cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { membership: sharedConfiguration(configuration, 5, 2), logs }),
     );
   expect(headlineFor('2 2', '2 2', '2 2', '2', '2')).toBe(
-    `Entry 2 still needs a majority of C_new. It is stored on 3 of 3 voters in C_old and 1 of 3 in C_new. ${JOINT_NOTE}`,
+    'Entry 2 still needs a majority of C_new. It is stored on 3 of 3 voters in C_old and 1 of 3 in C_new.',
   );
   expect(headlineFor('2 2', '2', '2', '2 2', '2 2')).toBe(
-    `Entry 2 still needs a majority of C_old. It is stored on 1 of 3 voters in C_old and 2 of 3 in C_new. ${JOINT_NOTE}`,
+    'Entry 2 still needs a majority of C_old. It is stored on 1 of 3 voters in C_old and 2 of 3 in C_new.',
   );
   expect(headlineFor('2 2', '2', '2', '2', '2')).toBe(
-    `Entry 2 still needs majorities of both C_old and C_new. It is stored on 1 of 3 voters in C_old and 0 of 3 in C_new. ${JOINT_NOTE}`,
+    'Entry 2 still needs both majorities. It is stored on 1 of 3 voters in C_old and 0 of 3 in C_new.',
   );
   expect(headlineFor('2 2', '2 2', '2 2', '2 2', '2')).toBe(
     'S1 is the leader of term 2. Entry 2 is stored on 3 of 3 voters in C_old and 2 of 3 in C_new, but S1 hasn’t received enough acknowledgments yet.',

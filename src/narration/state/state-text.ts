@@ -284,8 +284,7 @@ export const STATE_TEXT = {
   /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
   needsJointMajority: (index: Index, joint: JointCounts): RichText =>
     say`Entry ${index} still needs ${missingMajoritiesText(joint)}`,
-  jointReplicas: (joint: JointCounts): RichText =>
-    say`It is stored on ${jointCountsText(joint, 'voter')}. ${JOINT_CONSENSUS_NOTE}`,
+  jointReplicas: (joint: JointCounts): RichText => say`It is stored on ${jointCountsText(joint, 'voter')}.`,
   jointConsensusNote,
   /** For a leader that has appended C_new, which ends joint consensus (JC-2). */
   usesNewConfiguration: (id: ServerId): RichText => say`${S(id)} now needs only a majority of C_new`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
-import { nextDecision } from './pending-decisions.ts';
+import { activeJointConfiguration, nextDecision } from './pending-decisions.ts';
 
 // In `sampleState`, S1 is the leader of an older term, and S4 is a candidate in term 4.
 
@@ -31,4 +31,25 @@ test('picks the next unwritten entry if the leader has committed its whole log',
 test('returns null if there is no leader and no candidate', () => {
   const followers = sampleServers.map((server) => server && makeServer(server.id));
   expect(nextDecision({ ...sampleState, servers: followers })).toBeNull();
+});
+
+test('joint consensus lasts while voters use C_old,new, although the crashed leader had appended C_new', () => {
+  const joint = { voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3], learners: [] };
+  const final = { ...joint, outgoing: [] };
+  const membership = {
+    ...sampleState.membership,
+    current: final,
+    configurationsInUse: [
+      { index: 4, configuration: joint },
+      { index: 5, configuration: final },
+    ],
+    configurationByServer: [-1, 1, 0, 0, 0, 0],
+  };
+  const withS1 = (changes: Parameters<typeof makeServer>[1]) => ({
+    ...sampleState,
+    membership,
+    servers: sampleServers.map((_, id) => makeServer(id, id === 1 ? changes : {})),
+  });
+  expect(activeJointConfiguration(withS1({ status: 'down' }))).toBe(joint);
+  expect(activeJointConfiguration(withS1({ role: 'leader' }))).toBeUndefined();
 });

@@ -3,6 +3,7 @@
  * view and presentations all use this.
  */
 import { leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
+import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
@@ -60,4 +61,19 @@ export function nextDecision(state: QuorumState): PendingDecision | null {
   const [proposer] = [...(leader ? [leader] : []), ...candidates].sort((a, b) => b.currentTerm - a.currentTerm);
   if (proposer === undefined) return null;
   return proposer === leader ? nextPendingCommit(state, proposer) : pendingElection(state, proposer);
+}
+
+/**
+ * Returns C_old,new while it governs the cluster, or undefined outside joint consensus. Without a leader, any running
+ * voter that uses it could start the next election, even if the crashed leader had already moved on to C_new.
+ */
+export function activeJointConfiguration(state: QuorumState): Configuration | undefined {
+  const decision = nextDecision(state);
+  // `outgoing` holds the voters of C_old during joint consensus, and is otherwise empty.
+  const isJoint = ({ outgoing }: Configuration) => outgoing.length > 0;
+  if (decision && isJoint(decision.configuration)) return decision.configuration;
+  if (decision?.kind === 'commit') return undefined;
+  const { current } = state.membership;
+  const runningVoters = current.voters.filter((id) => state.servers[id]?.status === 'up');
+  return [current, ...runningVoters.map((id) => configurationKnownTo(state, id).configuration)].find(isJoint);
 }

@@ -199,13 +199,13 @@ export const Scene = memo(function Scene(props: SceneProps) {
  * Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring.
  */
 function quorumRingCounts(
-  { role, transferee }: ServerState,
+  { role, transferee, respondedServers }: ServerState,
   replyCount: number | undefined,
   { voterCount, quorumSize }: ReturnType<typeof quorumKnownTo>,
 ) {
   if (role === 'leader' && replyCount !== undefined) return { replyCount, voterCount, quorumSize };
-  // `transferee` is the target of a leadership transfer in progress.
-  return transferee === undefined ? NO_RING : TIMER_ONLY;
+  // `transferee` is the target of a leadership transfer in progress. Only CheckQuorum tracks `respondedServers`.
+  return transferee === undefined && respondedServers === undefined ? NO_RING : TIMER_ONLY;
 }
 const NO_RING = { replyCount: 0, voterCount: 1, quorumSize: 1 };
 const TIMER_ONLY = { replyCount: 1, voterCount: 1, quorumSize: 1 };

@@ -18,7 +18,7 @@ import { useStageLayout } from './layout/use-stage-layout.ts';
 import { SideCaptions } from './SideCaptions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
 import { useLinkFaults } from './network/LinkFaults.tsx';
-import { GroupCaptions } from './membership/group-outlines.tsx';
+import { JointTallies } from './membership/JointTallies.tsx';
 import { clusterForLabels, useServerGroups } from './membership/groups.ts';
 import { createStageAnimator, useManualTimers } from './layout/animator.ts';
 import { MessagePiles, useMessagePiles } from './network/MessagePiles.tsx';
@@ -227,7 +227,9 @@ export function Stage() {
       )}
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
       {perspective.viewAs === 0 && <SideCaptions stageLayout={stageLayout} cluster={cluster} />}
-      {perspective.viewAs === 0 && <GroupCaptions stageLayout={stageLayout} cluster={cluster} />}
+      {perspective.viewAs === 0 && stageLayout.jointTallies && (
+        <JointTallies box={stageLayout.jointTallies} cluster={cluster} />
+      )}
       <KeyboardTargets
         {...content}
         messageDisplayMode={messageDisplayMode}

@@ -1,5 +1,9 @@
 /** What the Details tab shows when nothing is selected. */
-import { nextDecision, type PendingDecision } from '../../../components/quorum/pending-decisions.ts';
+import {
+  activeJointConfiguration,
+  nextDecision,
+  type PendingDecision,
+} from '../../../components/quorum/pending-decisions.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
 import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -35,8 +39,8 @@ const isJoint = ({ configuration }: PendingDecision): boolean => configuration.o
 export function ClusterDetails() {
   const seed = useStore((state) => state.run?.seed ?? 0);
   const needed = useStore(quorumOf);
-  // `outgoing` holds the voters of C_old during joint consensus, which has no single majority.
-  const { voters, outgoing } = useStore((state) => state.membership.current);
+  const { voters } = useStore((state) => state.membership.current);
+  const hasSingleMajority = useStore((state) => activeJointConfiguration(state) === undefined);
   const decision = nextDecision(useQuorumState());
   return (
     <>
@@ -45,7 +49,7 @@ export function ClusterDetails() {
         <FieldList>
           <FieldRow name={labels.seed}>{seed}</FieldRow>
         </FieldList>
-        {outgoing.length === 0 && (
+        {hasSingleMajority && (
           <FieldList>
             <FieldRow name={needed * 2 > voters.length ? labels.majority : labels.quorum}>
               {labels.count(needed, voters.length)}

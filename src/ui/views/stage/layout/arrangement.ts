@@ -31,9 +31,9 @@ export interface StageLayoutInput {
   readonly labeledServers: readonly number[];
   /** Whether labels and captions must say more, because the page has no side panel for the details. */
   readonly showsDetails?: boolean;
-  /** The server groups to outline. `hasGroupCaptions` is whether each gets a caption with its count. */
+  /** The server groups to outline. `hasJointTallies` is whether they are C_old and C_new, which get tallies. */
   readonly groups?: readonly (readonly number[])[];
-  readonly hasGroupCaptions?: boolean;
+  readonly hasJointTallies?: boolean;
   /** The number of clients to place. */
   readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
@@ -83,8 +83,8 @@ export interface StageLayout {
   readonly bandHealButton: Box | null;
   /** The caption of each side of a partition, or null if it has no room. */
   readonly sideCaptions: readonly (Box | null)[];
-  /** The caption of each outlined group, or null if it has no room. */
-  readonly groupCaptions: readonly (Box | null)[];
+  /** The upper right corner during joint consensus, and otherwise null. */
+  readonly jointTallies: Box | null;
   readonly links: readonly LinkShape[];
   /**
    * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
@@ -109,11 +109,7 @@ export const CAPTION_SIZE = { width: 116, height: 20 };
 const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
 /** More captions than this would crowd the view. */
 const MAX_SIDE_CAPTIONS = 5;
-/** A group's caption has a second line, if there is room. */
-const GROUP_CAPTION_SIZES = [
-  { width: 150, height: 36 },
-  { width: 140, height: 18 },
-];
+const JOINT_TALLIES_SIZE = { width: 134, height: 58 };
 /** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
 const MAX_LINKED_SERVERS = 9;
 
@@ -141,9 +137,8 @@ export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
 /** Lays out the cluster view. A single unnumbered client gives up its corner if a caption needs it. */
 export function layOutStage(input: StageLayoutInput): StageLayout {
   const layout = layOutWithClients(input);
-  const countCaptions = ({ sideCaptions, groupCaptions }: StageLayout) =>
-    [...sideCaptions, ...groupCaptions].filter((box) => box !== null).length;
-  const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length + layout.groupCaptions.length;
+  const countCaptions = ({ sideCaptions }: StageLayout) => sideCaptions.filter((box) => box !== null).length;
+  const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length;
   if (hasAllCaptions || layout.clients.length !== 1 || input.showsClientNumbers) return layout;
   const layoutWithoutClient = layOutWithClients({ ...input, clientCount: 0 });
   return countCaptions(layoutWithoutClient) > countCaptions(layout) ? layoutWithoutClient : layout;
@@ -155,9 +150,13 @@ function layOutWithClients(input: StageLayoutInput): StageLayout {
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = isCompactWidth(width);
   const { toolBoxes, freeArea } = layOutTools(input, frame);
-  const { ring, clients } = layOutRingAndClients(input, freeArea, toolBoxes);
+  const jointTallies = input.hasJointTallies
+    ? { ...frame, left: width - JOINT_TALLIES_SIZE.width, bottom: JOINT_TALLIES_SIZE.height }
+    : null;
+  const reservedBoxes = jointTallies ? [...toolBoxes, jointTallies] : toolBoxes;
+  const { ring, clients } = layOutRingAndClients(input, freeArea, reservedBoxes);
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
-  const fixedBoxes = [...toolBoxes, ...clients];
+  const fixedBoxes = [...reservedBoxes, ...clients];
   const partitionBand = bandBetween(sides, positions, ring, freeArea, fixedBoxes);
   const bandHealButton =
     partitionBand &&
@@ -181,8 +180,8 @@ function layOutWithClients(input: StageLayoutInput): StageLayout {
     occupiedBoxes,
     toolBoxes,
     bandHealButton,
-    sideCaptions: captions.slice(0, sides.length),
-    groupCaptions: captions.slice(sides.length),
+    sideCaptions: captions,
+    jointTallies,
     links:
       size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, occupiedBoxes, partitionBand, ring.serverRadius),
     sideLetters: positions.map((_, id) => {
@@ -268,13 +267,13 @@ function layOutLabels(input: StageLayoutInput, drawing: Drawing, obstacles: read
   });
 }
 
-/** Returns a box for each side of the partition and then for each captioned group, or null where there is no room. */
+/** Returns a box for each side of the partition, or null where there is no room. */
 function layOutCaptions(
   input: StageLayoutInput,
   drawing: Drawing,
   otherBoxes: readonly Box[],
 ): readonly (Box | null)[] {
-  const { size, sides, groups = NO_GROUPS, hasGroupCaptions, showsDetails } = input;
+  const { size, sides, showsDetails } = input;
   const { frame, ring, positions, partitionBand, compact } = drawing;
   const obstacles = [...otherBoxes];
   const linkedIds = size > MAX_LINKED_SERVERS ? [] : range(1, size + 1);
@@ -304,8 +303,5 @@ function layOutCaptions(
     return null;
   };
   const sideSizes = showsDetails && !compact ? [DETAILED_CAPTION_SIZE, CAPTION_SIZE] : [CAPTION_SIZE];
-  return [
-    ...sides.map((ids, i) => (i < MAX_SIDE_CAPTIONS ? place(ids, true, sideSizes) : null)),
-    ...(hasGroupCaptions ? groups.map((ids) => place(ids, false, GROUP_CAPTION_SIZES)) : []),
-  ];
+  return sides.map((ids, i) => (i < MAX_SIDE_CAPTIONS ? place(ids, true, sideSizes) : null));
 }

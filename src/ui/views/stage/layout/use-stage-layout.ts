@@ -35,7 +35,7 @@ export function useStageLayout(options: StageLayoutOptions): StageLayout {
         ...{ clientCount, showsClientNumbers, showsDetails, hasMembershipCard },
         groups: groups.map(({ servers }) => servers),
         // The first group is C_old during joint consensus.
-        hasGroupCaptions: groups[0]?.kind === 'old',
+        hasJointTallies: groups[0]?.kind === 'old',
       }),
     [
       width,

@@ -1,13 +1,10 @@
-/** Draws an outline around each group that must reach a majority, and a caption with the group's count. */
+/** Draws an outline around each group that must reach a majority. */
 import { memo } from 'react';
-import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { groupOutlinePath, outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { pointBetween, type Point } from '../../../geometry/plane.ts';
-import { FaultGlyph } from '../../../kit/glyphs/index.ts';
 import { type StageLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
-import { jointQuorumProgress, type ServerGroup } from './groups.ts';
+import type { ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
-import type { StageCluster } from '../servers/status-lines.ts';
 import { groupText } from './text.ts';
 
 /** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
@@ -91,43 +88,3 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props
     </>
   );
 });
-
-/** A caption's box must be this high, in pixels, to also say what is being counted. */
-const TWO_LINE_HEIGHT = 34;
-
-/** Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next decision. */
-export function GroupCaptions({ stageLayout, cluster }: { stageLayout: StageLayout; cluster: StageCluster }) {
-  const { groupCaptions, frame } = stageLayout;
-  if (groupCaptions.length === 0) return null;
-  const { rows, decision } = jointQuorumProgress(cluster);
-  return rows.map(({ group, members, agreeingServers, quorumSize }, i) => {
-    const box = groupCaptions[i];
-    if (!box || group === 'all') return null;
-    const isEnough = agreeingServers.length >= quorumSize;
-    return (
-      <div
-        key={group}
-        className={styles.caption}
-        // Hides the caption while it could reveal the answer to a lesson question.
-        data-spoiler=""
-        data-group={group}
-        data-enough={isEnough || undefined}
-        data-right={box.left > frame.right / 2 || undefined}
-        style={{ left: box.left, top: box.top, width: box.right - box.left }}
-      >
-        <b>
-          <i />
-          <SubscriptText
-            text={
-              decision
-                ? groupText.count(group, agreeingServers.length, members.length)
-                : groupText.size(group, members.length)
-            }
-          />
-          {isEnough && <FaultGlyph kind="heal" size={14} label={groupText.hasMajority} />}
-        </b>
-        {box.bottom - box.top >= TWO_LINE_HEIGHT && <small>{groupText.counted(decision, quorumSize)}</small>}
-      </div>
-    );
-  });
-}

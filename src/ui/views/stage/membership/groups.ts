@@ -2,7 +2,11 @@
  * The server groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities.
  */
 import { useMemo } from 'react';
-import { nextDecision, type PendingDecision } from '../../../components/quorum/pending-decisions.ts';
+import {
+  activeJointConfiguration,
+  nextDecision,
+  type PendingDecision,
+} from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { votersAmong, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { serversStoringEntryAt } from '../../../../narration/state/cluster-status.ts';
@@ -22,19 +26,18 @@ const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
 
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
-export function useServerGroups({ membership }: Pick<StageCluster, 'membership'>): readonly ServerGroup[] {
+export function useServerGroups(cluster: StageCluster): readonly ServerGroup[] {
   const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
-  // `membership.current` is the newest leader's configuration. `outgoing` is C_old during joint consensus, or empty.
-  const { outgoing, voters } = membership.current;
+  const joint = activeJointConfiguration(cluster);
   return useMemo(() => {
     if (conflict) return disjointGroups(conflict);
-    return outgoing.length === 0
-      ? []
-      : [
-          { kind: 'old', servers: outgoing },
-          { kind: 'new', servers: voters },
-        ];
-  }, [conflict, outgoing, voters]);
+    return joint
+      ? [
+          { kind: 'old', servers: joint.outgoing },
+          { kind: 'new', servers: joint.voters },
+        ]
+      : [];
+  }, [conflict, joint]);
 }
 
 /** Returns the two quorums of a conflict if they are disjoint (Figure 10). */
@@ -74,7 +77,8 @@ interface JointQuorumProgress {
  * servers that store an entry, even if their replies haven't reached the leader.
  */
 export function jointQuorumProgress(cluster: StageCluster): JointQuorumProgress {
-  const { current: configuration } = cluster.membership;
+  const configuration = activeJointConfiguration(cluster);
+  if (configuration === undefined) return { rows: [], decision: null };
   const decision = nextDecision(cluster);
   // A candidate that doesn't have C_old,new in its log needs only one majority.
   if (decision === null || decision.configuration.outgoing.length === 0)

@@ -3,15 +3,15 @@ import type { PendingDecision } from '../../../components/quorum/pending-decisio
 import { plural, pluralize, serverNames } from '../../../../narration/index.ts';
 
 export const groupText = {
-  count: (group: 'old' | 'new', agreed: number, total: number) => `C_${group}: ${agreed} of ${total}`,
-  size: (group: 'old' | 'new', total: number) => `C_${group}: ${pluralize(total, 'voter', 'voters')}`,
+  count: (group: string, agreed: number, total: number) => `C_${group}: ${agreed} of ${total}`,
+  size: (group: string, total: number) => `C_${group}: ${pluralize(total, 'voter', 'voters')}`,
   hasMajority: 'majority',
-  counted: (decision: PendingDecision | null, needed: number) =>
+  title: (decision: PendingDecision | null) =>
     decision === null
-      ? `a majority is ${needed}`
+      ? 'Joint consensus'
       : decision.kind === 'commit'
-        ? `store entry ${decision.index}, needs ${needed}`
-        : `votes for S${decision.server}, needs ${needed}`,
+        ? `Copies of entry ${decision.index}`
+        : `Votes for S${decision.server}`,
   noServer: 'no server',
   inBoth: 'in both',
 } as const;

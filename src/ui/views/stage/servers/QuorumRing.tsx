@@ -1,9 +1,9 @@
 /** A leader's timer ring, which appears with CheckQuorum (CQ-1) and during a leadership transfer (LT-4). */
 import { memo, useEffect, useMemo, useState } from 'react';
+import { configurationKnownTo } from '../../../../narration/index.ts';
 import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './servers.module.css';
-import { quorumKnownTo } from './membership-status.ts';
 import type { StageCluster } from './status-lines.ts';
 
 interface Props {
@@ -82,13 +82,17 @@ export function useQuorumResponses(cluster: StageCluster, playing: boolean): rea
   return counts.map((count, id) => count && Math.max(count, hasDropped ? (shownCounts[id] ?? 0) : 0));
 }
 
-/** Only voters count, although learners reply too (LN-1). */
+/**
+ * Only voters count, although learners reply too (LN-1). One ring can't show the two majorities of joint consensus, so
+ * a leader then gets no count.
+ */
 const serializeReplyCounts = (cluster: StageCluster): string =>
   cluster.servers
-    .map(
-      (server) =>
-        server?.respondedServers?.filter((id) => quorumKnownTo(cluster, server.id).voters.includes(id)).length,
-    )
+    .map((server) => {
+      if (!server?.respondedServers) return undefined;
+      const { voters, outgoing } = configurationKnownTo(cluster, server.id).configuration;
+      return outgoing.length > 0 ? undefined : server.respondedServers.filter((id) => voters.includes(id)).length;
+    })
     .join(' ');
 
 const parseReplyCounts = (text: string): readonly (number | undefined)[] =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
 import type { ServerState, State } from '../../../store/index.ts';
-import { type StageCluster, roleLabel, serverStatusLines } from './status-lines.ts';
+import { type StageCluster, roleLabels, serverStatusLines } from './status-lines.ts';
 
 type Members = State['membership'];
 
@@ -15,7 +15,7 @@ const cluster = (changedServer: ServerState, members: Partial<Members> = {}): St
 const labelsOf = (changedServer: ServerState, members?: Partial<Members>) => {
   const state = cluster(changedServer, members);
   const [line, secondLine] = serverStatusLines(changedServer, state);
-  return [roleLabel(changedServer, state, 3), line[0], secondLine[0]];
+  return [roleLabels(changedServer, state)[0], line[0], secondLine[0]];
 };
 
 test('labels a learner as a learner and a non-voter', () => {

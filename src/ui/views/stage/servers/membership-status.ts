@@ -31,6 +31,7 @@ export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { mem
 export function membershipLine(
   { id, role, nonVoterStatus }: ServerState,
   { membership }: Membership,
+  omitsRoutine = false,
 ): readonly string[] {
   const { current: configuration, change } = membership;
   if (change?.catchUp?.servers.includes(id)) return stageText.membership.catchingUp(change.catchUp.round);
@@ -39,7 +40,7 @@ export function membershipLine(
   // During joint consensus, `outgoing` is C_old and `voters` is C_new. Otherwise, `outgoing` is empty.
   if (configuration.outgoing.length === 0) return [];
   if (!configuration.outgoing.includes(id)) return stageText.membership.onlyInNew;
-  if (configuration.voters.includes(id)) return stageText.membership.inOldAndNew;
+  if (configuration.voters.includes(id)) return omitsRoutine ? [] : stageText.membership.inOldAndNew;
   return role === 'leader' ? stageText.membership.leaderWillStepDown : stageText.membership.onlyInOld;
 }
 

@@ -77,7 +77,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   if (status === 'down') return [stageText.crashedAt(`${formatClock(statusChangedAt)} s`), []];
   if (status === 'paused') return [stageText.pausedSince(`${formatClock(statusChangedAt)} s`, queuedInputCount), []];
   if (role === 'preCandidate') return [stageText.preVoteFor(server.currentTerm + 1), []];
-  const membershipText = membershipLine(server, cluster);
+  const membershipText = membershipLine(server, cluster, context.omitsRoutine);
   const { voterCount, quorumSize } = quorumKnownTo(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), membershipText];
   const logStart = snapshotIndex === 0 || context.omitsRoutine ? [] : stageText.logStartsAt(snapshotIndex + 1);
@@ -92,8 +92,12 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   const { transferee = 0 } = server;
   if (recentReplyCount === undefined) {
     const line = transferee === 0 ? leaderLine(server, cluster, context) : stageText.transferring(transferee);
-    // The group captions already show the counts for C_old and C_new.
-    if (isJoint(cluster)) return [membershipText, isCommitting(server, cluster) ? stageText.needsBothMajorities : []];
+    // The joint tallies already show the counts for C_old and C_new.
+    if (isJoint(cluster))
+      return [
+        membershipText,
+        !context.omitsRoutine && isCommitting(server, cluster) ? stageText.needsBothMajorities : [],
+      ];
     return membershipText.length === 0 ? [line, logStart] : [membershipText, line];
   }
   // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
