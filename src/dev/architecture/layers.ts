@@ -53,6 +53,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   branches: ['dialogs'],
   dialogs: ['side-panel'],
   headline: ['spacetime'],
+  help: ['stage'],
   learn: ['editor'],
   'lesson-player': ['side-panel'],
   practice: ['log-editor'],

@@ -31,24 +31,24 @@ describe('the model checker opens with a prefilled query', () => {
   const click = (name: string | RegExp, scope?: HTMLElement) => user.click(button(name, scope));
   async function expectAnswerAndLeave(text: RegExp): Promise<void> {
     await waitUntil(() => expect(within(region('Result')).getByRole('heading', { level: 2 })).toHaveTextContent(text));
-    await click('Back to the run', dialog());
+    await user.click(screen.getByRole('link', { name: 'Playground' }));
   }
 
-  test('from Why?, a rule, typed logs and a stop condition', async () => {
+  test('from Details, a rule, typed logs and a stop condition', async () => {
     await openCluster();
-    await click(/What could happen next\?/, panel('Why?'));
+    await click(/What could happen next\?/, panel('Details'));
     await expectAnswerAndLeave(/possible within two steps/);
 
     await press('u');
-    await click(/^Is the one-vote-per-term rule needed\?/, panel('Rules'));
+    await click(/^Is the one-vote-per-term rule needed\?/, panel('Settings'));
     await waitUntil(() => expect(region('Result')).toHaveTextContent(/\(key step\): .* One vote per term/));
-    await click('Search with the rule turned on', dialog());
+    await click('Search with the rule turned on');
     await expectAnswerAndLeave(/^No, not within/);
 
     await press('Shift+E');
-    await click('Empty logs', dialog());
+    await click('Empty logs');
     await fill(screen.getByRole('textbox', { name: /^Log of S2 / }), '1');
-    await click('Can Raft produce these logs?', dialog());
+    await click('Can Raft produce these logs?');
     await expectAnswerAndLeave(/^Yes.* 4 steps/);
 
     await press('Shift+G');

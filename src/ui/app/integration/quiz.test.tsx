@@ -2,17 +2,28 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
-import { button, dialog } from '../../testing/playground.ts';
-import { renderApp, user } from '../../testing/render-app.tsx';
+import { button } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
-const quiz = () => dialog('Quiz');
-const questionList = () => within(quiz()).getByRole('complementary');
+const quiz = () => screen.getByRole('main', { name: 'Quiz' });
+const questionList = () => within(quiz()).getByRole('region', { name: 'Questions' });
 const currentQuestion = () => within(questionList()).getByRole('button', { current: true });
+const expectHeading = (text: string) =>
+  waitUntil(() => expect(within(quiz()).getByRole('heading', { level: 1 })).toHaveTextContent(text));
+
+test('a link opens the quiz at a topic, and the overview lists the questions of every topic', async () => {
+  await renderApp('#quiz/snapshots');
+  await expectHeading('Quiz: Snapshots');
+  await user.click(within(quiz()).getByRole('link', { name: /^All questions/ }));
+  await user.click(button(/five continents/, quiz()));
+  await expectHeading('Quiz: Leader election');
+  expect(currentQuestion()).toHaveTextContent('five continents');
+});
 
 test('an answer links to its rule and to a run, and the quiz continues with the wrong answers', async () => {
-  await renderApp('#lessons');
-  await user.click(within(dialog()).getAllByRole('button', { name: /Quiz/ })[0]!);
-  await user.click(button(/^Leader election, /, quiz()));
+  await renderApp('#quiz');
+  await expectHeading('Quiz: Basics');
+  await user.click(within(quiz()).getByRole('link', { name: /^Leader election/ }));
   const heading = () => within(quiz()).getByRole('heading', { name: /moves from one data center to five continents/ });
   await user.click(button(/five continents/, quiz()));
   expect(heading()).toHaveFocus();
@@ -23,9 +34,9 @@ test('an answer links to its rule and to a run, and the quiz continues with the 
   );
 
   await user.click(button('Show an example run', quiz()));
-  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(screen.queryByRole('main', { name: 'Quiz' })).toBeNull();
   expect(document.body).toHaveTextContent('With election timeouts of 2 to 4 seconds, S2 remains the leader.');
-  await user.click(button('Back'));
+  await user.click(button('Back to the quiz'));
   expect(heading()).toBeVisible();
   expect(quiz()).toHaveTextContent('Correct:');
   expect(currentQuestion()).toHaveTextContent(/five continents.*Answered correctly/);

@@ -1,7 +1,7 @@
-import { extensionMarks } from './extension-marks.tsx';
 import { logMarks } from './log-marks.tsx';
 import { messageMarks } from './message-marks.tsx';
 import { networkMarks } from './network-marks.tsx';
+import { otherMarks } from './other-marks.tsx';
 import { serverMarks } from './server-marks.tsx';
 import { timelineMarks } from './timeline-marks.tsx';
 import type { LegendGroup } from './types.ts';
@@ -12,5 +12,5 @@ export const LEGEND_GROUPS: readonly LegendGroup[] = [
   logMarks,
   networkMarks,
   timelineMarks,
-  extensionMarks,
+  otherMarks,
 ];

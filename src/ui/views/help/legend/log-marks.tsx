@@ -1,3 +1,4 @@
+import { IndexPointer } from '../../../components/log-entry/IndexPointer.tsx';
 import { Drawing, ENTRY_SIZE, EntryDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
@@ -23,7 +24,7 @@ export const logMarks: LegendGroup = {
       example: 'leader-crash-entry-survives',
     },
     {
-      name: 'On a majority, not committed',
+      name: 'On a majority, not\u00a0committed',
       drawing: <EntryDrawing state="majority" />,
       definition:
         'A majority stores the entry, but the leader that created it did not replicate it on a majority during its term. A later leader may still overwrite the entry (§5.4.2, Figure 8).',
@@ -63,10 +64,10 @@ export const logMarks: LegendGroup = {
     {
       name: 'matchIndex, nextIndex',
       drawing: (
-        <Drawing>
-          <path className={styles.solid} d="M-12,-5l6.5,10h-13z" />
-          <path className={styles.hollow} d="M12,-4l5.5,8.5h-11z" />
-        </Drawing>
+        <span className={styles.pointers}>
+          <IndexPointer kind="match" />
+          <IndexPointer kind="next" />
+        </span>
       ),
       definition:
         'Select a leader to see these marks under each follower’s log. The filled triangle is matchIndex, the highest entry known to be replicated there. The hollow triangle is nextIndex, the next entry to send (§5.3).',

@@ -1,26 +1,20 @@
-import { range } from 'd3';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { TermBulletShape } from '../../../kit/glyphs/index.ts';
-import { ServerDrawing, TallDrawing } from './drawings.tsx';
+import { VoteTally, type VoteTallyRow, voteTallySize } from '../../stage/servers/VoteTally.tsx';
+import { SAMPLE_TERM, ServerDrawing, TallDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
 
-const [VOTER_COUNT, VOTES_NEEDED, VOTES_RECEIVED] = [5, 3, 2];
+const VOTES: readonly VoteTallyRow[] = [
+  { group: 'all', grantedCount: 2, deniedCount: 0, voterCount: 5, quorumSize: 3 },
+];
+const tallySize = voteTallySize(VOTES);
 
 const voteTally = (
   <TallDrawing>
-    {range(VOTER_COUNT).map((i) => (
-      <rect
-        key={i}
-        className={i < VOTES_RECEIVED ? styles.termFill : styles.grayLine}
-        x={-42 + 16 * i + (i < VOTES_NEEDED ? 0 : 7)}
-        y="-6"
-        width="12"
-        height="12"
-        rx="2"
-      />
-    ))}
-    <path className={styles.inkLine} d="M7.5,-11v22" />
+    <g transform={`translate(${-tallySize.width / 2} ${-tallySize.height / 2})`}>
+      <VoteTally rows={VOTES} term={SAMPLE_TERM} isPreVote={false} />
+    </g>
   </TallDrawing>
 );
 
@@ -107,7 +101,7 @@ export const serverMarks: LegendGroup = {
       name: 'Votes received',
       drawing: voteTally,
       definition:
-        'A candidate has one box for each voter, and a filled box is a granted vote. The candidate wins when the filled boxes reach the bar, which marks a majority.',
+        'A candidate has one box for each voter, which is filled for a granted vote and crossed out for a denied vote. The candidate wins when the filled boxes reach the bar, which marks a majority.',
       example: 'split-vote',
     },
     {

@@ -8,9 +8,9 @@ import styles from './drawings.module.css';
 /** Three of five servers have replied, which is a majority. */
 const quorumRing = quorumRingPaths(29, 3, 5, 3);
 
-export const extensionMarks: LegendGroup = {
-  title: 'Extensions',
-  summary: 'These marks appear only with certain options, settings or membership changes.',
+export const otherMarks: LegendGroup = {
+  title: 'Other marks',
+  summary: 'These marks appear only with certain options, settings or faults.',
   marks: [
     {
       name: 'Not a member',
@@ -96,6 +96,41 @@ export const extensionMarks: LegendGroup = {
       definition:
         'In the timeline, the bar runs from a client’s request to its response. The dot is a linearization point, at which the operation appears to take effect. A dashed bar has an unknown outcome (§8).',
       example: 'stale-read',
+    },
+    {
+      name: 'Before the crash',
+      drawing: (
+        <Drawing>
+          <rect className={styles.hollow} x="-22" y="9" width="40" height="4" />
+          <rect className={styles.hollow} x="20" y="-14" width="4" height="27" />
+        </Drawing>
+      ),
+      definition:
+        'In the log of a server that is down, a hollow bar and a hollow line show the commitIndex and lastApplied that it had before the crash. Both are volatile, so the server has lost them (Figure 2).',
+      example: 'whole-cluster-restart',
+    },
+    {
+      name: 'Snapshot arriving',
+      drawing: (
+        <Drawing>
+          <rect className={styles.hollow} x="-30" y="-3" width="60" height="6" />
+          <rect className={styles.solid} x="-30" y="-3" width="36" height="6" />
+        </Drawing>
+      ),
+      definition: 'The bar in a follower’s log shows how much of the leader’s snapshot the follower has received (§7).',
+      example: 'install-snapshot',
+    },
+    {
+      name: 'Heartbeat rounds',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="leader" />
+          <path className={styles.grayLine} d="M-27,6v7m18,0v-7m18,0v7m18,0v-7" />
+        </Drawing>
+      ),
+      definition:
+        'When the timeline is zoomed out, each round of heartbeats is a small tick on the leader’s row. Many rounds in a row become a bracket with their count.',
+      example: 'deaf-leader',
     },
   ],
 };

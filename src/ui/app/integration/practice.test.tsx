@@ -1,0 +1,45 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { QUIZ } from '../../../content/quiz/index.ts';
+import { fill } from '../../testing/input.ts';
+import { button, region } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const pageTitle = () => screen.getByRole('heading', { level: 1 });
+const logOf = (id: number) => screen.getByRole('textbox', { name: new RegExp(`^Log of S${id} `) });
+const backToPractice = () => user.click(screen.getByRole('link', { name: 'Back to Practice' }));
+
+test('Practice shows a solved puzzle and the number of questions, and each card opens its tool', async () => {
+  await renderApp('#practice');
+  const questionCount = QUIZ.flatMap(({ variants }) => variants).length;
+  await waitUntil(() => expect(region('Quiz')).toHaveTextContent(`${questionCount} questions`));
+  expect(region('Log puzzles')).toHaveTextContent('S2 1 1 1 1 No 2 of 5 votes S3 1 1 2 2 Yes 5 of 5 votes');
+  expect(region('Log puzzles')).toHaveTextContent('Entry 3 of term 2 is safe.');
+  for (const tool of ['Log puzzles', 'Quiz', 'Break it', 'Model checker', 'Election timeout experiment']) {
+    await user.click(within(region(new RegExp(`^${tool}`))).getByRole('link'));
+    await waitUntil(() => expect(pageTitle()).toHaveTextContent(tool));
+    await backToPractice();
+  }
+});
+
+test('the log puzzles open with a figure of the paper, and keep what the user types', async () => {
+  await renderApp('#practice');
+  await user.click(button('Load Figure 7'));
+  expect(region('Analysis')).toHaveTextContent('S1, S2, S4 and S5 can win');
+  await fill(logOf(7), '1 1');
+  await backToPractice();
+  await user.click(screen.getByRole('link', { name: 'Enter logs' }));
+  expect(logOf(7)).toHaveValue('1 1');
+
+  await backToPractice();
+  await user.click(button('Load Figure 8'));
+  expect(screen.getAllByRole('textbox', { name: /^Log of/ })).toHaveLength(5);
+  expect(logOf(5)).toHaveValue('1 3');
+});
+
+test('Help lists the shortcuts from the keyboard’s table', async () => {
+  await renderApp('#help/shortcuts');
+  expect(screen.getByRole('navigation', { name: 'Help sections' })).toHaveTextContent('Select a server1–9');
+  expect(screen.getByRole('main')).toHaveTextContent('Step forward one event');
+});
