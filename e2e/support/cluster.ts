@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
 /** The tabs of the side panel. */
-export const SIDE_PANEL_TABS = ['Why?', 'Events', 'Rules', 'Inspect', 'Safety', 'Network', 'Teach'] as const;
+export const SIDE_PANEL_TABS = ['Details', 'Events', 'Safety', 'Settings'] as const;
 type PanelName = (typeof SIDE_PANEL_TABS)[number];
 
-/** Drives the main page. It finds elements only by their roles, names and text, as a user would. */
+/** Drives the Playground. It finds controls only by their roles, names and text, as a user would. */
 export class ClusterPage {
   readonly page: Page;
   /** The main heading, which summarizes the state of the cluster. */
@@ -56,10 +56,9 @@ export class ClusterPage {
     return names.join('\n');
   }
 
-  /** Returns the number of events so far, as shown next to the safety status. */
+  /** Returns the number of events so far, which the side panel provides on every tab. */
   async eventCount(): Promise<number> {
-    const text = await this.page.getByText(/^[\d,]+ events? checked$/).innerText();
-    return Number(text.replace(/\D/g, ''));
+    return Number(await this.page.locator('[data-event-count]').getAttribute('data-event-count'));
   }
 
   /** Presses a navigation key until `isDone` returns true. After each press, it waits for the run to move. */
@@ -144,15 +143,31 @@ export class ClusterPage {
     await this.page.getByRole('menuitem', { name: new RegExp(`^${item}( [A-Z])?$`) }).click();
   }
 
-  /** Chooses an item from the More menu of the playback controls. */
-  async chooseFromMoreMenu(item: string | RegExp): Promise<void> {
-    await this.playbackControls.getByRole('button', { name: 'More', exact: true }).click();
+  /** The row of actions for the selection, at the bottom of the side panel. */
+  get selectionActions(): Locator {
+    return this.page.getByRole('toolbar', { name: /^Actions for / });
+  }
+
+  /** Returns a button in the row of actions by its label. Its full name includes the selection, as in "Crash, S2". */
+  selectionAction(label: string): Locator {
+    return this.selectionActions.getByRole('button', { name: new RegExp(`^${label}, `) });
+  }
+
+  async chooseFromTransportMenu(item: string | RegExp): Promise<void> {
+    await this.button('More playback actions').click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 
-  async chooseFromNavigationMenu(item: string): Promise<void> {
-    await this.button('More ways to navigate').click();
+  /** Chooses an item from the Tools menu of the cluster view. */
+  async chooseTool(item: string | RegExp): Promise<void> {
+    await this.button('Tools').click();
     await this.page.getByRole('menuitem', { name: item }).click();
+  }
+
+  /** Follows a link of the app bar, or of the bottom navigation on a phone. */
+  async goToPage(name: 'Playground' | 'Learn' | 'Practice' | 'Teach' | 'Help'): Promise<void> {
+    const bars = this.page.getByRole('banner').or(this.page.getByRole('navigation', { name: 'Main' }));
+    await bars.getByRole('link', { name, exact: true }).click();
   }
 
   tab(name: PanelName): Locator {
