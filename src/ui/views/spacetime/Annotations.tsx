@@ -146,7 +146,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   for (let i = 0; i < ids.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.partitionBands)
-    occupiedBoxes.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
+    occupiedBoxes.push({ left: frame.left, right: frame.left + 250, top: y - 24, bottom: y - 4 });
 
   if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
 

@@ -32,7 +32,14 @@ import {
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
-import { CausalChainOverlay, TimelineCommitFlags, ForkLine, type HighlightRing, HighlightRings } from './overlays.tsx';
+import {
+  CausalChainOverlay,
+  TimelineCommitFlags,
+  ForkLine,
+  type HighlightRing,
+  HighlightRings,
+  SelectedMessageOverlay,
+} from './overlays.tsx';
 import {
   EDGE_INSET,
   FutureRows,
