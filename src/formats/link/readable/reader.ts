@@ -8,8 +8,8 @@ import { parsePosition } from './position.ts';
 import { VIEW_STATE_READERS } from '../view-state-reader.ts';
 import type { ParsedLink } from '../types.ts';
 import { linkMessages } from '../messages.ts';
-import { readPageLink } from './page-reader.ts';
-import { type LinkParameters, readParameters, shorten, withoutThirdPartyParameters } from './parameters.ts';
+import { readPageLink } from '../pages/reader.ts';
+import { type LinkParameters, readParameters, shorten, withoutThirdPartyParameters } from '../parameters.ts';
 import { CLUSTER_PATH } from './writer.ts';
 
 /** Captures the lesson id and the optional step id. */

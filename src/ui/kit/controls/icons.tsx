@@ -76,11 +76,6 @@ export const Undo = () => (
     <path d="M5 2L2 5.5 5 9M2.5 5.5H10a4 4 0 010 8H6" strokeWidth="1.8" />
   </Icon>
 );
-export const Redo = () => (
-  <Icon>
-    <path d="M11 2l3 3.5L11 9M13.5 5.5H6a4 4 0 000 8h4" strokeWidth="1.8" />
-  </Icon>
-);
 export const Cross = () => (
   <Icon>
     <path d="M3.5 3.5l9 9M12.5 3.5l-9 9" strokeWidth="1.7" />

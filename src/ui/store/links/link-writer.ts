@@ -1,6 +1,6 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
 import { writeClusterLink, writeLessonLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
-import { writePageLink } from '../../../formats/link/readable/page-paths.ts';
+import { writePageLink } from '../../../formats/link/pages/paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
 import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
@@ -35,7 +35,7 @@ const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0
 /** Returns the hash of the open page and its contents, or null on the Playground. */
 async function pageHash({ page, pageSection, logPuzzle, shownModelCheck }: State): Promise<string | null> {
   if (page === 'logEditor' && logPuzzle)
-    return (await import('../../../formats/link/page-contents/log-puzzle.ts')).writeLogPuzzleLink(logPuzzle);
+    return (await import('../../../formats/link/pages/log-puzzle.ts')).writeLogPuzzleLink(logPuzzle);
   if (page === 'modelChecker' && shownModelCheck?.start)
     return (await import('./model-check-link.ts')).writePresetLink(shownModelCheck);
   return page === 'run' ? null : writePageLink(page, pageSection);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readLink } from '../../../formats/link/index.ts';
-import { packValue } from '../../../formats/link/page-contents/packed-value.ts';
+import { packValue } from '../../../formats/link/pages/packed-value.ts';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import type { ModelCheckPreset } from '../view/state.ts';

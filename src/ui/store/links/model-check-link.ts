@@ -1,5 +1,5 @@
 /** Converts between a model checker query and its link. This module loads on demand. */
-import { writeModelCheckLink } from '../../../formats/link/page-contents/model-check.ts';
+import { writeModelCheckLink } from '../../../formats/link/pages/model-check.ts';
 import type { LinkedModelCheck } from '../../../formats/link/types.ts';
 import {
   type FieldChecks,

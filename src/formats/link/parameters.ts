@@ -1,6 +1,6 @@
 /** Parses the `name=value` parameters of a readable link. */
-import { editDistance } from '../../../sim/util/spelling.ts';
-import { linkMessages } from '../messages.ts';
+import { editDistance } from '../../sim/util/spelling.ts';
+import { linkMessages } from './messages.ts';
 
 export type LinkParameters = ReadonlyMap<string, string>;
 

@@ -1,9 +1,9 @@
 /** Reads the links to the app's pages, such as `#help/glossary`. */
-import { LOG_PUZZLE_PARAMETERS, readLogPuzzle } from '../page-contents/log-puzzle.ts';
-import { MODEL_CHECK_PARAMETERS, readModelCheck } from '../page-contents/model-check.ts';
+import { LOG_PUZZLE_PARAMETERS, readLogPuzzle } from './log-puzzle.ts';
+import { MODEL_CHECK_PARAMETERS, readModelCheck } from './model-check.ts';
 import type { PageLinkTarget } from '../types.ts';
-import { type LinkedPage, PAGE_PATHS } from './page-paths.ts';
-import { readParameters, withoutThirdPartyParameters } from './parameters.ts';
+import { type LinkedPage, PAGE_PATHS } from './paths.ts';
+import { readParameters, withoutThirdPartyParameters } from '../parameters.ts';
 
 /** Captures the page's path and the optional section, which has one or two parts. */
 const PAGE_PATH_PATTERN = /^([a-z-]+)(?:\/([a-z0-9-]{1,64}(?:\/[a-z0-9-]{1,64})?))?$/;

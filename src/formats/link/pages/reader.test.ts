@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { readLink } from '../reader.ts';
-import { writeLogPuzzleLink } from '../page-contents/log-puzzle.ts';
-import { packValue } from '../page-contents/packed-value.ts';
+import { writeLogPuzzleLink } from './log-puzzle.ts';
+import { packValue } from './packed-value.ts';
 import type { LogPuzzle } from '../types.ts';
-import { type LinkedPage, PAGE_PATHS, writePageLink } from './page-paths.ts';
+import { type LinkedPage, PAGE_PATHS, writePageLink } from './paths.ts';
 
 const problemOf = async (hash: string): Promise<string> => {
   const link = await readLink(hash);
