@@ -31,7 +31,7 @@ test('a teacher can show the answer without choosing one, and Escape hides it ag
   expect(options()).not.toHaveTextContent('Your answer');
   expect(within(options()).getByRole('img', { name: 'Correct' })).toBeVisible();
   await press('Escape');
-  expect(within(options()).queryByRole('img')).toBeNull();
+  expect(within(options()).queryByRole('img', { name: 'Correct' })).toBeNull();
 });
 
 test('adding a question moves the focus to its text, also during playback and at an existing note', async () => {

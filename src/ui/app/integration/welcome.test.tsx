@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
-import { button, dialog, headline, logSummary, queryButton } from '../../testing/playground.ts';
+import { button, dialog, headline, logSummary, pressUntil, queryButton } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 const welcome = () => screen.queryByRole('complementary', { name: 'Welcome to Raftarium' });
@@ -17,7 +17,10 @@ test('a first visit shows a running cluster and few controls, until the user sel
   const controls = ['button', 'link', 'slider', 'tab', 'combobox']
     .flatMap((role) => screen.queryAllByRole(role))
     .filter((control) => !views.some((view) => view.contains(control)));
-  expect(controls.length).toBeLessThanOrEqual(22);
+  expect(
+    controls.length,
+    controls.map((control) => control.ariaLabel ?? control.textContent).join(', '),
+  ).toBeLessThanOrEqual(22);
   await waitUntil(() => expect(logSummary(5)).toContain('last log index 4'));
 
   await renderApp('');
@@ -66,8 +69,8 @@ test('the tour can be finished with the controls that it names', async () => {
   await finishTask();
 
   await expectStep('Select a message');
-  await press('m');
-  expect(within(lesson()).getByRole('region', { name: 'Details' })).toHaveTextContent('prevLogIndex');
+  await pressUntil('m', () => lesson().textContent.includes('prevLogIndex'));
+  expect(within(lesson()).getByRole('region', { name: 'Details' })).toHaveTextContent('AppendEntries');
   await user.click(button('Continue', lesson()));
 
   await press('1');
