@@ -15,6 +15,12 @@ const NO_STEPS: readonly StoryStep[] = [];
 /** Whether the playhead is past the events that this branch shares with the branch that the scenario created. */
 const isPastSharedEvents = (state: State) => state.eventCount > countEventsSharedWithScenario(state);
 
+/** Whether the side panel shows a question of the open scenario. */
+export const selectShowsScenarioQuestion = (state: State): boolean =>
+  state.panelTab === 'details' &&
+  !hasLeftScenario(state) &&
+  Boolean(state.scenario?.story[getCurrentStoryStepIndex(state)]?.question);
+
 export interface ScenarioStoryPosition {
   readonly steps: readonly StoryStep[];
   /** The index of the current step, or -1 before the first step. */

@@ -7,6 +7,7 @@ import {
   logsPlacementOf,
   STACKED_LOGS_HEIGHT,
 } from '../../geometry/frame-layout.ts';
+import { selectShowsScenarioQuestion } from '../../hooks/use-scenario-story.ts';
 import { useIsTimelineOpen, useScreenClass, useWindowSize } from '../../hooks/use-screen.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, cx } from '../../kit/controls/index.ts';
@@ -43,6 +44,7 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
   const layout = layoutOf(windowSize);
   const { historyView, phoneView } = useStoreFields('historyView', 'phoneView');
   const isLoading = useStore((state) => state.phase === 'loading');
+  const hasQuestion = useStore(selectShowsScenarioQuestion);
   const isSheet = hasBottomSheet(layout);
   const [panelSize, resizePanel] = usePanelSize(panelKind);
   const isCovered = isSheet && panelSize === 'full';
@@ -51,7 +53,9 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
   const timeline = useTimelineSize(useScreenClass());
 
   const sheetHeight =
-    panelSize === 'collapsed' ? COLLAPSED_SHEET_HEIGHT : halfSheetHeight(windowSize, panelKind === 'lesson');
+    panelSize === 'collapsed'
+      ? COLLAPSED_SHEET_HEIGHT
+      : halfSheetHeight(windowSize, panelKind === 'lesson' || hasQuestion);
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0);
   const hidesLogs = showsSpaceTime || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
 import { button, dialog, headline, logSummary, pressUntil, queryButton } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+import { stageText } from '../../views/stage/text.ts';
 
 const welcome = () => screen.queryByRole('complementary', { name: 'Welcome to Raftarium' });
 const lesson = () => screen.getByRole('complementary', { name: 'Lesson' });
@@ -13,7 +14,12 @@ test('a first visit shows a running cluster and few controls, until the user sel
   expect(welcome()).toBeVisible();
   expect(headline()).toBe('S1 is the leader of term 1');
   expect(button('Pause')).toBeVisible();
-  const views = [screen.getByLabelText('Servers and messages'), ...screen.queryAllByRole('grid')];
+  // The cluster and the logs don't count, and the skip link is visible only while it has the focus.
+  const views = [
+    screen.getByRole('link', { name: /^Skip/ }),
+    screen.getByLabelText('Servers and messages'),
+    ...screen.queryAllByRole('grid'),
+  ];
   const controls = ['button', 'link', 'slider', 'tab', 'combobox']
     .flatMap((role) => screen.queryAllByRole(role))
     .filter((control) => !views.some((view) => view.contains(control)));
@@ -82,7 +88,7 @@ test('the tour can be finished with the controls that it names', async () => {
   await user.click(button(/^Restart/, lesson()));
   await finishTask();
 
-  await user.click(button(/^Write/));
+  await user.click(button(stageText.writeName));
   await user.click(button(/^Send/, dialog()));
   await finishTask();
   await expectStep('Each row is one server’s log');

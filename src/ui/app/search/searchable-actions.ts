@@ -1,7 +1,7 @@
 /** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
-import { startTour } from '../../components/tour/first-visit.ts';
+import { startTour } from '../../components/tour/start-tour.ts';
 import { dialogText } from '../../views/dialogs/text.ts';
 import type { SearchableAction } from '../../views/search/entries.ts';
 import { triggerShortcut } from '../keyboard/use-keyboard.ts';

@@ -31,6 +31,7 @@ function selectorsOf(target: TourTarget, state: State): readonly string[] {
         ? []
         : state.messagesInFlight
             .filter(({ kind }) => kind === 'append')
+            .toReversed()
             .map(({ id }) => `[data-thing="message ${id}"]`);
     case 'write':
       // Once the write is sent, the user only has to watch.

@@ -1,4 +1,4 @@
-import { startTour } from '../../components/tour/first-visit.ts';
+import { startTour } from '../../components/tour/start-tour.ts';
 import { Button, icons } from '../../kit/controls/index.ts';
 import styles from './Help.module.css';
 

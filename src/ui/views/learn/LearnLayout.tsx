@@ -5,7 +5,7 @@ import { actions, type Syllabus, useStore } from '../../store/index.ts';
 import { useWindowValue } from '../../hooks/use-screen.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
-import { startTour } from '../../components/tour/first-visit.ts';
+import { startTour } from '../../components/tour/start-tour.ts';
 import { countCompletedLessons } from './lesson-progress.ts';
 import { learnText } from './text.ts';
 import { TopicPicker } from './TopicPicker.tsx';

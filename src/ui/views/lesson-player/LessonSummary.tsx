@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
-import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
+import { findNextLesson, TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
@@ -16,7 +16,6 @@ import styles from './LessonPanel.module.css';
 
 /** More review questions than this would feel like an exam. */
 const MAX_REVIEW_QUESTIONS = 2;
-const openLessons = () => actions.setPage('learn');
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
 export function LessonSummary({ openLesson: { lesson, isFromScenario }, children }: LessonPhaseProps) {
@@ -51,8 +50,12 @@ export function LessonSummary({ openLesson: { lesson, isFromScenario }, children
             <SubscriptText text={lessonPlayerText.nextLesson(nextLesson.title)} />
           </Button>
         )}
-        <Button onClick={openLessons}>{lessonPlayerText.lessons}</Button>
-        <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.restart}</Button>
+        <Button onClick={() => actions.setPage('learn', lesson.topic)}>{lessonPlayerText.lessons}</Button>
+        {lesson.id === TOUR_ID ? (
+          <Button onClick={actions.leaveLesson}>{lessonPlayerText.explore}</Button>
+        ) : (
+          <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.restart}</Button>
+        )}
       </StepFooter>
     </>
   );

@@ -107,6 +107,7 @@ export const lessonPlayerText = {
   inPlan: ({ title, position, total }: { readonly title: string; readonly position: number; readonly total: number }) =>
     `This is lesson ${position} of ${total} in the lesson plan “${title}”.`,
   restart: 'Try again',
+  explore: 'Explore this run',
 
   details: 'Details',
   close: 'Close',

@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import { PageLink } from '../../components/page/PageLink.tsx';
-import { startTour } from '../../components/tour/first-visit.ts';
+import { startTour } from '../../components/tour/start-tour.ts';
 import { cx, IconButton, icons } from '../../kit/controls/index.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { actions } from '../../store/index.ts';

@@ -88,7 +88,7 @@ export const tour: Lesson = {
     },
     {
       id: 'log',
-      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. A filled entry is committed, and a dashed one is not. The vertical bar is the server’s `commitIndex`: the last entry that the server knows is committed.',
+      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. A filled entry is committed, and a dashed one is not. The vertical bar is the server’s `commitIndex`: the last entry that the server knows is committed. Followers learn it from the leader.',
       view: 'logs',
       pointsAt: 'logs',
     },

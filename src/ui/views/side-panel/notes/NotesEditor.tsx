@@ -4,6 +4,7 @@ import { formatClock } from '../../../../narration/index.ts';
 import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { SaveAsScenario } from '../../../components/sharing/SaveAsScenario.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { goToStoryStep, useScenarioStory } from '../../../hooks/use-scenario-story.ts';
 import { TextButton, PanelSection } from '../shared/parts.tsx';
 import styles from './NotesEditor.module.css';
@@ -56,7 +57,11 @@ export function NotesEditor() {
               >
                 <time>{formatClock(step.moment.now)}</time>
                 <b>{step.question ? notesText.question : notesText.note}</b>
-                {!isOpen && <span>{step.question?.text || step.note}</span>}
+                {!isOpen && (
+                  <span>
+                    <SubscriptText text={step.question?.text || step.note} />
+                  </span>
+                )}
               </TextButton>
               {isOpen && <StepForm step={step} stepIndex={i} />}
             </li>
