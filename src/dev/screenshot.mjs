@@ -34,7 +34,8 @@ await withPage(`${repositoryRoot}/dist`, { width: 1440, height: 900 }, async (pa
   await write('4');
   await waitForHeadline(/is the leader of term [2-9]/);
   await page.waitForTimeout(500);
-  await press('Space');
+  // Pause, and select the stale leader to show its state.
+  await press('Space', '1');
   await page.mouse.move(0, 0);
   await page.waitForTimeout(500);
   await page.screenshot({ path: `${repositoryRoot}/docs/images/screenshot.png` });

@@ -8,6 +8,8 @@ test('the search is accessible while it shows results', async ({ page }) => {
   const search = page.getByRole('dialog', { name: 'Search', exact: true });
   await expect(search.getByRole('option', { name: 'Majority' })).toBeVisible();
   await page.keyboard.type('quorom');
-  await expect(search.getByRole('option', { selected: true })).toContainText('Majorities and quorums');
+  await expect(search.getByRole('listbox').getByRole('option', { selected: true })).toContainText(
+    'Majorities and quorums',
+  );
   await expectAccessible(page);
 });

@@ -1,0 +1,155 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright/test';
+import type { SimulationCall } from '../../../src/workers/simulation/protocol.ts';
+import { createSimulationService } from '../../../src/workers/simulation/service.ts';
+import { ClusterPage } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+const scenarioLink = (page: Page, title: string) =>
+  page.getByRole('region', { name: 'Scenarios to explore' }).getByRole('link', { name: title });
+
+const scenario = (page: Page) => page.getByRole('region', { name: 'Scenario', exact: true });
+
+const showAnswerButton = (page: Page) => scenario(page).getByRole('button', { name: 'Show answer' });
+
+const stepCounter = (page: Page) => scenario(page).getByText(/^(Step|Before step) \d+ of \d+$/);
+
+/** Advances the scenario by one step. Returns false at the end. */
+async function nextStep(page: Page): Promise<boolean> {
+  const text = await stepCounter(page).innerText();
+  const [shownStep, total] = text.match(/\d+/g)!.map(Number);
+  const current = text.startsWith('Before') ? 0 : shownStep!;
+  if (current === total) return false;
+  await scenario(page).getByRole('button', { name: 'Next step' }).click();
+  await expect(stepCounter(page)).toHaveText(`Step ${current + 1} of ${total}`);
+  return true;
+}
+
+test('by mouse: finishing a scenario marks it as done, and a variant from another topic opens', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const panel = scenario(page);
+  await test.step('Teach has the scenario’s notes, and opens it paused', async () => {
+    await page.goto('./#teach/elections');
+    await cluster.button(/^A normal election Scenario/).click();
+    await expect(page.getByRole('region', { name: 'Instructor notes' })).toContainText('Common misconception');
+    await expectAccessible(page);
+    await cluster.button('Open paused').click();
+    await expect(panel).toContainText('A normal election');
+    await expect(cluster.clock).toHaveText('0.000 s');
+  });
+
+  await test.step('each question can show its answer', async () => {
+    const correctMark = panel.getByRole('img', { name: 'Correct', exact: true });
+    let questions = 0;
+    do {
+      if (await showAnswerButton(page).isHidden()) continue;
+      await expect(correctMark).toHaveCount(0);
+      await showAnswerButton(page).click();
+      await expect(correctMark).toHaveCount(1);
+      if (questions++ === 0) await expectAccessible(page);
+      await page.keyboard.press('Escape');
+      await expect(correctMark).toHaveCount(0);
+    } while (await nextStep(page));
+    expect(questions).toBeGreaterThan(0);
+    const [, total] = (await stepCounter(page).innerText()).split(' of ');
+    await panel.getByRole('button', { name: 'Previous step' }).click();
+    await expect(stepCounter(page)).toHaveText(`Step ${Number(total) - 1} of ${total}`);
+  });
+
+  await test.step('reaching the end marks the scenario as done', async () => {
+    const checkMark = scenarioLink(page, 'A normal election').getByRole('img', { name: 'Done' });
+    await page.keyboard.press('End');
+    await cluster.goToPage('Learn');
+    await expect(checkMark).toBeVisible();
+    await page.getByRole('link', { name: /^Leader election/ }).click();
+    await page.reload();
+    await expect(checkMark).toBeVisible();
+  });
+
+  await test.step('choose a topic, unfold a variant, and start it', async () => {
+    await page.getByRole('navigation', { name: 'Topics' }).getByRole('link', { name: 'Log replication' }).click();
+    await cluster.button('1 variant of Figure 7: log inconsistencies').click();
+    await scenarioLink(page, 'Figure 7 with fast log backtracking').click();
+    await expect(panel).toContainText('Figure 7 with fast log backtracking');
+    await expect(cluster.server(7)).toBeVisible();
+  });
+});
+
+test('a file chosen in Saved scenarios opens in the editor, and "New scenario" can be undone', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#saved-scenarios');
+  const chooser = page.waitForEvent('filechooser');
+  await cluster.button('Open a file').click();
+  const text = '{ "raftarium": 1, "title": "Brought", "steps": [] }';
+  await (await chooser).setFiles({ name: 'brought.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  const jsonField = page.getByRole('textbox', { name: 'Scenario JSON' });
+  await expect(jsonField).toHaveValue(text);
+  await page.getByRole('link', { name: 'Back to Saved scenarios' }).click();
+  await expect(cluster.headline).toHaveText('Saved scenarios');
+  await cluster.button('New scenario').click();
+  await expect(jsonField).toHaveValue(/"My scenario"/);
+  await cluster.button('Restore the previous draft').click();
+  await expect(jsonField).toHaveValue(text);
+});
+
+test('on a phone, a scenario’s question can be answered and is accessible', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#learn/elections');
+  await scenarioLink(page, 'A normal election').click();
+  await new ClusterPage(page).pause();
+  await expect(scenario(page)).toBeVisible();
+  while (await showAnswerButton(page).isHidden()) expect(await nextStep(page), 'there is a question').toBe(true);
+  await showAnswerButton(page).click();
+  await expectAccessible(page);
+});
+
+const folder = join(import.meta.dirname, '../../../src/content/scenarios');
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.json'))
+  .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
+
+/** Plays every scenario and then replays its recorded run. Returns the failures and the final state hash of each. */
+async function playAll(request: SimulationCall) {
+  const finalStates: { name: string; failures: unknown; digest: unknown }[] = [];
+  for (const { name, text } of files) {
+    const playReply = await request({ type: 'playScenario', text });
+    if (!playReply.ok || 'problems' in playReply.value)
+      throw new Error(`${name} failed to play: ${JSON.stringify(playReply)}`);
+    const { run, end, failures } = playReply.value.result;
+    await request({ type: 'openRun', run, at: end.now, events: end.events });
+    const hashReply = await request({ type: 'getStateHash' });
+    finalStates.push({ name, failures, digest: hashReply.value ?? hashReply.error });
+  }
+  return finalStates;
+}
+
+test('every scenario passes its expectations in the browser, and ends in the same state as in Node', async ({
+  page,
+}) => {
+  // Open a paused run, because a playing one would compete with the scenarios for the CPU.
+  await new ClusterPage(page).open();
+  const worker = await page.evaluateHandle(() => {
+    const resourceUrls = performance.getEntriesByType('resource').map(({ name }) => name);
+    return new Worker(
+      resourceUrls.find((name) => /\/entry-[^/]*\.js$/.test(name))!,
+      { type: 'module' },
+    );
+  });
+  const browserResults = await playAll((request) =>
+    worker.evaluate(
+      (worker, request) =>
+        new Promise<never>((resolve) => {
+          worker.addEventListener('message', ({ data }) => resolve(data.reply as never), { once: true });
+          worker.postMessage({ id: 0, request });
+        }),
+      request as unknown,
+    ),
+  );
+  const handle = createSimulationService(() => 0);
+  const nodeResults = await playAll(handle);
+  expect(nodeResults.flatMap(({ failures }) => failures)).toEqual([]);
+  expect(new Set(nodeResults.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
+  expect(browserResults).toEqual(nodeResults);
+});
