@@ -1,7 +1,7 @@
 import { icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { RunLink } from '../../components/page/RunLink.tsx';
+import { RunLink } from './RunLink.tsx';
 import { Thumbnail } from '../../components/scenario-preview/Thumbnail.tsx';
 import { lessonPreviewRequest } from '../../components/scenario-preview/use-preview.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';

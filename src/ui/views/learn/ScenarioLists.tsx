@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { cx, icons } from '../../kit/controls/index.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
-import { RunLink } from '../../components/page/RunLink.tsx';
+import { RunLink } from './RunLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { learnText } from './text.ts';
 import styles from './ScenarioLists.module.css';
