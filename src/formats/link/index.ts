@@ -4,6 +4,6 @@
  */
 export type * from './types.ts';
 export { readLink } from './reader.ts';
-export { writePageLink } from './pages/paths.ts';
+export { writePageLink } from './page-paths.ts';
 export { writeRunLink } from './writer.ts';
 export { writeClusterLink, writeLessonLink, writeScenarioLink } from './readable/writer.ts';

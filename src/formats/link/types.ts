@@ -3,7 +3,7 @@ import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { LinkedPage } from './pages/paths.ts';
+import type { LinkedPage } from './page-paths.ts';
 
 export type ParsedLink =
   | { readonly kind: 'none' }

@@ -7,7 +7,7 @@ import { MAX_FIRST_INDEX } from '../../../sim/starting-logs/parser/table.ts';
 import { isInteger } from '../../../sim/util/validation.ts';
 import { linkMessages } from '../messages.ts';
 import { isList } from '../payload/values.ts';
-import { writePageLink } from './paths.ts';
+import { writePageLink } from '../page-paths.ts';
 import { type LinkParameters, shorten } from '../parameters.ts';
 import type { LogPuzzle } from '../types.ts';
 import { packValue, unpackValue } from './packed-value.ts';

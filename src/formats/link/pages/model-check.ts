@@ -3,7 +3,7 @@ import { linkMessages } from '../messages.ts';
 import { decodePayload } from '../payload/decoder.ts';
 import { encodePayload } from '../payload/encoder.ts';
 import { isList } from '../payload/values.ts';
-import { writePageLink } from './paths.ts';
+import { writePageLink } from '../page-paths.ts';
 import type { LinkParameters } from '../parameters.ts';
 import type { LinkedModelCheck } from '../types.ts';
 import { packValue, unpackValue } from './packed-value.ts';

@@ -3,7 +3,7 @@ import { readLink } from '../reader.ts';
 import { writeLogPuzzleLink } from './log-puzzle.ts';
 import { packValue } from './packed-value.ts';
 import type { LogPuzzle } from '../types.ts';
-import { type LinkedPage, PAGE_PATHS, writePageLink } from './paths.ts';
+import { type LinkedPage, PAGE_PATHS, writePageLink } from '../page-paths.ts';
 
 const problemOf = async (hash: string): Promise<string> => {
   const link = await readLink(hash);

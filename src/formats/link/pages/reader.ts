@@ -2,7 +2,7 @@
 import { LOG_PUZZLE_PARAMETERS, readLogPuzzle } from './log-puzzle.ts';
 import { MODEL_CHECK_PARAMETERS, readModelCheck } from './model-check.ts';
 import type { PageLinkTarget } from '../types.ts';
-import { type LinkedPage, PAGE_PATHS } from './paths.ts';
+import { type LinkedPage, PAGE_PATHS } from '../page-paths.ts';
 import { readParameters, withoutThirdPartyParameters } from '../parameters.ts';
 
 /** Captures the page's path and the optional section, which has one or two parts. */

@@ -1,5 +1,5 @@
 import type { ComponentProps, MouseEvent } from 'react';
-import { writePageLink } from '../../../formats/link/pages/paths.ts';
+import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { actions, type State } from '../../store/index.ts';
 
 interface Props extends Omit<ComponentProps<'a'>, 'href'> {

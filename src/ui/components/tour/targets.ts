@@ -1,6 +1,6 @@
 /** Finds the control that a step of the tour points at. */
 import type { TourTarget } from '../../../content/lessons/types.ts';
-import { writePageLink } from '../../../formats/link/pages/paths.ts';
+import { writePageLink } from '../../../formats/link/page-paths.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { currentLessonStep } from '../question/lesson-selectors.ts';
 

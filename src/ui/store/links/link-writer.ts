@@ -1,6 +1,6 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
 import { writeClusterLink, writeLessonLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
-import { writePageLink } from '../../../formats/link/pages/paths.ts';
+import { writePageLink } from '../../../formats/link/page-paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
 import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';

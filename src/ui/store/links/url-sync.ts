@@ -3,7 +3,7 @@
  * page, lesson and run gets its own entry in the browser's history.
  */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
-import { writePageLink } from '../../../formats/link/pages/paths.ts';
+import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredBranches } from '../../../history/index.ts';

@@ -1,5 +1,5 @@
 /** What the user has selected and opened, and the display settings. None of it changes the run. */
-import type { LinkedPage } from '../../../formats/link/pages/paths.ts';
+import type { LinkedPage } from '../../../formats/link/page-paths.ts';
 import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
