@@ -43,18 +43,18 @@ const ROOMY_HEIGHT = 340;
 const LINK_CLEARANCE = 10;
 
 /**
- * Returns a place for each client, or null if they don't all fit. `needsStatus` rules out a place that has room for
- * only the name.
+ * Returns a place for each client, or null if they don't all fit. A numbered client needs room for its status, and
+ * an unnumbered one has at most one line of it.
  */
 export function placeClientsInCorners(
   count: number,
-  needsStatus: boolean,
+  isNumbered: boolean,
   surroundings: ClientSurroundings,
 ): readonly ClientPlacement[] | null {
   if (count > MAX_CORNER_CLIENTS) return null;
   const placements: ClientPlacement[] = [];
   for (let id = 1; id <= count; id++) {
-    const placement = SIZES.filter(({ statusLineCount }) => statusLineCount > 0 || !needsStatus)
+    const placement = SIZES.filter(({ statusLineCount }) => (isNumbered ? statusLineCount > 0 : statusLineCount < 2))
       .flatMap((size) => cornerPlacements(id, size, surroundings.frame))
       .find((box) => isFree(box, surroundings) && !placements.some((other) => boxesOverlap(box, other)));
     if (!placement) return null;

@@ -8,7 +8,8 @@ const stationaryMessage = (id: number, changes: Partial<StationaryMessage> = {})
   ...{ id, group: `${id}`, route, routeDistance: 150, labelWidth: 80 },
   ...changes,
 });
-const noObstacles = { serverPositions: [], serverClearanceRadius: 40, occupiedBoxes: [] };
+const frame = { left: 0, top: 0, right: 400, bottom: 400 };
+const noObstacles = { serverPositions: [], serverClearanceRadius: 40, occupiedBoxes: [], frame };
 
 test('places a label above its glyph, or below it if another label is in the way', () => {
   expect(placeStationaryLabels([stationaryMessage(1)], noObstacles).get(1)?.y).toBeLessThan(0);

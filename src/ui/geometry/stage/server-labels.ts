@@ -33,6 +33,8 @@ export interface LabelSlot extends Box {
 interface LabelPlacementInput {
   /** The ids of the servers that need a label. */
   readonly ids: readonly number[];
+  /** The servers whose labels need several lines, even if the label then covers a link. */
+  readonly tallIds?: readonly number[];
   /** The positions of all servers, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
   readonly serverRadius: number;
@@ -53,7 +55,7 @@ interface LabelPlacementInput {
 /** The height of one line of a label, at a font scale of 1. */
 export const LABEL_LINE_HEIGHT = 19;
 /** The candidate widths. The smallest fits "Candidate". */
-const WIDTHS = [164, 140, 122, 108, 94, 78];
+const WIDTHS = [164, 140, 128, 118, 108, 94, 78];
 /** A narrower slot has no room for a status line. */
 const MIN_STATUS_WIDTH = 94;
 const NO_SLOT: LabelSlot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', side: 'beside', lineCount: 0 };
@@ -76,6 +78,7 @@ const COST = {
   facingCenter: 120,
   onLink: 150,
   onOutline: 80,
+  missingLineOfTallLabel: 160,
 };
 
 interface Candidate {
@@ -101,7 +104,7 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
 
 /** Returns the slots that a server could have if there were no other labels, best first. */
 function rankedSlots(input: LabelPlacementInput, id: number): readonly LabelSlot[] {
-  const { positions, outlineCenterlines = [], outlineRadius = 0 } = input;
+  const { positions, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
   const server = positions[id]!;
   const peers = positions.filter((_, other) => other !== 0 && other !== id);
   const isOnLink = (slot: LabelSlot) => peers.some((peer) => segmentIntersectsBox(server, peer, slot, LINK_CLEARANCE));
@@ -109,7 +112,11 @@ function rankedSlots(input: LabelPlacementInput, id: number): readonly LabelSlot
     outlineCenterlines.some(({ a, b }) => segmentDistanceToBox(a, b, slot) < outlineRadius);
   return sort(
     candidatesAround(server, input).filter(({ slot }) => isFree(slot, input) && looksAttached(slot, server, peers)),
-    ({ slot, cost }) => cost + (isOnLink(slot) ? COST.onLink : 0) + (isOnOutline(slot) ? COST.onOutline : 0),
+    ({ slot, cost }) =>
+      cost +
+      (isOnLink(slot) ? COST.onLink : 0) +
+      (isOnOutline(slot) ? COST.onOutline : 0) +
+      (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0),
   ).map(({ slot }) => slot);
 }
 
@@ -123,7 +130,7 @@ function isFree(slot: LabelSlot, input: LabelPlacementInput): boolean {
   );
 }
 
-/** A slot above or below a server can be closer than one beside it, because text doesn't fill its line's height. */
+/** A slot below a server can be closer than any other, because no icon reaches as far down as a crown reaches up. */
 const MIN_DISTANCE_RADII = 1.55;
 
 /** Whether a reader would associate the slot with its server, because no other server is clearly closer to the text. */
@@ -138,7 +145,7 @@ function looksAttached({ left, right, top, bottom, anchor }: LabelSlot, server: 
 function candidatesAround(server: Point, { serverRadius, center, fontScale }: LabelPlacementInput): Candidate[] {
   const { x, y } = server;
   const horizontalGap = serverRadius * SERVER_CLEARANCE_RADII + GAP;
-  const verticalGap = serverRadius * MIN_DISTANCE_RADII + 1;
+  const gapBelow = serverRadius * MIN_DISTANCE_RADII + 1;
   // A slot above or below the server reaches this far past its center, and extends to one side.
   const overhang = 0.25 * serverRadius;
   const sizes = cross(WIDTHS, [1, 2, 3] as const).filter(([width, lines]) => lines === 1 || width >= MIN_STATUS_WIDTH);
@@ -164,7 +171,7 @@ function candidatesAround(server: Point, { serverRadius, center, fontScale }: La
       ];
     });
     const stacked = (['below', 'above'] as const).flatMap((side) => {
-      const top = side === 'below' ? y + verticalGap : y - verticalGap - height;
+      const top = side === 'below' ? y + gapBelow : y - serverRadius * SERVER_CLEARANCE_RADII - height;
       return [
         candidate(x - width / 2, top, 'middle', side, COST[side]),
         candidate(x - overhang, top, 'start', side, COST[side]),

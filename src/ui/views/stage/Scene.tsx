@@ -8,7 +8,8 @@ import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
 import { EndedMessage, placeEndedMessage } from './network/EndedMessage.tsx';
 import { LinkFaults } from './network/LinkFaults.tsx';
 import { MessagesInFlight } from './network/MessagesInFlight.tsx';
-import { GroupOutlines, groupOutlinesOf, DisjointMajorityLabels } from './membership/group-outlines.tsx';
+import { GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
+import { DisjointMajorityLabels, type DisjointLabelPlacements } from './membership/DisjointMajorityLabels.tsx';
 import type { ServerGroup } from './membership/groups.ts';
 import { LeaseBar } from './servers/LeaseBar.tsx';
 import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx';
@@ -42,6 +43,7 @@ export interface SceneProps extends StageContent {
   /** The selected message, if it has been delivered or lost. */
   readonly endedMessage: MessageRecord | null;
   readonly groups: readonly ServerGroup[];
+  readonly disjointLabels: DisjointLabelPlacements | null;
   readonly blockedMessages: readonly TimelineMessage[];
   /** Vote requests that were ignored because of leader stickiness. */
   readonly unansweredRequests: readonly TimelineMessage[];
@@ -169,7 +171,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
           hintedLeader={hintedLeader?.id ?? 0}
         />
         <SnapshotTransfers snapshotLabels={snapshotLabels} cluster={cluster} viewAs={viewAs} />
-        <DisjointMajorityLabels groups={groups} outlines={groupOutlines} stageLayout={stageLayout} />
+        {props.disjointLabels && <DisjointMajorityLabels {...props.disjointLabels} />}
         {!playing && <DiskWrites servers={servers} stageLayout={stageLayout} />}
       </svg>
       <svg className={styles.layer} aria-hidden="true">

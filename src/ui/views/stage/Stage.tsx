@@ -19,6 +19,7 @@ import { SideCaptions } from './SideCaptions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
 import { useLinkFaults } from './network/LinkFaults.tsx';
 import { JointTallies } from './membership/JointTallies.tsx';
+import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
 import { clusterForLabels, useServerGroups } from './membership/groups.ts';
 import { createStageAnimator, useManualTimers } from './layout/animator.ts';
 import { MessagePiles, useMessagePiles } from './network/MessagePiles.tsx';
@@ -132,12 +133,14 @@ export function Stage() {
   // Each of these hooks reserves space in the layout. A pile is a group of old messages that is collapsed into a
   // button.
   const { snapshotLabels, stageLayout: layoutWithSnapshots } = useSnapshotLabels(layoutWithFaults, cluster, selection);
+  const outlinedGroups = perspective.viewAs === 0 ? groups : NO_GROUPS;
+  const { disjointLabels, stageLayout: layoutWithGroups } = useDisjointLabels(outlinedGroups, layoutWithSnapshots);
   const {
     messages: messagesInFlight,
     stageLayout,
     piles,
     onOpen,
-  } = useMessagePiles(inFlight, layoutWithSnapshots, selection);
+  } = useMessagePiles(inFlight, layoutWithGroups, selection);
   const context: StageActionContext = { ...cluster, messagesInFlight };
   const currentPlan = useStore(selectPlannedConfiguration);
   const shownPerspective = useMemo(
@@ -207,7 +210,8 @@ export function Stage() {
         {...content}
         allMessagesInFlight={inFlight}
         endedMessage={endedMessage === 'notSent' ? null : endedMessage}
-        groups={perspective.viewAs === 0 ? groups : NO_GROUPS}
+        groups={outlinedGroups}
+        disjointLabels={disjointLabels}
         blockedMessages={blocked}
         unansweredRequests={unanswered}
         snapshotLabels={snapshotLabels}

@@ -49,7 +49,7 @@ export const stageText = {
   paused: 'Paused',
   /** The server is paused, but its clock keeps running. */
   stalled: 'Stalled',
-  crashedAt: (at: string) => [`crashed at ${at}`, at],
+  crashedAt: (at: string) => [`crashed at ${at}`, `since ${at}`, at],
   pausedSince: (at: string, queuedCount: number) =>
     queuedCount === 0 ? [`since ${at}`] : [`since ${at}, ${queuedCount} queued`, `${queuedCount} queued`],
   votes: (count: number, needed: number) => [
@@ -76,7 +76,7 @@ export const stageText = {
   committed: (index: number) => [`commitIndex ${index}`, `commit ${index}`],
   nothingCommitted: ['nothing to commit', ''],
   following: (leader: number) => [`following S${leader}`, `follows S${leader}`],
-  preVoteFor: (term: number) => [`PreVote for term ${term}`, 'PreVote'],
+  preVoteFor: (term: number) => [`PreVote for term ${term}`, `for term ${term}`],
   votedFor: (candidate: number) => [`voted for S${candidate}`],
   transferring: (to: number) => [`transferring to S${to}`, `transfer to S${to}`, `target: S${to}`],
   /** CheckQuorum's count on two lines. `quorumCount` is the same on one line. */

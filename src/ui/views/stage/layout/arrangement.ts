@@ -29,6 +29,8 @@ export interface StageLayoutInput {
   readonly draggedPositions: ReadonlyMap<number, Point>;
   /** The servers that get a label in a narrow view or in a cluster of 10 or more. Otherwise, all of them do. */
   readonly labeledServers: readonly number[];
+  /** The labeled servers that have a vote tally, which is worth covering a link for. */
+  readonly candidates?: readonly number[];
   /** Whether labels and captions must say more, because the page has no side panel for the details. */
   readonly showsDetails?: boolean;
   /** The server groups to outline. `hasJointTallies` is whether they are C_old and C_new, which get tallies. */
@@ -101,9 +103,9 @@ const COMPACT_MAX_WIDTH = 480;
 const MIN_SIZE_FOR_TOOLBAR_ROW = { width: 500, height: 290 };
 const TOOLBAR_ROW_HEIGHT = 56;
 const MENU_BUTTON: Box = { left: 8, top: 0, right: 88, bottom: 50 };
-const CARD_HEIGHT = 46;
-/** Taller on a phone, so that the card's buttons are large enough to tap. */
-const TOUCH_CARD_HEIGHT = 54;
+/** The membership card has a status line above its buttons, except in a small view. */
+const CARD_HEIGHT = 72;
+const SMALL_CARD_HEIGHT = 54;
 /** A caption is one line. A detailed one adds a sentence of up to two lines. */
 export const CAPTION_SIZE = { width: 116, height: 20 };
 const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
@@ -192,7 +194,7 @@ function layOutWithClients(input: StageLayoutInput): StageLayout {
 }
 
 function layOutTools({ toolbar = 'row', hasMembershipCard = false }: StageLayoutInput, frame: Box) {
-  const cardHeight = toolbar === 'menu' ? TOUCH_CARD_HEIGHT : CARD_HEIGHT;
+  const cardHeight = toolbar === 'row' ? CARD_HEIGHT : SMALL_CARD_HEIGHT;
   const rowsTop = frame.bottom - (toolbar === 'row' ? TOOLBAR_ROW_HEIGHT : 0) - (hasMembershipCard ? cardHeight : 0);
   const toolBoxes = [
     ...(toolbar === 'menu' ? [MENU_BUTTON] : []),
@@ -205,15 +207,15 @@ function layOutTools({ toolbar = 'row', hasMembershipCard = false }: StageLayout
 function layOutRingAndClients(input: StageLayoutInput, area: Box, toolBoxes: readonly Box[]) {
   const { size, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
   const ring = layOutRing(size, area);
-  const needsStatus = showsClientNumbers || clientCount > 1;
-  const clients = placeClientsInCorners(clientCount, needsStatus, {
+  const isNumbered = showsClientNumbers || clientCount > 1;
+  const clients = placeClientsInCorners(clientCount, isNumbered, {
     serverPositions: ring.positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
     frame: area,
     obstacles: toolBoxes,
   });
   // In a small view, the membership card takes the place of the list.
-  if (clients || !needsStatus || (hasMembershipCard && toolbar === 'menu')) return { ring, clients: clients ?? [] };
+  if (clients || !isNumbered || (hasMembershipCard && toolbar === 'menu')) return { ring, clients: clients ?? [] };
   const { placements, serverArea } = layOutClientList(clientCount, area);
   return { ring: layOutRing(size, serverArea), clients: placements };
 }
@@ -255,6 +257,7 @@ function layOutLabels(input: StageLayoutInput, drawing: Drawing, obstacles: read
   return placeServerLabels({
     ...ring,
     ...drawing,
+    tallIds: input.candidates ?? [],
     ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
     obstacles,
     outlineCenterlines: groups.flatMap((ids) => {

@@ -11,7 +11,7 @@ export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
 /** Each direction of a link keeps this many pixels to the right, so that opposite messages never overlap. */
 const LANE_OFFSET = 6;
 /** The gap between a client and its messages. */
-const CLIENT_GAP = 10;
+const CLIENT_GAP = 6;
 /** A duplicate travels this many pixels beside its original. */
 const DUPLICATE_OFFSET = 10;
 
@@ -91,7 +91,7 @@ function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point,
   // A client in a list has a fixed point where its messages start and end.
   if (clientBox.messageAnchor) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
-  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? clientBox : nameBox;
+  const { left, right, top, bottom } = dy > 0.22 * Math.abs(dx) ? clientBox : nameBox;
   const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
   const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
   return Math.min(horizontalScale, verticalScale) * Math.hypot(dx, dy);

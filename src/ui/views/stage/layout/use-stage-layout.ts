@@ -28,10 +28,11 @@ export function useStageLayout(options: StageLayoutOptions): StageLayout {
   const showsDetails = useStore(({ presenting, embedded }) => presenting || embedded);
   const hasMembershipCard = useStore(({ pointerTool }) => pointerTool === 'members');
   const labeledServers = useStore(useShallow((state) => chooseLabeledServers(state, width, height)));
+  const candidates = useStore(useShallow(({ servers }) => labeledServers.filter((id) => isCandidate(servers[id]))));
   return useMemo(
     () =>
       layOutStage({
-        ...{ width, height, size, cuts, sides, draggedPositions, labeledServers, toolbar },
+        ...{ width, height, size, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
         ...{ clientCount, showsClientNumbers, showsDetails, hasMembershipCard },
         groups: groups.map(({ servers }) => servers),
         // The first group is C_old during joint consensus.
@@ -45,6 +46,7 @@ export function useStageLayout(options: StageLayoutOptions): StageLayout {
       sides,
       draggedPositions,
       labeledServers,
+      candidates,
       toolbar,
       clientCount,
       showsClientNumbers,
@@ -63,15 +65,17 @@ function chooseLabeledServers(state: State, width: number, height: number): read
   // In these modes, the labels are the point.
   const labelsAll = !isCrowded && (viewAsServer !== 0 || comparedBranch !== 0 || pointerTool === 'members');
   const isLabeled = (server: ServerState) =>
+    isCandidate(server) ||
     hasUnusualState(server) ||
     (server.role === 'leader' && (isCrowded || height >= MIN_HEIGHT_FOR_LEADER_LABEL)) ||
     (isCrowded && selection.kind === 'server' && selection.server === server.id);
   return servers.slice(1).flatMap((server) => (labelsAll || isLabeled(server) ? [server.id] : []));
 }
 
-const hasUnusualState = ({ role, status, nonVoterStatus, clockRate, incomingSnapshot }: ServerState): boolean =>
-  role === 'candidate' ||
-  role === 'preCandidate' ||
+const isCandidate = (server: ServerState | undefined): boolean =>
+  server?.status === 'up' && (server.role === 'candidate' || server.role === 'preCandidate');
+
+const hasUnusualState = ({ status, nonVoterStatus, clockRate, incomingSnapshot }: ServerState): boolean =>
   status !== 'up' ||
   // 'none' is a non-member. `clockRate` is set only for a drifting clock.
   nonVoterStatus === 'learner' ||

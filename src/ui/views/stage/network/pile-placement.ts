@@ -3,7 +3,7 @@
  * about. A message is left over if it was sent before the previous step and no later command uses it.
  */
 import { group, least, sum } from 'd3';
-import { distance, distanceToBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
+import { distance, distanceToBox, insetBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
@@ -48,7 +48,7 @@ const HALF_SIZE = { x: 20, y: 16 };
 /** The preferred minimum distance between the centers of a pile and a message glyph. */
 const MIN_DISTANCE = 31;
 const CANDIDATE_FRACTIONS = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
-/** A pile may move this many pixels off its link, at the cost of an overlap of `OFF_LINK_COST` pixels. */
+/** A pile may move off its link in steps of this many pixels. One step costs as much as `OFF_LINK_COST` pixels of overlap. */
 const OFF_LINK_DISTANCE = 28;
 const OFF_LINK_COST = 6;
 /** The cost of covering a server or text, which is higher than that of covering any glyph. */
@@ -67,7 +67,7 @@ export function placePiles(
   otherMessages: readonly MessageInFlight[],
   stageLayout: StageLayout,
 ): readonly MessagePile[] {
-  const { positions, ring, occupiedBoxes } = stageLayout;
+  const { positions, ring, occupiedBoxes, frame } = stageLayout;
   const routes = otherMessages.flatMap((message) => {
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, stageLayout);
     return route ? [{ ...message, route, routeLength: route.length }] : [];
@@ -80,18 +80,19 @@ export function placePiles(
     const [lowerServerId, higherServerId] = [Math.min(from, to), Math.max(from, to)];
     const [start, end] = [positions[lowerServerId]!, positions[higherServerId]!];
     const offset = OFF_LINK_DISTANCE / (distance(start, end) || 1);
-    const spots = [0, offset, -offset].flatMap((sideOffset) =>
+    const spots = [0, offset, -offset, 2 * offset, -2 * offset].flatMap((sideOffset) =>
       CANDIDATE_FRACTIONS.map((fraction) => {
         const { x, y } = pointBetween(start, end, fraction);
         return {
           x: x - sideOffset * (end.y - start.y),
           y: y + sideOffset * (end.x - start.x),
-          cost: sideOffset === 0 ? 0 : OFF_LINK_COST,
+          cost: OFF_LINK_COST * (sideOffset / offset) ** 2,
         };
       }),
     );
     const costOf = (at: (typeof spots)[number]) =>
       at.cost +
+      (distanceToBox(at, insetBox(frame, HALF_SIZE.y)) > 0 ? 2 * COVER_COST : 0) +
       COVER_COST *
         positions
           .slice(1)
