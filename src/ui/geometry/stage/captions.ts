@@ -31,10 +31,8 @@ export interface CaptionSurroundings {
 interface Caption {
   readonly width: number;
   readonly height: number;
-  /** The positions of the servers that the caption describes. */
+  /** The positions of the servers that the caption describes. It stays on their side of the band. */
   readonly members: readonly Point[];
-  /** Whether the members are one side of the partition. The caption then never goes on the other side of the band. */
-  readonly isPartitionSide: boolean;
 }
 
 /** The distance between candidate positions, and the margin to the frame, in pixels. */
@@ -46,7 +44,7 @@ const COST = { onLink: 300, nearLink: 200, onBlockedLink: 130 };
 
 /** Returns the free box that is closest to the caption's servers, or null if there is none. */
 export function placeCaption(caption: Caption, surroundings: CaptionSurroundings): Box | null {
-  const { width, height, members, isPartitionSide } = caption;
+  const { width, height, members } = caption;
   const {
     serverPositions,
     serverClearanceRadius,
@@ -67,7 +65,7 @@ export function placeCaption(caption: Caption, surroundings: CaptionSurroundings
     !obstacles.some((other) => boxesOverlap(box, other)) &&
     serverPositions.every((p) => distanceToBox(p, box) > serverClearanceRadius) &&
     !(band && segmentIntersectsBox(band.a, band.b, box, PARTITION_BAND_WIDTH)) &&
-    !(band && isPartitionSide && !isOnSideOf(members[0]!, box, band));
+    !(band && !isOnSideOf(members[0]!, box, band));
   const costOf = (box: Box) => {
     const touches = (lines: CaptionSurroundings['links'], gap: number) =>
       lines.some(({ a, b }) => segmentIntersectsBox(a, b, box, gap));

@@ -1,4 +1,5 @@
 /** Places one or two clients in the corners that the ring leaves free, so that no server moves when a client appears. */
+import { cross } from 'd3';
 import { boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 
 export interface ClientPlacement extends Box {
@@ -42,19 +43,24 @@ const ROOMY_HEIGHT = 340;
 /** The distance to keep from a link, where messages travel. */
 const LINK_CLEARANCE = 10;
 
-/**
- * Returns a place for each client, or null if they don't all fit. A numbered client needs room for its status, and
- * an unnumbered one has at most one line of it.
- */
+/** A numbered client needs room for its status. An unnumbered one shows one line of it if it can. */
+export type ClientForm = 'numbered' | 'withStatus' | 'nameOnly';
+const STATUS_LINE_COUNTS: Readonly<Record<ClientForm, readonly number[]>> = {
+  numbered: [2, 1],
+  withStatus: [1, 0],
+  nameOnly: [0],
+};
+
+/** Returns a place for each client, or null if they don't all fit. */
 export function placeClientsInCorners(
   count: number,
-  isNumbered: boolean,
+  form: ClientForm,
   surroundings: ClientSurroundings,
 ): readonly ClientPlacement[] | null {
   if (count > MAX_CORNER_CLIENTS) return null;
   const placements: ClientPlacement[] = [];
   for (let id = 1; id <= count; id++) {
-    const placement = SIZES.filter(({ statusLineCount }) => (isNumbered ? statusLineCount > 0 : statusLineCount < 2))
+    const placement = SIZES.filter(({ statusLineCount }) => STATUS_LINE_COUNTS[form].includes(statusLineCount))
       .flatMap((size) => cornerPlacements(id, size, surroundings.frame))
       .find((box) => isFree(box, surroundings) && !placements.some((other) => boxesOverlap(box, other)));
     if (!placement) return null;
@@ -63,10 +69,11 @@ export function placeClientsInCorners(
   return placements;
 }
 
-/** Returns the upper left and the upper right corner, which are the largest because S1 is alone at the top. */
+/** The upper corners are the largest, because S1 is alone at the top. A name by itself also fits in the lower ones. */
 function cornerPlacements(id: number, { width, height, statusLineCount }: Size, frame: Box): ClientPlacement[] {
-  const top = frame.top + (frame.bottom - frame.top >= ROOMY_HEIGHT ? 2 * MARGIN : MARGIN / 2);
-  return [frame.left + MARGIN, frame.right - MARGIN - width].map((left) => {
+  const upperTop = frame.top + (frame.bottom - frame.top >= ROOMY_HEIGHT ? 2 * MARGIN : MARGIN / 2);
+  const tops = statusLineCount === 0 ? [frame.bottom - MARGIN - height, upperTop] : [upperTop];
+  return cross(tops, [frame.left + MARGIN, frame.right - MARGIN - width], (top, left) => {
     const nameLeft = left + (width - NAME_SIZE.width) / 2;
     const nameBox = { left: nameLeft, right: nameLeft + NAME_SIZE.width, top, bottom: top + NAME_SIZE.height };
     return { id, left, top, right: left + width, bottom: top + height, nameBox, statusLineCount };

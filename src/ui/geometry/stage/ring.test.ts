@@ -41,8 +41,8 @@ test('fills the height of the frame, with a gap below the headline', () => {
   for (const servers of [3, 4, 5, 8, 9]) {
     const { positions, serverRadius } = layOutRing(servers, frames.desktop!);
     const ys = positions.slice(1).map(({ y }) => y);
-    expect(Math.min(...ys) - serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(16, 0);
-    expect(Math.max(...ys) + serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(458, 0);
+    expect(Math.min(...ys) - serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(23, 0);
+    expect(Math.max(...ys) + serverRadius * SERVER_CLEARANCE_RADII).toBeCloseTo(452, 0);
   }
 });
 

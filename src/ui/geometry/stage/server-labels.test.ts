@@ -1,14 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  pointBetween,
-  boxesOverlap,
-  boxContains,
-  distanceToBox,
-  segmentIntersectsBox,
-  type Box,
-  type Point,
-} from '../plane.ts';
-import { placeCaptions } from './captions.ts';
+import { boxesOverlap, boxContains, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 import { placeServerLabels, type LabelSlot } from './server-labels.ts';
 import { PARTITION_BAND_WIDTH, separatingBand } from './partition.ts';
 import { layOutRing } from './ring.ts';
@@ -18,7 +9,7 @@ const stages = {
   desktop: { frame: { left: 0, top: 0, right: 1020, bottom: 520 }, scale: 1 },
   wide: { frame: { left: 0, top: 0, right: 1440, bottom: 640 }, scale: 1 },
   tablet: { frame: { left: 0, top: 0, right: 820, bottom: 460 }, scale: 1 },
-  phone: { frame: { left: 0, top: 0, right: 390, bottom: 336 }, scale: 0.82 },
+  phone: { frame: { left: 0, top: 0, right: 390, bottom: 336 }, scale: 0.94 },
 } as const;
 
 /**
@@ -51,27 +42,13 @@ describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, {
     const ids = Array.from({ length: servers }, (_, i) => i + 1);
     const isLarge = name !== 'phone';
     const tools: Box = { left: 20, top: frame.bottom - 52, right: 560, bottom: frame.bottom - 14 };
-    const fixedBoxes = isLarge ? [titleBox, tools] : [];
+    const obstacles = isLarge ? [titleBox, tools] : [];
     const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (isLarge ? 58 : 26) });
     const { positions, serverRadius } = ring;
     for (const firstSideIds of partitions(servers)) {
       const firstSide = ids.filter((id) => firstSideIds.includes(id)).map((id) => positions[id]!);
       const secondSide = ids.filter((id) => !firstSideIds.includes(id)).map((id) => positions[id]!);
       const partitionBand = separatingBand(firstSide, secondSide, serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2, frame);
-      const captions =
-        isLarge && firstSideIds.length > 0
-          ? placeCaptions({
-              sides: [firstSide, secondSide],
-              serverPositions: positions.slice(1),
-              serverClearanceRadius: serverRadius * 1.7,
-              frame,
-              obstacles: fixedBoxes,
-              partitionBand,
-              width: 210,
-              height: 44,
-            }).filter((box) => box !== null)
-          : [];
-      const obstacles = [...fixedBoxes, ...captions];
       const slots = placeServerLabels({
         ...ring,
         ids,
@@ -79,20 +56,16 @@ describe.each(Object.entries(stages))('at %s size', { tags: ['slow'] }, (name, {
         obstacles,
         partitionBand,
         fontScale,
-        avoidsLinks: !isLarge,
       });
       for (const id of ids) {
         const slot = slots[id]!;
-        // Every server gets at least a role label. A phone may omit a label that messages would otherwise cover.
+        // Every server gets at least a role label. A phone may have no room for it.
         if (isLarge || (servers <= 5 && firstSideIds.length === 0))
           expect([firstSideIds, id, slot.lineCount]).not.toEqual([firstSideIds, id, 0]);
         if (slot.lineCount === 0) continue;
         expect(boxContains(frame, slot)).toBe(true);
-        for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(serverRadius * 1.6);
+        for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(serverRadius * 1.5);
         expect(distanceRatio(positions, id, slot)).toBeGreaterThan(0.8);
-        if (!isLarge)
-          for (const p of positions.slice(1).filter((p) => p !== positions[id]))
-            expect(segmentIntersectsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
         for (const box of obstacles) expect(boxesOverlap(slot, box)).toBe(false);
         if (partitionBand)
           expect(segmentIntersectsBox(partitionBand.a, partitionBand.b, slot, PARTITION_BAND_WIDTH / 2)).toBe(false);

@@ -1,10 +1,12 @@
+import { renderHook } from '@testing-library/react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import type { ServerState, State, TimelineMessage } from '../../store/index.ts';
+import type { MessageRecord, ServerState, State, TimelineMessage } from '../../store/index.ts';
 import { makeMessage, sampleMessages, sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { layOutStage, type StageLayoutInput } from './layout/arrangement.ts';
 import { createStageAnimator } from './layout/animator.ts';
+import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
 import { Scene, type SceneProps } from './Scene.tsx';
 import { placeSnapshotLabels, snapshotTransfersKey } from './servers/snapshot-notes.ts';
 
@@ -65,9 +67,22 @@ describe('servers', () => {
   test('show their role as a shape and a label, with a status line', () => {
     const html = draw();
     for (const role of ['follower', 'candidate', 'leader']) expect(html).toContain(`data-role="${role}"`);
-    for (const text of ['Leader', 'no new commits', 'Follower', 'following S1', 'voted for S4', 'still in term 3'])
+    for (const text of ['Leader', 'no new commits', 'Follower', 'voted for S4', 'still in term 3'])
       expect(html).toContain(`>${text}<`);
     for (const id of [1, 2, 3, 4, 5]) expect(html).toContain(`>S${id}<`);
+  });
+
+  test('describe normal operation only where there is no side panel', () => {
+    expect(draw()).not.toContain('following S1');
+    expect(draw({ input: { showsDetails: true } })).toContain('>following S1<');
+  });
+
+  test('are called stale if they lead an earlier term, unless that could answer a lesson question', () => {
+    const twoLeaders = withServer(makeServer(4, { role: 'leader', currentTerm: 4 }));
+    expect(count(draw(twoLeaders), '>Stale leader<')).toBe(1);
+    expect(draw()).not.toContain('Stale');
+    const lesson = { position: { phase: 'asking' } } as unknown as State['lesson'];
+    expect(draw({ ...twoLeaders, state: { lesson } })).not.toContain('Stale');
   });
 
   test('show their term as a number as well as a color', () => {
@@ -100,8 +115,8 @@ describe('servers', () => {
     const candidate = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
     const html = draw(withServer(candidate));
     expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
-    expect(html).toMatch(/class="[^"]*ballotMark/);
-    expect(html.match(/class="[^"]*granted/g)).toHaveLength(2);
+    expect(count(html, 'data-vote="denied"')).toBe(1);
+    expect(count(html, 'data-vote="granted"')).toBe(2);
     expect(html).toMatch(/class="[^"]*bar/);
   });
 
@@ -175,9 +190,28 @@ describe('messages', () => {
     );
     const html = draw({ messages: nineMessages });
     expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
-    const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries +2<');
+    const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries<');
     expect(labelCount).toBeGreaterThan(3);
     expect(labelCount).toBeLessThanOrEqual(6);
+  });
+
+  test('stay drawn after they were delivered or lost, while they are selected', () => {
+    const drawEnded = (status: MessageRecord['status']) => {
+      const message = {
+        id: 9,
+        from: 4,
+        to: 3,
+        kind: 'voteRequest',
+        term: 4,
+        entryCount: 0,
+        isDuplicate: false,
+        status,
+      };
+      return draw({ messages: [], endedMessage: message as MessageRecord });
+    };
+    expect(drawEnded('delivered')).toMatch(/data-ended="delivered".*>RequestVote</);
+    expect(drawEnded('dropped')).toContain('data-ended="lost"');
+    expect(drawEnded('down')).toContain('data-ended="lost"');
   });
 
   test('are lines without glyphs at high speed', () => {
@@ -299,7 +333,14 @@ test('labels a server whose state differs in the compared branch', () => {
 });
 
 test('keeps the compared branch’s label inside the server’s label slot on a phone', () => {
-  const phone = { width: 390, height: 300, cuts: [], sides: [], hasPartitionButton: true };
+  const phone = {
+    width: 390,
+    height: 300,
+    cuts: [],
+    sides: [],
+    toolbar: 'menu',
+    labeledServers: [1, 2, 3, 4, 5],
+  } as const;
   const { labelSlots } = layOutStage({ ...input, ...phone });
   for (const id of [1, 2, 3, 4, 5]) {
     const { top, bottom } = labelSlots[id]!;
@@ -311,11 +352,12 @@ test('keeps the compared branch’s label inside the server’s label slot on a 
   }
 });
 
-test('shortens the pre-candidate label on a phone', () => {
+test('shortens the pre-candidate label in a narrow slot', () => {
   const changes = withServer(makeServer(3, { role: 'preCandidate' }));
   expect(draw(changes)).toContain('>Pre-candidate<');
-  const phone = { width: 390, height: 300, cuts: [], sides: [], hasPartitionButton: true };
-  expect(draw({ ...changes, input: phone })).toContain('>PreVote<');
+  const stageLayout = layOutStage(input);
+  const labelSlots = stageLayout.labelSlots.map((slot) => ({ ...slot, right: slot.left + 78 }));
+  expect(draw({ ...changes, stageLayout: { ...stageLayout, labelSlots } })).toContain('>PreVote<');
 });
 
 test('shows a pending disk write next to its server only while paused', () => {
@@ -349,12 +391,12 @@ test('outlines the joint consensus configurations, and numbers disjoint majoriti
   expect(jointHtml.match(/<path class="[^"]*old/g)).toHaveLength(1);
   expect(jointHtml.match(/<path class="[^"]*new/g)).toHaveLength(1);
   expect(jointHtml).not.toContain('no server');
-  const disjointHtml = draw({
-    groups: [
-      { kind: 'first', servers: [2, 3] },
-      { kind: 'second', servers: [1, 4, 5] },
-    ],
-  });
+  const groups = [
+    { kind: 'first', servers: [2, 3] },
+    { kind: 'second', servers: [1, 4, 5] },
+  ] as const;
+  const { disjointLabels } = renderHook(() => useDisjointLabels(groups, layOutStage(input))).result.current;
+  const disjointHtml = draw({ groups, disjointLabels });
   expect(disjointHtml.match(/<g class="[^"]*number/g)).toHaveLength(2);
   expect(disjointHtml).toContain('no server');
 });

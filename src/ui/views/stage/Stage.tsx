@@ -14,6 +14,7 @@ import type { Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { toolbarFormFor, type ToolbarForm } from './layout/arrangement.ts';
+import { isClientMessage } from './layout/message-routes.ts';
 import { useStageLayout } from './layout/use-stage-layout.ts';
 import { SideCaptions } from './SideCaptions.tsx';
 import { selectStageClients } from './network/Clients.tsx';
@@ -114,17 +115,19 @@ export function Stage() {
   // A client's first message can arrive in an animation frame before the store knows about the client.
   const knownClientCount = Math.max(useStore(selectStageClients), ...allMessages.map(({ client = 0 }) => client));
   // The welcome introduces only the servers.
-  const clientCount = useStore((state) => state.isWelcomeOpen) ? 0 : knownClientCount;
+  const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
+  const clientCount = isWelcomeOpen ? 0 : knownClientCount;
   const toolbar = chooseToolbar(width, height, { presenting, embedded });
   const baseLayout = useStageLayout({ width, height, toolbar, draggedPositions, groups, clientCount });
   const inFlight = useMemo(() => {
+    if (isWelcomeOpen) return allMessages.filter((message) => !isClientMessage(message));
     if (serverCount < LARGE_CLUSTER) return allMessages;
     const selectedServer = selection.kind === 'server' ? selection.server : 0;
     return allMessages.filter(
       ({ id, from, to }) =>
         from === selectedServer || to === selectedServer || isSelected({ kind: 'message', message: id }, selection),
     );
-  }, [allMessages, serverCount, selection]);
+  }, [allMessages, serverCount, selection, isWelcomeOpen]);
   const roles = useThrottledRoles(servers, playing);
   const { linkFaults, stageLayout: layoutWithFaults } = useLinkFaults(
     network,

@@ -26,7 +26,7 @@ test('treats a partition as one fault, with its button on the band and clear of 
   expect(faultGroup.links).toHaveLength(6);
   const { partitionBand, occupiedBoxes, positions, ring } = stageLayout;
   expect(segmentIntersectsBox(partitionBand!.a, partitionBand!.b, buttonBox)).toBe(true);
-  expect(occupiedBoxes.some((text) => boxesOverlap(text, buttonBox))).toBe(false);
+  expect(occupiedBoxes.some((box) => box !== stageLayout.bandHealButton && boxesOverlap(box, buttonBox))).toBe(false);
   expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, buttonBox)))).toBeGreaterThan(
     ring.serverRadius * 1.4,
   );

@@ -3,7 +3,11 @@
  */
 import { cross, range } from 'd3';
 import { placeCaption } from '../../../geometry/stage/captions.ts';
-import { type ClientPlacement, placeClientsInCorners } from '../../../geometry/stage/client-placement.ts';
+import {
+  type ClientForm,
+  type ClientPlacement,
+  placeClientsInCorners,
+} from '../../../geometry/stage/client-placement.ts';
 import { layOutClientList } from '../../../geometry/stage/client-list.ts';
 import { outlineCenterline } from '../../../geometry/stage/hulls.ts';
 import { placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
@@ -136,18 +140,18 @@ export const isCompactWidth = (width: number): boolean => width < COMPACT_MAX_WI
 export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
   width >= MIN_SIZE_FOR_TOOLBAR_ROW.width && height >= MIN_SIZE_FOR_TOOLBAR_ROW.height ? 'row' : 'menu';
 
-/** Lays out the cluster view. A single unnumbered client gives up its corner if a caption needs it. */
+/** Lays out the cluster view. A single unnumbered client shrinks to its name if a caption needs its corner. */
 export function layOutStage(input: StageLayoutInput): StageLayout {
-  const layout = layOutWithClients(input);
+  const layout = layOutWithClients(input, 'withStatus');
   const countCaptions = ({ sideCaptions }: StageLayout) => sideCaptions.filter((box) => box !== null).length;
   const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length;
   if (hasAllCaptions || layout.clients.length !== 1 || input.showsClientNumbers) return layout;
-  const layoutWithoutClient = layOutWithClients({ ...input, clientCount: 0 });
-  return countCaptions(layoutWithoutClient) > countCaptions(layout) ? layoutWithoutClient : layout;
+  const tighterLayout = layOutWithClients(input, 'nameOnly');
+  return countCaptions(tighterLayout) > countCaptions(layout) ? tighterLayout : layout;
 }
 
 /** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
-function layOutWithClients(input: StageLayoutInput): StageLayout {
+function layOutWithClients(input: StageLayoutInput, singleClientForm: ClientForm): StageLayout {
   const { width, height, size, sides, draggedPositions, showsDetails = false } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = isCompactWidth(width);
@@ -156,7 +160,7 @@ function layOutWithClients(input: StageLayoutInput): StageLayout {
     ? { ...frame, left: width - JOINT_TALLIES_SIZE.width, bottom: JOINT_TALLIES_SIZE.height }
     : null;
   const reservedBoxes = jointTallies ? [...toolBoxes, jointTallies] : toolBoxes;
-  const { ring, clients } = layOutRingAndClients(input, freeArea, reservedBoxes);
+  const { ring, clients } = layOutRingAndClients(input, freeArea, reservedBoxes, singleClientForm);
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
   const fixedBoxes = [...reservedBoxes, ...clients];
   const partitionBand = bandBetween(sides, positions, ring, freeArea, fixedBoxes);
@@ -204,11 +208,16 @@ function layOutTools({ toolbar = 'row', hasMembershipCard = false }: StageLayout
 }
 
 /** Clients go in the corners if they fit, and otherwise in a list that takes its space from the ring. */
-function layOutRingAndClients(input: StageLayoutInput, area: Box, toolBoxes: readonly Box[]) {
+function layOutRingAndClients(
+  input: StageLayoutInput,
+  area: Box,
+  toolBoxes: readonly Box[],
+  singleClientForm: ClientForm,
+) {
   const { size, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
   const ring = layOutRing(size, area);
   const isNumbered = showsClientNumbers || clientCount > 1;
-  const clients = placeClientsInCorners(clientCount, isNumbered, {
+  const clients = placeClientsInCorners(clientCount, isNumbered ? 'numbered' : singleClientForm, {
     serverPositions: ring.positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
     frame: area,
@@ -296,15 +305,14 @@ function layOutCaptions(
     links: allLinks.filter(({ isBlocked }) => !isBlocked),
     blockedLinks: allLinks.filter(({ isBlocked }) => isBlocked),
   };
-  const place = (ids: readonly number[], isPartitionSide: boolean, sizes: readonly (typeof CAPTION_SIZE)[]) => {
-    for (const captionSize of sizes) {
-      const box = placeCaption({ ...captionSize, members: pointsOf(ids, positions), isPartitionSide }, surroundings);
+  const sizes = showsDetails && !compact ? [DETAILED_CAPTION_SIZE, CAPTION_SIZE] : [CAPTION_SIZE];
+  return sides.map((ids, i) => {
+    for (const captionSize of i < MAX_SIDE_CAPTIONS ? sizes : []) {
+      const box = placeCaption({ ...captionSize, members: pointsOf(ids, positions) }, surroundings);
       if (!box) continue;
       obstacles.push(box);
       return box;
     }
     return null;
-  };
-  const sideSizes = showsDetails && !compact ? [DETAILED_CAPTION_SIZE, CAPTION_SIZE] : [CAPTION_SIZE];
-  return sides.map((ids, i) => (i < MAX_SIDE_CAPTIONS ? place(ids, true, sideSizes) : null));
+  });
 }

@@ -17,9 +17,10 @@ const DELIVERED_MESSAGE = { fate: 'arrive', duplicate: false } as const;
 const stages = {
   'a desktop': { width: 1020, height: 454 },
   'a small laptop': { width: 946, height: 473 },
-  'a projector': { width: 960, height: 270, isPresentation: true },
-  'a phone': { width: 390, height: 336 },
-};
+  'a projector': { width: 960, height: 270, toolbar: 'none' },
+  'a phone': { width: 390, height: 336, toolbar: 'menu' },
+  'the Playground of a laptop': { width: 596, height: 460 },
+} as const;
 
 describe.each(Object.entries(stages))('on %s', (_, stage) => {
   test.each([2, 5, 20])(

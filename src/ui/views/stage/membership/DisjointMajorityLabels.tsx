@@ -35,7 +35,7 @@ export function useDisjointLabels(groups: readonly ServerGroup[], stageLayout: S
     const numbers = groups.flatMap(({ kind, servers }, i) => {
       const segment = outlines.find((outline) => outline.kind === kind)?.centerline[0];
       const members = segment ? [pointBetween(segment.a, segment.b, 0.5)] : [];
-      const outlineBox = placeCaption({ ...NUMBER_SIZE, members, isPartitionSide: false }, surroundings);
+      const outlineBox = placeCaption({ ...NUMBER_SIZE, members }, surroundings);
       const boxes = outlineBox
         ? [outlineBox]
         : servers
@@ -44,10 +44,7 @@ export function useDisjointLabels(groups: readonly ServerGroup[], stageLayout: S
       occupiedBoxes.push(...boxes);
       return boxes.map((box) => ({ number: i + 1, box }));
     });
-    const note =
-      ring.mode === 'ring'
-        ? placeCaption({ ...NOTE_SIZE, members: [center], isPartitionSide: false }, surroundings)
-        : null;
+    const note = ring.mode === 'ring' ? placeCaption({ ...NOTE_SIZE, members: [center] }, surroundings) : null;
     if (note) occupiedBoxes.push(note);
     return { disjointLabels: { numbers, note }, stageLayout: { ...stageLayout, occupiedBoxes } };
   }, [groups, stageLayout]);

@@ -1,9 +1,9 @@
 import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
-import { boxAround, type Box, type Point } from '../../../geometry/plane.ts';
+import { boxAround, boxContains, boxesOverlap, type Box, type Point } from '../../../geometry/plane.ts';
 import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/stage/message-labels.ts';
 import { placeStationaryLabels } from '../../../geometry/stage/resting-labels.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
-import { type MessageRoute, pointOnRoute, routePath } from '../../../geometry/stage/routes.ts';
+import { createRoute, type MessageRoute, pointOnRoute, routePath } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { wasDelivered } from '../../../hooks/use-ended-message.ts';
 import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
@@ -24,6 +24,21 @@ interface EndedMessagePlacement {
   readonly boxes: readonly Box[];
 }
 
+const RING_SIZE = { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS };
+/** Distances to the right of a route that clear the lane of the reply, which is on the route's left. */
+const SIDE_OFFSETS = [26, -40];
+
+/** Returns a point near the end of a route, to one side so that the glyph doesn't cover the message's reply. */
+function placeBesideReceiver(route: MessageRoute, { frame, occupiedBoxes }: StageLayout): Point {
+  const { x, y } = pointOnRoute(route, Math.max(0, route.length - 0.7 * SELECTION_RING_RADIUS));
+  const [sin, cos] = [Math.sin(route.angle), Math.cos(route.angle)];
+  const points = SIDE_OFFSETS.map((offset) => ({ x: x - sin * offset, y: y + cos * offset })).filter((point) =>
+    boxContains(frame, boxAround(point, RING_SIZE)),
+  );
+  const isFree = (point: Point) => !occupiedBoxes.some((box) => boxesOverlap(box, boxAround(point, RING_SIZE)));
+  return points.find(isFree) ?? points[0] ?? { x, y };
+}
+
 /** Puts a delivered message next to its receiver, and a lost one halfway there. Returns null if it has no route. */
 export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayout): EndedMessagePlacement | null {
   const { positions, ring, occupiedBoxes, frame } = stageLayout;
@@ -32,17 +47,18 @@ export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayo
   const fate = isLostOnTheWay ? 'lose' : 'arrive';
   const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, stageLayout);
   if (!wholeRoute) return null;
-  const length = Math.max(0, wholeRoute.length - (isLostOnTheWay ? 0 : SELECTION_RING_RADIUS));
-  const route = { ...wholeRoute, length };
-  const at = pointOnRoute(route, length);
+  const at = isLostOnTheWay
+    ? pointOnRoute(wholeRoute, wholeRoute.length)
+    : placeBesideReceiver(wholeRoute, stageLayout);
+  const route = createRoute(wholeRoute.from, at, 0);
   const labelWidth = textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
-  const label = placeStationaryLabels([{ id: message.id, group: '', route, routeDistance: length, labelWidth }], {
+  const label = placeStationaryLabels([{ id: message.id, group: '', route, routeDistance: route.length, labelWidth }], {
     serverPositions: positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
     occupiedBoxes,
     frame,
   }).get(message.id);
-  const glyphBox = boxAround(at, { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS });
+  const glyphBox = boxAround(at, RING_SIZE);
   const boxes = label ? [glyphBox, messageLabelBox(at, label, labelWidth)] : [glyphBox];
   return { message, isLost: !wasDelivered(message), route, at, label, boxes };
 }

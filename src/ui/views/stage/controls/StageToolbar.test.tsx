@@ -1,0 +1,45 @@
+import { screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import type { State } from '../../../store/index.ts';
+import { renderView } from '../../../testing/render-view.ts';
+import { sampleState } from '../../../testing/scene.ts';
+import type { ToolbarForm } from '../layout/arrangement.ts';
+import { StageToolbar } from './StageToolbar.tsx';
+import { toolMenuItems } from './tool-menu.ts';
+
+function buttonsOf(state: Partial<State> = {}, form: ToolbarForm = 'row', width = 596) {
+  renderView(<StageToolbar form={form} width={width} />, { undoLabel: 'Undo crash S1', ...state });
+  return screen.queryAllByRole('button').map(({ textContent }) => textContent);
+}
+const lessonIn = (phase: string) => ({ lesson: { position: { phase } } as unknown as State['lesson'] });
+
+test('offers Undo and New run only after the welcome has closed', () => {
+  expect(buttonsOf()).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1', 'New run']);
+  expect(buttonsOf({ isWelcomeOpen: true })).toEqual(['Write', 'Partition', 'Tools']);
+});
+
+test('shortens the text of Undo in a narrow view, but not its accessible name', () => {
+  expect(buttonsOf({}, 'row', 510)).toContain('Undo');
+  expect(screen.getByRole('button', { name: 'Undo crash S1' })).toBeVisible();
+});
+
+test('offers the tools in a lesson only during a task, and never New run', () => {
+  expect(buttonsOf(lessonIn('asking'))).toEqual([]);
+  expect(buttonsOf(lessonIn('doingTask'))).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1']);
+});
+
+test('shows the instructions of the active tool until the user is done', async () => {
+  buttonsOf({ pointerTool: 'cut' });
+  expect(screen.getByRole('status')).toHaveTextContent('Drag across');
+  await userEvent.click(screen.getByRole('button', { name: 'Done' }));
+  expect(screen.getByRole('status')).toBeEmptyDOMElement();
+  expect(screen.getByRole('button', { name: 'Tools' })).toHaveFocus();
+});
+
+test('puts everything in the Tools menu of a small view', () => {
+  expect(buttonsOf({}, 'menu', 390)).toEqual(['Tools']);
+  const idsOf = (holdsEverything: boolean) => toolMenuItems(sampleState, holdsEverything).map(({ id }) => id);
+  expect(idsOf(false)).toEqual(['read', 'cut', 'members', 'healAll']);
+  expect(idsOf(true)).toEqual(['write', 'read', 'partition', 'cut', 'members', 'healAll', 'undo', 'newRun']);
+});
