@@ -114,7 +114,7 @@ describe('servers', () => {
     // `votes` is indexed by server id: 1 is granted, 2 is denied, and 0 is no reply yet.
     const candidate = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
     const html = draw(withServer(candidate));
-    expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
+    expect(count(html, 'data-vote=')).toBe(5);
     expect(count(html, 'data-vote="denied"')).toBe(1);
     expect(count(html, 'data-vote="granted"')).toBe(2);
     expect(html).toMatch(/class="[^"]*bar/);

@@ -107,9 +107,9 @@ const COMPACT_MAX_WIDTH = 480;
 const MIN_SIZE_FOR_TOOLBAR_ROW = { width: 500, height: 290 };
 const TOOLBAR_ROW_HEIGHT = 56;
 const MENU_BUTTON: Box = { left: 8, top: 0, right: 88, bottom: 50 };
-/** The membership card has a status line above its buttons, except in a small view. */
-const CARD_HEIGHT = 72;
-const SMALL_CARD_HEIGHT = 54;
+/** The membership card has a status text above its buttons, which is shorter in a small view. */
+const CARD_HEIGHT = 96;
+const SMALL_CARD_HEIGHT = 72;
 /** A caption is one line. A detailed one adds a sentence of up to two lines. */
 export const CAPTION_SIZE = { width: 116, height: 20 };
 const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
