@@ -48,8 +48,6 @@ export interface Lesson {
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
   readonly steps: readonly LessonStep[];
-  /** Set if the text refers to the timeline's rows, which are closed in a short window. */
-  readonly opensTimeline?: true;
   /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quizItemIds: readonly string[];
 }
@@ -83,6 +81,8 @@ export interface LessonStep {
   readonly pointsAt?: TourTarget;
   /** The view to show. The default is the previous step's view, or `timeline` in the first step. */
   readonly view?: LessonView;
+  /** Set if the text refers to the timeline's rows, which start closed in a small window. */
+  readonly opensTimeline?: true;
   /** A prediction that the student must make before the run continues. */
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */

@@ -16,22 +16,28 @@ export function createStepView(
   branchActions: Pick<BranchActions, 'compareWithBranch'>,
 ): StepView {
   let userViews: Pick<ViewState, 'historyView' | 'isTimelineExpanded' | 'phoneView'> | null = null;
+  let hasOpenedTimeline = false;
   return {
     show(lesson, step) {
       const { historyView, isTimelineExpanded, phoneView, comparedBranch } = getState();
       userViews ??= { historyView, isTimelineExpanded, phoneView };
       const view = viewOfStep(lesson, step);
+      const { opensTimeline = false } = lesson.steps[step]!;
       setState({
         historyView: view === 'spaceTime' ? 'spaceTime' : 'timeline',
         phoneView: view === 'logs' ? 'logs' : 'stage',
         selection: { kind: 'none' },
-        ...(lesson.opensTimeline && { isTimelineExpanded: true }),
+        ...((opensTimeline || hasOpenedTimeline) && {
+          isTimelineExpanded: opensTimeline || userViews.isTimelineExpanded,
+        }),
       });
+      hasOpenedTimeline = opensTimeline;
       if (comparedBranch !== 0) branchActions.compareWithBranch(0);
     },
     restore() {
       if (userViews !== null) setState(userViews);
       userViews = null;
+      hasOpenedTimeline = false;
     },
   };
 }

@@ -7,6 +7,7 @@ import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText } from '../../components/question/text.ts';
+import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
 import { BranchComparison } from '../side-panel/details/BranchComparison.tsx';
@@ -65,6 +66,9 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
             {headingText(openLesson)}
           </h3>
           <Phase key={positionKey} openLesson={openLesson} step={step}>
+            <p className={styles.chips}>
+              <DisabledRuleChip />
+            </p>
             <RuleCard />
             {step.compareWithEnabled && comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}

@@ -17,10 +17,10 @@ export const staleRead: Lesson = {
     'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +
     'preventing stale reads before you continue. Allow 8 minutes. Next: ReadIndex and reads through the log.',
   runs: { main: { scenario: 'stale-read' } },
-  opensTimeline: true,
   steps: [
     {
       id: 'bars',
+      opensTimeline: true,
       run: 'main',
       startMarker: 'overlap',
       jumpsToMarker: true,
@@ -64,6 +64,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'linearizable',
+      opensTimeline: true,
       startMarker: 'reads-1',
       text:
         'C2 reads x again after the write has completed, so this read must return 1. The record of all requests ' +
@@ -84,6 +85,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'unknown',
+      opensTimeline: true,
       startMarker: 'unknown',
       text:
         'S3 is now the leader of term 2, and C1 has received no response from S1. C1’s bar stays open because ' +
@@ -137,6 +139,7 @@ export const staleRead: Lesson = {
     },
     {
       id: 'no-order',
+      opensTimeline: true,
       view: 'timeline',
       text:
         'The bar for the write x=2 ends before the bar for C1’s read begins. Wherever you place the two ' +
