@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Stage } from '../../views/stage/Stage.tsx';
 import { Frame, type FrameRegions } from '../frame/Frame.tsx';
 import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keyboard/shortcuts.ts';
@@ -86,8 +87,14 @@ function EmbedHeadline() {
   return (
     <header className={styles.headline} data-broken={isViolation || undefined}>
       <TermBullet term={term} size={34} label={`term ${term}`} />
-      <h1 title={text}>{text || appText.loading}</h1>
-      {title !== '' && <p title={title}>{title}</p>}
+      <h1>
+        <SubscriptText text={text || appText.loading} />
+      </h1>
+      {title !== '' && (
+        <p>
+          <SubscriptText text={title} />
+        </p>
+      )}
     </header>
   );
 }

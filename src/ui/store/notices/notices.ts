@@ -17,14 +17,18 @@ export interface Notices {
 
 const MAX_NOTICES = 4;
 
+/** Whether the notice needs no response. Only the newest such notice is kept, so that they don't pile up. */
+const isTransient = ({ severity, button }: Notice): boolean => severity === 'info' && button === undefined;
+
 export function createNotices({ getState, setState }: SliceStore<NoticeState>): Notices {
   let lastId = 0;
 
   function show(severity: Notice['severity'], text: string, topic = '', button?: Notice['button']): void {
-    const remainingNotices = getState().notices.filter(
-      (notice) => notice.topic !== topic || (topic === '' && notice.text !== text),
-    );
     const notice = { id: ++lastId, severity, text, topic, ...(button && { button }) };
+    const isReplaced = (earlier: Notice) =>
+      (earlier.topic === topic && (topic !== '' || earlier.text === text)) ||
+      (isTransient(earlier) && isTransient(notice));
+    const remainingNotices = getState().notices.filter((earlier) => !isReplaced(earlier));
     setState({ notices: [...remainingNotices, notice].slice(-MAX_NOTICES) });
   }
 
