@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
 import type { MessageDetail, MessageField, MessageRecord } from '../../../store/index.ts';
 import { FieldRow, PanelNote } from '../shared/parts.tsx';
@@ -34,15 +35,23 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
       {message.isDuplicate && <PanelNote>{labels.copy}</PanelNote>}
       {reply?.id === id ? (
         <>
-          <FieldGroup title={labels.results}>{fieldRows(message)}</FieldGroup>
-          {request && <FieldGroup title={labels.requestArguments}>{fieldRows(request)}</FieldGroup>}
+          <FieldGroup className={styles.messageFields} title={labels.results}>
+            {fieldRows(message)}
+          </FieldGroup>
+          {request && (
+            <FieldGroup className={styles.messageFields} title={labels.requestArguments}>
+              {fieldRows(request)}
+            </FieldGroup>
+          )}
         </>
       ) : (
         <>
-          <FieldGroup title={labels.arguments}>{fieldRows(message)}</FieldGroup>
+          <FieldGroup className={styles.messageFields} title={labels.arguments} isTitleOptional>
+            {fieldRows(message)}
+          </FieldGroup>
           {/* TimeoutNow is the only request without a reply. */}
           {kind !== 'timeoutNow' && (
-            <FieldGroup title={labels.results} status={replyStatusText(detail)}>
+            <FieldGroup className={styles.messageFields} title={labels.results} status={replyStatusText(detail)}>
               {reply && fieldRows(reply)}
             </FieldGroup>
           )}
@@ -52,9 +61,14 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   );
 }
 
+/** The most characters that a field's name and value can have to fit in half of a phone's width. */
+const MAX_SHORT_FIELD_LENGTH = 17;
+const isShort = (name: string, value: MessageField[1]): boolean =>
+  typeof value !== 'object' && name.length + String(value).length <= MAX_SHORT_FIELD_LENGTH;
+
 const fieldRows = ({ fields }: MessageRecord): ReactNode =>
   fields.map(([name, value]) => (
-    <FieldRow key={name} name={name} isVariable>
+    <FieldRow key={name} name={name} isVariable className={cx(!isShort(name, value) && styles.longField)}>
       {fieldValue(name, value)}
     </FieldRow>
   ));

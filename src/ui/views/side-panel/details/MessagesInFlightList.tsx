@@ -39,7 +39,7 @@ function MessageList() {
         {messagesByArrival.slice(0, MAX_LISTED).map((message) => (
           <li key={message.id}>
             <TextButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
-              <MessageGlyph kind={message.kind} term={message.term} entryCount={message.count} size={24} />
+              <MessageGlyph kind={message.kind} term={message.term} entryCount={message.count} size={30} />
               {messageAccessibleName(message, clock)}
             </TextButton>
           </li>
