@@ -49,7 +49,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   await fill(delay, '30');
   await press('Enter');
   expect(delay).not.toBeInTheDocument();
-  expect(button(/^Undo delay/i, playbackControls())).not.toHaveAttribute('aria-disabled', 'true');
+  expect(button(/^Undo delay/i)).not.toHaveAttribute('aria-disabled', 'true');
 });
 
 test('keys pause and resume a server, cut links in one or both directions, and heal them', async () => {

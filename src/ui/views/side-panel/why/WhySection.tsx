@@ -23,6 +23,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   const { question, query, explanation, isLoading, pinnedStep } = why;
   const userQuestion = useStore((state) => state.explanationQuery);
   const isEventSelected = useStore((state) => state.selection.kind === 'event');
+  const isPresenting = useStore((state) => state.presenting);
   const hasMembershipChanged = useStore(selectHasMembershipChanged);
   const anchor = usePanelAnchor('why', !isLoading);
   if (explanation === undefined) return null;
@@ -38,7 +39,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
         <ExplanationView
           explanation={explanation}
           question={question}
-          showsEffects={isEventSelected && pinnedStep === null}
+          showsEffects={(isEventSelected || isPresenting) && pinnedStep === null}
           currentEvent={pinnedStep ?? -1}
           onJump={why.jumpToStep}
         />
