@@ -17,8 +17,8 @@ export async function inspectText(): Promise<string[]> {
   }
   const TOLERANCE = 1.5;
   const MIN_FONT_SIZE = 13;
-  /** These are opaque and cover other content on purpose. */
-  const OVERLAYS = '[role=menu], [role=tooltip], [role=dialog], dialog, [popover]';
+  /** These are opaque and cover other content on purpose. Notices and the timeline's top layers have `data-opaque`. */
+  const OVERLAYS = '[role=menu], [role=tooltip], [role=dialog], dialog, [popover], [data-opaque]';
 
   await document.fonts.ready;
   // After a resize, a view is measured in one frame and laid out in the next.

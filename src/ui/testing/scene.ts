@@ -308,7 +308,7 @@ export const sampleState: State = {
   pointerTool: 'select',
   panelTab: 'events',
   panelOpen: true,
-  phoneView: 'stage',
+  singleView: 'cluster',
   theme: 'system',
   reducedMotion: false,
   characterShortcutsEnabled: true,

@@ -16,14 +16,14 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-const selectViewFromLink = ({ historyView, phoneView }: State): View =>
-  historyView === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
+const selectViewFromLink = ({ historyView, singleView }: State): View =>
+  historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
 
 function showView(view: View): void {
   actions.setHistoryView(view === 'space-time' ? 'spaceTime' : 'timeline');
-  actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
+  actions.setSingleView(view === 'logs' ? 'logs' : 'cluster');
 }
 
 // `whole` is a region that fills the main area. In the layout, `transport` is the playback controls.

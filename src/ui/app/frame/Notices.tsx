@@ -79,6 +79,7 @@ function NoticeItem({
   return (
     <li
       data-tone={severity}
+      data-opaque=""
       data-has-button={button ? '' : undefined}
       onPointerEnter={() => setHoveredOrFocused(true)}
       onPointerLeave={() => setHoveredOrFocused(false)}

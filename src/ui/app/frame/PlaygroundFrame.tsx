@@ -42,7 +42,7 @@ interface Props extends HTMLAttributes<HTMLDivElement> {
 export function PlaygroundFrame({ headline, panel, transport, panelKind, className, style, children, ...rest }: Props) {
   const windowSize = useWindowSize();
   const layout = layoutOf(windowSize);
-  const { historyView, phoneView } = useStoreFields('historyView', 'phoneView');
+  const { historyView, singleView } = useStoreFields('historyView', 'singleView');
   const isLoading = useStore((state) => state.phase === 'loading');
   const hasQuestion = useStore(selectShowsScenarioQuestion);
   const isSheet = hasBottomSheet(layout);
@@ -64,7 +64,7 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
   function chooseViews(): FrameRegions {
     if (isLoading) return {};
     if (showsSpaceTime) return { stage: <SpaceTime /> };
-    if (logsPlacement === 'instead' && phoneView === 'logs') return { stage: <Logs /> };
+    if (logsPlacement === 'instead' && singleView === 'logs') return { stage: <Logs /> };
     return { stage: <Stage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
   }
   const playback = { transport, timeline: showsTimeline && <Timeline /> };
@@ -77,7 +77,7 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
         headline: (
           <>
             {headline}
-            {canSwitchView && <ViewSwitch showsLogs={phoneView === 'logs'} />}
+            {canSwitchView && <ViewSwitch showsLogs={singleView === 'logs'} />}
           </>
         ),
         ...chooseViews(),
@@ -114,7 +114,7 @@ function ViewSwitch({ showsLogs }: { readonly showsLogs: boolean }) {
     <Button
       className={styles.viewSwitch}
       aria-label={showsLogs ? frameText.showCluster : frameText.showLogs}
-      onClick={() => actions.setPhoneView(showsLogs ? 'stage' : 'logs')}
+      onClick={() => actions.setSingleView(showsLogs ? 'cluster' : 'logs')}
     >
       {showsLogs ? frameText.cluster : frameText.logs}
     </Button>

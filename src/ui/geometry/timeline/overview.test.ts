@@ -33,7 +33,7 @@ describe('a leader’s bar', () => {
     expect(leaderBars(tracks, 400, 1)).toEqual([{ x: 100, width: 200, term: 1, lane: 0, isOngoing: false }]);
   });
 
-  test('moves aside while a stale leader and its successor both lead', () => {
+  test('moves aside while a stale leader and a new leader overlap', () => {
     const tracks = [track(segment(100, 'leader', 1)), track(segment(300, 'leader', 2))];
     expect(leaderBars(tracks, 301, 1)).toMatchObject([
       { term: 1, lane: -1, isOngoing: true },

@@ -53,7 +53,7 @@ export const candidacyBars = (tracks: readonly Track[], end: Micros, scale: numb
     ({ width }, i, bars) => width >= 1 && bars[i - 1]?.x !== bars[i]!.x,
   );
 
-/** A deposed leader usually steps down a moment after its successor wins. Such a short overlap needs no second lane. */
+/** A deposed leader usually steps down a moment after the next leader is elected. Such a short overlap needs no second lane. */
 const MIN_OVERLAP = 4;
 
 /** Returns the periods in which a server is the leader, including stale leaders. */

@@ -15,17 +15,17 @@ export function createStepView(
   { getState, setState }: SliceStore<ViewState>,
   branchActions: Pick<BranchActions, 'compareWithBranch'>,
 ): StepView {
-  let userViews: Pick<ViewState, 'historyView' | 'isTimelineExpanded' | 'phoneView'> | null = null;
+  let userViews: Pick<ViewState, 'historyView' | 'isTimelineExpanded' | 'singleView'> | null = null;
   let hasOpenedTimeline = false;
   return {
     show(lesson, step) {
-      const { historyView, isTimelineExpanded, phoneView, comparedBranch } = getState();
-      userViews ??= { historyView, isTimelineExpanded, phoneView };
+      const { historyView, isTimelineExpanded, singleView, comparedBranch } = getState();
+      userViews ??= { historyView, isTimelineExpanded, singleView };
       const view = viewOfStep(lesson, step);
       const { opensTimeline = false } = lesson.steps[step]!;
       setState({
         historyView: view === 'spaceTime' ? 'spaceTime' : 'timeline',
-        phoneView: view === 'logs' ? 'logs' : 'stage',
+        singleView: view === 'logs' ? 'logs' : 'cluster',
         selection: { kind: 'none' },
         ...((opensTimeline || hasOpenedTimeline) && {
           isTimelineExpanded: opensTimeline || userViews.isTimelineExpanded,

@@ -46,7 +46,7 @@ const LINKED_FIELDS = [
   'branch',
   'branches',
   'historyView',
-  'phoneView',
+  'singleView',
   'panelTab',
   'settingsSection',
   'selection',

@@ -12,14 +12,14 @@ const TABS: readonly PanelDestination[] = ['why', 'events', 'safety', 'settings'
 
 export function toViewParams({
   historyView,
-  phoneView,
+  singleView,
   panelTab,
   settingsSection,
   selection,
   viewAsServer,
   selectedRule,
 }: ViewState): LinkViewState {
-  const view = historyView === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
+  const view = historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : undefined;
   const selectionParam = selectionText(selection);
   return {
     ...(view && { view }),
@@ -35,7 +35,7 @@ export function fromViewParams(params: LinkViewState, state: RunState): Partial<
   const { view, tab, selection = '', viewAsServer: viewAs = 0, rule = '' } = params;
   return {
     historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
-    phoneView: view === 'logs' ? 'logs' : 'stage',
+    singleView: view === 'logs' ? 'logs' : 'cluster',
     ...PANEL_DESTINATIONS[TABS.find((candidateTab) => candidateTab === tab) ?? 'details'],
     selection: readSelection(selection, state) ?? { kind: 'none' },
     viewAsServer: viewAs <= state.serverCount ? viewAs : 0,

@@ -49,7 +49,7 @@ interface Dependencies {
   readonly runs: Pick<Runs, 'switchToPrebuiltRun'>;
   readonly actions: Pick<
     Actions,
-    'getShareBaseUrl' | 'play' | 'startPresentation' | 'select' | 'setPage' | 'setPhoneView'
+    'getShareBaseUrl' | 'play' | 'startPresentation' | 'select' | 'setPage' | 'setSingleView'
   >;
 }
 
@@ -94,7 +94,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
 
   function showRun(): void {
     actions.select({ kind: 'none' });
-    actions.setPhoneView('stage');
+    actions.setSingleView('cluster');
     actions.setPage('run');
   }
 

@@ -60,8 +60,8 @@ export interface ViewState {
   readonly requestedSetting: SettingId | null;
   /** An explicit question for the Why? section, such as "Why is there no leader?"; null to explain the selection. */
   readonly explanationQuery: ExplanationQuery | null;
-  /** Phones show one view at a time. */
-  readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
+  /** The view that is shown where there is no room for both, as in an embed or on a small phone. */
+  readonly singleView: 'cluster' | 'logs';
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;
   /** Whether shortcuts that consist of a single character key are enabled. */
@@ -142,7 +142,7 @@ export const initialViewState: ViewState = {
   requestedPanelAnchor: null,
   requestedSetting: null,
   explanationQuery: null,
-  phoneView: 'stage',
+  singleView: 'cluster',
   theme: 'system',
   reducedMotion: false,
   characterShortcutsEnabled: true,

@@ -32,7 +32,7 @@ export interface ViewActions {
   openRule(rule: RuleId | ''): void;
   /** Opens Why? with this question; null returns to the selection. */
   askWhy(question: ExplanationQuery | null): void;
-  setPhoneView(view: ViewState['phoneView']): void;
+  setSingleView(view: ViewState['singleView']): void;
   setTheme(theme: ViewState['theme']): void;
   setReducedMotion(on: boolean): void;
   setCharacterShortcutsEnabled(on: boolean): void;
@@ -111,7 +111,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       setState({ explanationQuery });
       if (explanationQuery !== null) openPanel('why');
     },
-    setPhoneView: (phoneView) => setState({ phoneView }),
+    setSingleView: (singleView) => setState({ singleView }),
     setTheme: (theme) => setState({ theme }),
     setReducedMotion: (reducedMotion) => setState({ reducedMotion }),
     setCharacterShortcutsEnabled: (characterShortcutsEnabled) => setState({ characterShortcutsEnabled }),

@@ -43,7 +43,12 @@ export const BranchLanes = memo(function BranchLanes({ branches, currentBranchId
   }, [branches, currentBranchId, originTime, axis]);
   const currentLane = lanes.find(({ id }) => id === currentBranchId);
   return (
-    <div className={styles.plot} style={{ left: gutterWidth, width: axis.width, height }} aria-hidden="true">
+    <div
+      className={styles.plot}
+      style={{ left: gutterWidth, width: axis.width, height }}
+      aria-hidden="true"
+      data-scrolls=""
+    >
       <SlidingStrip stripRef={strip}>
         {lanes.map(
           ({ id, linePath }) => id !== currentBranchId && <path key={id} className={styles.line} d={linePath} />,

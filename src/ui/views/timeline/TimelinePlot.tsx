@@ -1,8 +1,7 @@
-import { max, min } from 'd3';
 import { memo, useMemo, useReducer } from 'react';
 import { allRowsHeight } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { segmentAfter, segmentAt } from '../../geometry/timeline/role-bars.ts';
+import { edgeTermsAt } from '../../geometry/timeline/edge-terms.ts';
 import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
@@ -65,6 +64,9 @@ interface Props {
   readonly onZoomToHeartbeat: (x: number) => void;
 }
 
+/** Two term bullets that are closer than this many pixels overlap. */
+const BULLET_WIDTH = 20;
+
 /** Selects the current time while paused, and NaN during playback. */
 const selectPausedTime = ({ playing, clock }: State) => (playing ? NaN : clock);
 /** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
@@ -102,10 +104,11 @@ export const TimelinePlot = memo(function TimelinePlot({
   // This deliberately reads a value that isn't React state. `rerender` is called when a term at the edge
   // changes.
   const edgeTime = getLeftEdgeTime(axis) + EDGE_INSET / scale;
-  const edgeSegments = segments.map((serverSegments) => segmentAt(serverSegments, edgeTime));
-  const edgeTerms = edgeSegments.map((segment) => (segment && segment.status !== 'down' ? segment.term : -1));
-  const changedAt = max(edgeSegments, (segment) => segment?.at) ?? -Infinity;
-  const nextChange = min(segments, (serverSegments) => segmentAfter(serverSegments, edgeTime)?.at) ?? Infinity;
+  const {
+    terms: edgeTerms,
+    from: changedAt,
+    until: nextChange,
+  } = edgeTermsAt(segments, edgeTime, BULLET_WIDTH / scale);
   // Dim the other messages only if the causal chain is in view.
   const [visibleFrom, visibleTo] = [edgeTime - EDGE_INSET / scale, edgeTime + (width - EDGE_INSET) / scale];
   const isChainVisible = causalChain?.some(({ at }) => at >= visibleFrom && at <= visibleTo) ?? false;
@@ -238,6 +241,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         className={styles.part}
         ref={strips.latestMarksClip}
         data-just=""
+        data-opaque=""
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >
         <SlidingStrip stripRef={strips.latestMarksStrip}>

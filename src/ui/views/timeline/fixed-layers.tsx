@@ -21,8 +21,14 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   const { rowHeight, headerHeight } = layout;
   const radius = bulletRadius(rowHeight);
   return (
-    <svg className={shapeStyles.still} width="60" height={layout.height}>
-      <rect className={styles.edgeCover} y={headerHeight} width={EDGE_INSET} height={edgeTerms.length * rowHeight} />
+    <svg className={shapeStyles.still} width="60" height={layout.height} data-opaque="">
+      <rect
+        className={styles.edgeCover}
+        x={-1}
+        y={headerHeight}
+        width={EDGE_INSET + 1}
+        height={edgeTerms.length * rowHeight}
+      />
       {edgeTerms.map(
         (term, i) =>
           term >= 0 && (
