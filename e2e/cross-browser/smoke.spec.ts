@@ -5,7 +5,7 @@ import { launchFirefox } from './firefox.ts';
 import { launchWebKit } from './webkit.ts';
 
 const SCENARIO = '//section[@aria-label="Scenario"]';
-const STEP_COUNT = `${SCENARIO}//span[@aria-hidden][contains(., " of ")]`;
+const STEP_COUNT = `${SCENARIO}//h2/following-sibling::p`;
 const STATE_HASH = /State hash:? ([0-9a-f]{8})/;
 
 // The tests run one at a time and have a long timeout, because the first run may install the browsers and apt-get holds
@@ -29,11 +29,11 @@ for (const { name, launch, requiredPrograms } of [
     if (browser === undefined) throw new Error(`In CI, this test needs ${requiredPrograms} on the PATH.`);
     try {
       await browser.open(`${baseURL}/#figure-8`);
-      await expect.poll(() => browser.text(STEP_COUNT)).toMatch(/^0 of \d+$/);
+      await expect.poll(() => browser.text(STEP_COUNT)).toMatch(/^Before step 1 of \d+$/);
       const stepCount = Number((await browser.text(STEP_COUNT)).split(' of ')[1]);
       for (let step = 1; step <= stepCount; step++) {
         await browser.click(`${SCENARIO}//button[@aria-label="Next step"]`);
-        await expect.poll(() => browser.text(STEP_COUNT), { intervals: [50] }).toBe(`${step} of ${stepCount}`);
+        await expect.poll(() => browser.text(STEP_COUNT), { intervals: [50] }).toBe(`Step ${step} of ${stepCount}`);
       }
 
       await browser.click('//button[normalize-space()="Share"]');

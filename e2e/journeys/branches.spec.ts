@@ -21,7 +21,7 @@ test('an action in the past creates a branch, which can be compared, renamed, de
   await expect(branches).toContainText(`S${leader} crashes`);
 
   await branches.getByRole('button', { name: /^Compare/ }).click();
-  const comparisonPanel = page.getByRole('tabpanel', { name: 'Inspect' });
+  const comparisonPanel = page.getByRole('tabpanel', { name: 'Details' });
   await expect(comparisonPanel.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
   await expect(comparisonPanel.getByRole('row', { name: new RegExp(`S${leader}`) }).first()).toBeVisible();
   await expectAccessible(page);

@@ -3,26 +3,36 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-test('on a laptop the cluster gets the full height, and the E key expands the timeline and then the space-time diagram', async ({
+test('a laptop has three columns, and the timeline takes its height from the cluster and the logs only', async ({
   page,
 }) => {
   const cluster = new ClusterPage(page);
-  const clusterHeight = async () => (await page.getByRole('region', { name: 'Cluster' }).boundingBox())?.height;
-  const expandButton = cluster.button('Timeline ↑');
+  const clusterView = page.getByRole('region', { name: 'Cluster' });
+  const logs = page.getByRole('region', { name: 'Logs' });
+  const panel = page.getByRole('complementary', { name: 'Side panel' });
+  const timelineButton = cluster.button('Timeline');
   await cluster.open();
-  await expect(expandButton).toBeVisible();
-  await expect(page.getByRole('region', { name: /^Logs/ })).toBeVisible();
-  await expect.poll(clusterHeight).toBeGreaterThan(500);
+  await expect(timelineButton).toHaveAttribute('aria-expanded', 'false');
+  const clusterBox = { x: 0, y: 136, width: 596, height: 461 };
+  await expect.poll(() => clusterView.boundingBox()).toEqual(clusterBox);
+  await expect.poll(() => logs.boundingBox()).toMatchObject({ x: 597, y: 44, height: 553 });
+  const panelBox = await panel.boundingBox();
+  expect(panelBox).toMatchObject({ x: 997, y: 44, height: 613 });
+
+  await test.step('a longer headline does not move the cluster', async () => {
+    await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
+    expect(await clusterView.boundingBox()).toEqual(clusterBox);
+  });
 
   await page.keyboard.press('e');
-  await expect(expandButton).toHaveCount(0);
-  await expect.poll(clusterHeight).toBeLessThan(340);
-  await expect.poll(clusterHeight).toBeGreaterThan(310);
+  await expect(timelineButton).toHaveAttribute('aria-expanded', 'true');
+  await expect.poll(async () => (await clusterView.boundingBox())?.height).toBeLessThan(320);
+  expect(await panel.boundingBox()).toEqual(panelBox);
 
   await page.keyboard.press('e');
   await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await page.keyboard.press('e');
-  await expect(expandButton).toBeVisible();
+  await expect(timelineButton).toHaveAttribute('aria-expanded', 'false');
 });
 
 test('a partition can be drawn as a box around one side, or as a line between the two sides', async ({ page }) => {
@@ -38,11 +48,11 @@ test('a partition can be drawn as a box around one side, or as a line between th
   };
   const expectPartitionAndHeal = async () => {
     await expect(cluster.button('Undo partition')).toBeVisible();
-    await expect(page.getByText('Minority side: 2 of 5')).toBeVisible();
-    // The Select tool is active again, so the next click selects a server.
-    await expect(cluster.button('Select')).toHaveAttribute('aria-pressed', 'true');
+    await expect(page.getByText('Minority: 2 of 5')).toBeVisible();
+    // The tool has ended, so the next click selects a server.
+    await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'false');
     await page.keyboard.press('h');
-    await expect(page.getByText('Minority side: 2 of 5')).toHaveCount(0);
+    await expect(page.getByText('Minority: 2 of 5')).toHaveCount(0);
   };
   await drag({ x: s1.x - 60, y: s1.y - 50 }, { x: s2.x + 60, y: s2.y + 60 });
   await expectPartitionAndHeal();

@@ -40,20 +40,20 @@ test('the page fits any window without scrolling, and the chosen theme persists'
     });
 
   await page.setViewportSize(sizes[0]);
-  await page.getByRole('button', { name: 'View' }).click();
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('radio', { name: 'Dark' }).click();
   await expect(page.locator(':root')).toHaveAttribute('data-theme', 'dark');
   await page.reload();
   await expect(page.locator(':root')).toHaveAttribute('data-theme', 'dark');
 });
 
-/** Expects the playback and view buttons on a phone to be at least 44 px high and wide. */
+/** Expects the playback buttons and the navigation links on a phone to be at least 44 px high and wide. */
 async function expectLargeControls(page: Page): Promise<void> {
-  const views = page.getByRole('navigation', { name: 'Views' });
-  await expect(views).toBeVisible();
+  const navigation = page.getByRole('navigation', { name: 'Main' });
+  await expect(navigation).toBeVisible();
   for (const control of [
     ...(await page.getByRole('region', { name: 'Playback controls' }).getByRole('button').all()),
-    ...(await views.getByRole('button').all()),
+    ...(await navigation.getByRole('link').all()),
   ]) {
     const box = await control.boundingBox();
     expect(box?.height, await control.innerText()).toBeGreaterThanOrEqual(44);
@@ -64,13 +64,13 @@ async function expectLargeControls(page: Page): Promise<void> {
 test('accessible in both themes: every panel, and a rule with its firings', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await test.step('the header and the playback controls have the expected positions and sizes', async () => {
+  await test.step('the app bar and the playback controls have the expected positions and sizes', async () => {
     const box = async (role: 'banner' | 'region', name?: string) => {
       const bounds = await page.getByRole(role, name ? { name } : {}).boundingBox();
       return bounds && [bounds.x, bounds.y, bounds.width, bounds.height].map(Math.round);
     };
-    expect(await box('banner')).toEqual([0, 0, 1440, 80]);
-    expect(await box('region', 'Playback controls')).toEqual([0, 576, 1020, 52]);
+    expect(await box('banner')).toEqual([0, 0, 1440, 44]);
+    expect(await box('region', 'Playback controls')).toEqual([0, 594, 1050, 60]);
   });
 
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
@@ -82,8 +82,9 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
       await expectAccessible(page);
     });
   await test.step('a rule with its firings', async () => {
-    await cluster.openPanel('Rules');
-    await page.getByRole('tabpanel', { name: 'Rules' }).getByRole('button', { name: /RV-2/ }).first().click();
+    // The U key opens the rules in Settings.
+    await page.keyboard.press('u');
+    await page.getByRole('tabpanel', { name: 'Settings' }).getByRole('button', { name: /RV-2/ }).first().click();
     await expect(
       page.getByRole('list', { name: 'Times this rule fired, newest first' }).getByRole('button').first(),
     ).toBeVisible();
@@ -97,13 +98,13 @@ test('accessible in both themes: every dialog', async ({ page }) => {
   await cluster.open();
   await cluster.stepForward(4);
   for (const [name, openDialog] of Object.entries({
-    'Keyboard shortcuts': () => cluster.button('Keyboard shortcuts').click(),
+    'Keyboard shortcuts': () => page.keyboard.press('?'),
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
     'Go to time': () => page.keyboard.press('g'),
-    'Key events': () => cluster.chooseFromNavigationMenu('Choose key events…'),
+    'Key events': () => cluster.chooseFromTransportMenu('Choose key events…'),
     'Run until': async () => {
-      await cluster.chooseFromNavigationMenu('Run until…');
+      await cluster.chooseFromTransportMenu('Run until…');
       // Open the form for a condition too.
       await dialog
         .getByRole('button', { name: /applies/ })
@@ -112,7 +113,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     },
     Bookmarks: async () => {
       await page.keyboard.press('b');
-      await cluster.chooseFromMoreMenu('Bookmarks…');
+      await cluster.chooseFromTransportMenu('Bookmarks…');
       await dialog.getByRole('button', { name: 'Note' }).click();
     },
   }))
@@ -137,7 +138,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the Branches dialog', async () => {
-    await cluster.chooseFromMoreMenu('Branches…');
+    await cluster.chooseFromTransportMenu('Branches…');
     const dialog = page.getByRole('dialog', { name: 'Branches' });
     await dialog
       .getByRole('button', { name: /^Rename/ })
@@ -154,7 +155,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the list of possible next events', async () => {
-    await cluster.chooseFromMoreMenu(/^Manual clock/);
+    await cluster.chooseFromTransportMenu(/^Manual clock/);
     await expect(cluster.headline).toHaveText(/^Your move/);
     const nextEvents = page.getByRole('region', { name: 'What can happen next' });
     await nextEvents.getByRole('listitem').first().getByRole('button').first().click();
@@ -176,12 +177,12 @@ test('accessible in both themes: the space-time diagram, with a selection and fr
   await page.keyboard.press('Shift+ArrowLeft');
   await cluster.tab('Events').click();
   await cluster.eventList.getByRole('row').first().getByRole('button').first().click();
-  // `data-story` is set while the diagram highlights the causal chain of the selected event.
-  await expect(diagram.locator('[data-story]')).toHaveCount(1);
+  // `data-causal-chain` is set while the diagram highlights the causal chain of the selected event.
+  await expect(diagram.locator('[data-causal-chain]')).toHaveCount(1);
   await expectAccessible(page);
   await page.keyboard.press('3');
-  await cluster.tab('Inspect').click();
-  await page.getByRole('button', { name: 'View as S3' }).click();
+  await cluster.selectionAction('More').click();
+  await page.getByRole('menuitem', { name: 'View as S3' }).click();
   await expect(page.getByText('What S3 knows')).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('e');

@@ -22,7 +22,7 @@ test('dragging the playback position moves the clock, and revisiting a time show
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
-  const slider = page.getByRole('region', { name: 'Whole run' }).getByRole('slider');
+  const slider = cluster.playbackControls.getByRole('slider', { name: 'Time' });
   const { x, y, width, height } = (await slider.boundingBox())!;
   const pointAt = (fraction: number): Point => ({ x: x + fraction * width, y: y + height / 2 });
   const sliderValue = async () => Number(await slider.getAttribute('aria-valuenow'));
@@ -35,7 +35,7 @@ test('dragging the playback position moves the clock, and revisiting a time show
   const msPerSliderUnit = (Number.parseFloat(await cluster.clock.innerText()) * 1000) / end;
   expect(msPerSliderUnit).toBeCloseTo(1, 1);
 
-  const fractions = [0.02, 0.05, 0.09, 0.05, 0.02];
+  const fractions = [0.1, 0.2, 0.3, 0.2, 0.1];
   const sliderValues: number[] = [];
   const states: unknown[] = [];
   await drag(page, [pointAt(0), ...fractions.map(pointAt)], async () => {

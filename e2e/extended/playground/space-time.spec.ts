@@ -23,19 +23,19 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   const focusedCell = grid.locator(':focus');
   await expect(focusedCell).toHaveText(new RegExp(`^(?!Event).*S${leader}.* At [\\d.]+ s\\.$`));
   const [, time] = / At ([\d.]+) s\.$/.exec(await focusedCell.innerText())!;
-  await expect(diagram.locator('[data-story]')).toHaveCount(0);
+  await expect(diagram.locator('[data-causal-chain]')).toHaveCount(0);
   await keyboard.press('Enter');
 
   await expect(cluster.clock).toHaveText(`${time} s`);
   expect(`${time} s`).not.toBe(electionTime);
   await expect(grid.getByRole('gridcell', { selected: true })).toContainText(`${time} s`);
-  // `data-story` is set while the causal chain of the selected event is highlighted and other events are dimmed.
-  await expect(diagram.locator('[data-story]')).toHaveCount(1);
+  // `data-causal-chain` is set while the causal chain of the selected event is highlighted and other events are dimmed.
+  await expect(diagram.locator('[data-causal-chain]')).toHaveCount(1);
   await expect(cluster.headline).toHaveText(/^Space-time: /);
 
   await keyboard.press('y');
-  const whyPanel = page.getByRole('tabpanel', { name: 'Why?' });
-  await expect(whyPanel.getByText(new RegExp(`^${time} s, event \\d`))).toBeVisible();
+  const details = page.getByRole('tabpanel', { name: 'Details' });
+  await expect(details.getByText(new RegExp(`^${time} s, event \\d`))).toBeVisible();
   await keyboard.press('Shift+Y');
   await expect(cluster.eventList.getByRole('row', { selected: true })).toContainText(time!);
 

@@ -6,7 +6,7 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
   const cluster = new ClusterPage(page);
   const keyboard = new Keyboard(page);
   await keyboard.open({ servers: 4 });
-  await keyboard.moveFocusTo(cluster.playbackControls.getByRole('button', { name: 'More', exact: true }));
+  await keyboard.moveFocusTo(cluster.button('More playback actions'));
   await keyboard.press('Enter');
   const manualClockItem = page.getByRole('menuitem', { name: /^Manual clock/ });
   await expect(manualClockItem).toBeVisible();
@@ -50,7 +50,7 @@ test('with the manual clock, choosing events by keyboard can produce a split vot
   await keyboard.press('y');
   await keyboard.moveFocusTo(page.getByRole('button', { name: 'Why is there no leader?' }));
   await keyboard.press('Enter');
-  await expect(page.getByRole('tabpanel', { name: 'Why?' })).toContainText(/S1 and S2 each have 2 of the 3 votes/);
+  await expect(page.getByRole('tabpanel', { name: 'Details' })).toContainText(/S1 and S2 each have 2 of the 3 votes/);
   await keyboard.press('Shift+Y');
   await keyboard.moveFocusTo(choices);
   await choose(/S1’s election timer\. Then S1 starts a new election in term 2/);

@@ -64,7 +64,7 @@ async function seekRow(servers) {
     await startPlaying(page, url, servers, 100);
     await page.waitForTimeout(WARM_UP_MS);
     await page.getByRole('button', { name: 'Pause' }).click();
-    const box = await page.getByRole('region', { name: 'Whole run' }).getByRole('slider').boundingBox();
+    const box = await page.getByRole('slider', { name: 'Time', exact: true }).boundingBox();
     if (box === null) throw new Error('The timeline slider is not visible.');
     /** @type {number[]} */
     const frames = [];

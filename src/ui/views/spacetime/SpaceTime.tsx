@@ -149,7 +149,11 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
     >
       <div className={styles.toolbar}>{isEmbedded ? <BackToNow /> : <SpaceTimeToolbar />}</div>
       <div ref={scroller} className={styles.scroller} data-scrolls="" {...pointer}>
-        <div className={styles.canvas} style={{ height: layout.height }}>
+        <div
+          className={styles.canvas}
+          style={{ height: layout.height }}
+          data-causal-chain={causalChain !== null || undefined}
+        >
           <SpaceTimePlot
             {...{
               diagram,
