@@ -81,7 +81,8 @@ export async function inspectText(): Promise<string[]> {
   for (let node = textNodes.nextNode(); node; node = textNodes.nextNode()) {
     const element = node.parentElement!;
     if (node.textContent!.trim() === '' || element.closest('option, textarea') || isHidden(element)) continue;
-    const name = `"${element.textContent.trim().slice(0, 50)}"`;
+    const region = element.closest('section[aria-label], aside[aria-label]')?.getAttribute('aria-label');
+    const name = `"${element.textContent.trim().slice(0, 50)}"${region ? ` in ${region}` : ''}`;
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, right, top, bottom, width, height } of range.getClientRects()) {

@@ -1,0 +1,99 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parse } from 'jsonc-parser';
+import type { Page } from 'playwright/test';
+import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
+import { PAGE_PATHS } from '../../../src/formats/link/pages/paths.ts';
+import { expect, test } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
+
+const SIZES = [
+  { width: 1366, height: 657 },
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+];
+
+// Without motion, a view reaches its final layout in the frame after a resize.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** Returns the text problems of the open page at every size, each labeled with the link and the size. */
+async function problemsAtEverySize(page: Page, link: string): Promise<string[]> {
+  const problems: string[] = [];
+  // Resizing is slow, so start with the current size if it is the last one.
+  for (const size of page.viewportSize()!.width === SIZES.at(-1)!.width ? SIZES.toReversed() : SIZES) {
+    await page.setViewportSize(size);
+    for (const problem of await findTextProblems(page)) problems.push(`${link} at ${size.width} px: ${problem}`);
+  }
+  return problems;
+}
+
+test('no page has clipped, overlapping or tiny text', async ({ page }) => {
+  test.slow();
+  const paths = [
+    ...Object.values(PAGE_PATHS),
+    ...SYLLABUS_TOPICS.slice(1).map(({ id }) => `learn/${id}`),
+    ...['glossary', 'shortcuts', 'about'].map((section) => `help/${section}`),
+  ];
+  await page.goto('./');
+  await expect(page.getByRole('button', { name: /^2-minute tour/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
+  const problems = await problemsAtEverySize(page, 'The first visit');
+  for (const path of paths) {
+    const previousTitle = await page.title();
+    await page.goto(`./#${path}`);
+    await expect(page).not.toHaveTitle(previousTitle);
+    await expect(page.getByRole('heading', { level: 1 })).toBeAttached();
+    await expect(page.getByText(/^Loading/)).toHaveCount(0);
+    problems.push(...(await problemsAtEverySize(page, `#${path}`)));
+  }
+  expect(problems).toEqual([]);
+});
+
+const libraryFolder = join(import.meta.dirname, '../../../src/content/scenarios');
+const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.json'))
+  .map((path) => ({
+    name: basename(path, '.json'),
+    folder: path.split(/[\\/]/)[0]!,
+    title: parse(readFileSync(join(libraryFolder, path), 'utf8')).title as string,
+  }));
+
+for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
+  test(`no scenario in ${folder} ends with clipped, overlapping or tiny text`, async ({ page }) => {
+    test.slow();
+    const problems: string[] = [];
+    for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
+      await page.goto(`./#${name}`);
+      // The heading draws C_old with a subscript instead of the underscore.
+      await expect(
+        page.getByRole('heading', { level: 2 }).filter({ hasText: title.replaceAll('_', '') }),
+      ).toBeAttached();
+      // The notice about the opened link covers part of the page on purpose.
+      await page.getByRole('button', { name: /^Dismiss/ }).dispatchEvent('click');
+      await page.keyboard.press('End');
+      await expect(page.getByText(/^Step (\d+) of \1$/)).toBeAttached();
+      await expect(page.getByRole('heading', { name: 'Latest key event' })).toBeAttached();
+      problems.push(...(await problemsAtEverySize(page, `#${name}`)));
+    }
+    expect(problems).toEqual([]);
+  });
+
+test('the sweep finds clipped, overflowing, overlapping and tiny text, and accepts text that scrolls', async ({
+  page,
+}) => {
+  await page.setContent(`
+    <p style="width: 40px; overflow: hidden; white-space: nowrap">A clipped line</p>
+    <p style="width: 40px; overflow: auto; white-space: nowrap">A line that scrolls</p>
+    <button style="width: 40px; white-space: nowrap; font-size: 16px">A long label</button>
+    <p style="margin: 0">Lower</p><p style="margin-top: -16px">Upper</p>
+    <p style="font-size: 12px">Tiny</p>`);
+  expect(await findTextProblems(page)).toEqual(
+    expect.arrayContaining([
+      '"A clipped line" is clipped',
+      '"A long label" overflows its button',
+      '"Lower" overlaps "Upper"',
+      '"Tiny" is 12.0 px',
+    ]),
+  );
+  expect((await findTextProblems(page)).join()).not.toContain('scrolls');
+});
