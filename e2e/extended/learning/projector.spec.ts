@@ -129,7 +129,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(logs).toBeHidden();
     await page.keyboard.press('l');
     for (const key of ['1', '2', 'Enter']) await page.keyboard.press(key);
-    await expect(presentation.root.getByText(/^Majority side: 3 of 5/)).toBeVisible();
+    await expect(presentation.root.getByText(/^Majority: 3 of 5/)).toBeVisible();
     expect(await presentation.findSmallText()).toEqual([]);
     // E shows the space-time diagram.
     await page.keyboard.press('e');
@@ -147,7 +147,7 @@ test('two labeled buttons move forward and back without a clicker, and do not co
   const { root, nextButton, backButton } = presentation;
   const headline = root.getByRole('heading', { level: 1 });
   await page.goto('./#figure-8');
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await presentation.startPresenting();
   await expect(nextButton).toHaveText('Next step');
 
@@ -192,7 +192,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   // Visit another link first, so that the browser's Back button has somewhere to go.
   await page.goto('./#figure-8');
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
   await presentation.startPresenting();
@@ -306,8 +306,8 @@ test('the QR code links to the current state, exiting restores the page, and a s
     const name = new URL(notes.url()).search.slice('?speaker='.length);
     await otherPage.evaluate((value) => sessionStorage.setItem('raftarium.wall', value), name);
     await otherPage.reload();
-    await otherPage.getByRole('button', { name: 'Present' }).click();
-    await expect(new Presentation(otherPage).root).toBeVisible();
+    await expect(new ClusterPage(otherPage).button('Play')).toBeVisible();
+    await new Presentation(otherPage).startPresenting();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
     await expect(otherPage.locator('[data-blank]')).toBeHidden();

@@ -8,8 +8,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   const cluster = new ClusterPage(page);
   await cluster.open({ seed: 3, servers: 3 });
   await cluster.skipUntilHeadline(/^S3 is the leader/);
-  await page.getByRole('tab', { name: 'Inspect' }).click();
-  const panel = page.getByRole('tabpanel', { name: 'Inspect' });
+  const panel = page.getByRole('tabpanel', { name: 'Details' });
   await cluster.button('Change membership…').click();
 
   const dialog = page.getByRole('dialog', { name: 'Change membership' });
@@ -38,6 +37,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await expect(panel).toContainText(/A quorum needs separate majorities of C\s?old and C\s?new/);
   await expect(panel.getByText(/^Old configuration \(2 needed\): /)).toHaveCount(1);
   await expect(panel.getByText(/^New configuration \(3 needed\): /)).toHaveCount(1);
+  await expect(panel.getByText('Majority', { exact: true })).toHaveCount(0);
   await expect(cluster.button('Remove…')).toBeDisabled();
   await expectAccessible(page);
 
@@ -66,5 +66,6 @@ test('disjoint majorities are shown side by side, and safety holds with the rule
   await expect(firstQuorum).toHaveAttribute('aria-pressed', 'true');
   await expectAccessible(page);
   await cluster.button('Turn the rule on and replay').click();
-  await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();
+  await expect(cluster.headline).not.toHaveText(/violation/);
+  await expect(panel.getByRole('heading', { name: 'Two disjoint majorities' })).toBeHidden();
 });

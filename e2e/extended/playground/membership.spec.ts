@@ -8,13 +8,14 @@ test('a server added with the mouse catches up and becomes a voter', async ({ pa
   await cluster.open({ seed: 3, servers: 3 });
   await cluster.skipUntilHeadline(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
-  await cluster.button('Membership').click();
-  await cluster.button('Add a server').click();
+  await cluster.chooseTool(/^Membership/);
+  await clusterView.getByRole('button', { name: 'Add a server' }).click();
   await expect(cluster.server(4)).toBeVisible();
   await expect(clusterView.getByText('S4 is catching up with the leader’s log')).toBeVisible();
   await expect(clusterView.locator('text=New server')).toHaveCount(1);
 
   await cluster.pressUntil('ArrowRight', async () => (await clusterView.locator('text=New server').count()) === 0);
+  await expect(page.getByRole('region', { name: 'Logs' }).getByRole('rowheader', { name: /^S4, / })).toHaveCount(1);
   await expect(page.getByRole('region', { name: /^Timeline/ }).getByText('S4', { exact: true })).toHaveCount(1);
 
   // Clicking a server marks it for removal and previews the new configuration.
@@ -37,7 +38,7 @@ test('adding two servers by keyboard needs majorities of both configurations', a
   await cluster.skipUntilHeadline(/^S3 is the leader/);
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await page.keyboard.press('Shift+I');
-  await expect(cluster.button('Add a server')).toBeFocused();
+  await expect(clusterView.getByRole('button', { name: 'Add a server' })).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(cluster.button('Add two servers')).toBeFocused();
@@ -48,8 +49,10 @@ test('adding two servers by keyboard needs majorities of both configurations', a
   await expect(cluster.server(5)).toBeVisible();
 
   const oldQuorumLabel = clusterView.getByText(/^C\s?old\s?: /);
-  await cluster.pressUntil('ArrowRight', async () => (await oldQuorumLabel.count()) > 0);
-  await expect(oldQuorumLabel).toHaveText(/^C\s?old\s?: only 1 of 3$/);
-  await expect(clusterView.getByText(/^C\s?new\s?: /)).toHaveText(/^C\s?new\s?: only 1 of 5$/);
-  await cluster.pressUntil('ArrowRight', async () => (await oldQuorumLabel.count()) === 0);
+  // "Next key event" stops when the leader appends C_old,new, and again when it appends C_new.
+  await cluster.pressUntil('Shift+ArrowRight', async () => (await oldQuorumLabel.count()) > 0);
+  await expect(oldQuorumLabel).toHaveText(/^C\s?old\s?: 1 of 3$/);
+  await expect(clusterView.getByText(/^C\s?new\s?: /)).toHaveText(/^C\s?new\s?: 1 of 5$/);
+  await cluster.pressUntil('Shift+ArrowRight', async () => (await oldQuorumLabel.count()) === 0);
+  await expect(cluster.headline).toHaveText(/^S3 now needs only a majority of C\s?new$/);
 });

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright/test';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Opens a link with the browser's print dialog disabled, and returns the handout. */
@@ -21,7 +22,7 @@ test('a question is printed with the logs that it is about, and the page stays w
   await expect(handout.getByRole('heading', { name: 'Answer key' })).toBeVisible();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   await page.emulateMedia({ media: 'screen' });
-  await expect(page.getByText('Logs at 0.000 s')).toBeVisible();
+  await expect(new ClusterPage(page).clock).toHaveText('0.000 s');
 });
 
 test('printing from the browser’s menu omits the logs if they are from a different moment than the question', async ({

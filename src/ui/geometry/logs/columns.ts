@@ -29,9 +29,11 @@ interface ColumnOptions {
 /** All lengths are in pixels. */
 const COMMAND_FONT_SIZE = 13;
 const DIGIT_WIDTH = 9;
-const TERM_PADDING = 12;
-/** A cell stretches up to `comfortable`, and grows up to `max` for a long command. */
-const CELL_WIDTHS = { stacked: { comfortable: 57, max: 96 }, inline: { comfortable: 66, max: 108 } };
+/** A cell has at least `termPadding` around its term. It stretches up to `comfortable`, and grows up to `max` for a long command. */
+const CELL_WIDTHS = {
+  stacked: { termPadding: 12, comfortable: 57, max: 96 },
+  inline: { termPadding: 9, comfortable: 66, max: 108 },
+};
 
 export function logColumns(availableWidth: number, window: LogWindowData, options: ColumnOptions): LogColumns {
   const { commands, isStacked = false, reservedWidth = 0, hasSnapshot = false } = options;
@@ -40,7 +42,7 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
   const widthFor = (command: string) =>
     Math.floor(textWidth(command.replace('_', ''), COMMAND_FONT_SIZE)) + (isStacked ? 3 : termWidth + 11);
-  const termCell = termWidth + TERM_PADDING;
+  const termCell = termWidth + limits.termPadding;
   const commandCell = Math.min(
     limits.max,
     Math.max(termCell, widthFor(NO_OP), ...entries.map((entry) => widthFor(commandVariants(entry)[0]!))),

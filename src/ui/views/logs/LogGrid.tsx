@@ -106,8 +106,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         style={
           {
             transform: `translateX(${-viewStart}px)`,
-            '--view-start': `${viewStart}px`,
-            '--view-width': `${viewWidth}px`,
+            '--entries-start': `${viewStart}px`,
+            '--entries-width': `${MARGIN + availableWidth}px`,
           } as CSSProperties
         }
         onClick={(event: MouseEvent) => {

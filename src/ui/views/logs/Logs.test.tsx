@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { describe, expect, test } from 'vitest';
-import { type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { actions, type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { Logs } from './Logs.tsx';
@@ -119,6 +119,16 @@ describe('the logs', () => {
     expect(shownText()).toContain('S1’s matchIndex');
     expect(shownText()).toContain('S1’s nextIndex');
     expect(count('[role="grid"] [data-pointer="next"]')).toBe(4);
+  });
+
+  test('point out the two last entries that a selected RequestVote compares', async () => {
+    const message = { kind: 'voteRequest', from: 4, to: 2 };
+    vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ message } as never);
+    show({ selection: { kind: 'message', message: 9 } });
+    const notes = await screen.findAllByText(/^Last entry/);
+    expect(notes.map(({ textContent }) => textContent.replace('\n', ' '))).toEqual(
+      [2, 4].map((id) => `Last entry: index ${sampleServers[id]!.lastIndex}, term ${sampleServers[id]!.lastTerm}`),
+    );
   });
 
   test('show the end of a long log, with its indexes and a button for earlier entries', () => {

@@ -108,7 +108,7 @@ export const Logs = memo(function Logs() {
       </div>
       <div className={styles.footer}>
         {window.longestLogLength === 0 ? (
-          <p className={styles.empty}>{logsText.empty}</p>
+          <p className={styles.empty}>{isInLesson ? logsText.emptyInLesson : logsText.empty}</p>
         ) : (
           <LogLegend
             {...{ visible, layout, serverIds, leader, showsApplied }}

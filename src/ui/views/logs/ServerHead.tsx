@@ -32,7 +32,7 @@ interface ServerHeadProps {
 export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
   const { isSelected, isUnknown, isHighlighted, ...glyph } = useStore(useShallow(selectHead(id)));
   return (
-    <div className={styles.server} data-selected={isSelected || undefined} data-lit={isHighlighted || undefined}>
+    <div className={styles.server} data-current={isSelected || undefined} data-lit={isHighlighted || undefined}>
       <span
         className={styles.name}
         role="presentation"

@@ -48,14 +48,17 @@ const selectRowMarks =
     const withBar = servers.filter(
       ({ commitIndex }) => commitIndex >= Math.max(1, visible.first - 1) && commitIndex <= visible.last,
     );
+    const leaderState = state.servers[leader];
+    const pointsInView = (indexes: readonly number[] | undefined, last: number) =>
+      serverIds.some((id) => id !== leader && (indexes?.[id] ?? 0) >= visible.first && indexes![id]! <= last);
     return {
       commitIndex: withBar.length > 0,
       unsafeCommitIndex: withBar.some(({ id, commitIndex }) => hasUnsafeCommitIndex(visible.window, id, commitIndex)),
       lostInCrash: withBar.some(({ status }) => status === 'down'),
       applied: showsApplied && servers.some(({ lastApplied }) => lastApplied >= visible.first),
       arriving: serverIds.some((id) => findIncomingSnapshot(state, id) !== null),
-      match: leader > 0,
-      next: leader > 0,
+      match: pointsInView(leaderState?.matchIndex, visible.last),
+      next: pointsInView(leaderState?.nextIndex, visible.last + 1),
     };
   };
 

@@ -50,6 +50,8 @@ export const logsText = {
     ],
   },
   empty: 'No entries yet. Send a client write to add one.',
+  /** A student can't write during most lesson steps. */
+  emptyInLesson: 'No entries yet.',
   earlier: 'Earlier entries',
   later: 'Later entries',
   newest: 'Newest',
