@@ -1,4 +1,4 @@
-/** What to look at in the run that proves an answer, by quiz item id. The caption is shown over the cluster view. */
+/** What to look at in the run that proves an answer, by quiz item id. The caption is shown in the side panel. */
 export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q01: 'S4 becomes leader with three of five votes, before the last two votes arrive.',
   q02: 'Each candidate has two of four votes, and every server has voted in term 1.',

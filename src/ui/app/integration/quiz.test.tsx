@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
-import { button } from '../../testing/playground.ts';
+import { button, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 const quiz = () => screen.getByRole('main', { name: 'Quiz' });
@@ -35,8 +35,10 @@ test('an answer links to its rule and to a run, and the quiz continues with the 
 
   await user.click(button('Show an example run', quiz()));
   expect(screen.queryByRole('main', { name: 'Quiz' })).toBeNull();
-  expect(document.body).toHaveTextContent('With election timeouts of 2 to 4 seconds, S2 remains the leader.');
-  await user.click(button('Back to the quiz'));
+  expect(region('Example for the quiz answer')).toHaveTextContent(
+    'With election timeouts of 2 to 4 seconds, S2 remains the leader.',
+  );
+  await user.click(screen.getByRole('link', { name: 'Back to the quiz' }));
   expect(heading()).toBeVisible();
   expect(quiz()).toHaveTextContent('Correct:');
   expect(currentQuestion()).toHaveTextContent(/five continents.*Answered correctly/);

@@ -28,6 +28,8 @@ export const questionText = {
   incorrect: 'Not quite',
   misconception: 'Common misconception:',
   inFact: 'In fact:',
+  quizExample: 'Example for the quiz answer',
+  backToQuiz: 'Back to the quiz',
 
   servers: (ids: readonly number[]) => formatList(ids.map(server), 'and'),
   message: ({ type, from, to }: AnswerMessageRef) =>

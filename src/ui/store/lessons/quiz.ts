@@ -1,7 +1,9 @@
 /** The quiz: finds the questions that are due, records answers, and opens the runs that prove them. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { type DueQuizItem, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
+import type { CommentaryState } from '../commentary/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
+import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
@@ -18,12 +20,12 @@ export interface QuizActions {
   /** Opens the quiz at this item. `variantIndex` is zero-based. */
   openQuizItem(item: string, variantIndex: number): void;
   answerQuiz(dueItem: DueQuizItem, option: number): void;
-  /** Opens the run that proves the item's answer, at the decisive moment. */
+  /** Opens the run that proves the item's answer, at the decisive moment and with a caption. */
   openQuizExampleRun(item: string): Promise<void>;
 }
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState & LessonState>;
+  readonly store: SliceStore<ViewState & LessonState & LifecycleState & CommentaryState>;
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
   readonly runs: Pick<Runs, 'switchTo'>;
@@ -58,7 +60,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       });
     },
     async openQuizExampleRun(id) {
-      const { QUIZ } = await import('../../../content/index.ts');
+      const { QUIZ, PROOF_CAPTIONS } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
       if (item === undefined) return notices.show('problem', lessonText.unknownQuizItem(id));
       const { run, at } = item.proof;
@@ -71,7 +73,13 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const problem = await runs.switchTo(runAtProof, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));
       const event = moment.events - 1;
-      store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });
+      const quizCaption = PROOF_CAPTIONS[id]!;
+      store.setState({
+        page: 'run',
+        quizCaption,
+        announcements: { ...store.getState().announcements, polite: quizCaption },
+        ...(event >= 0 && { selection: { kind: 'event', event } }),
+      });
     },
   };
 }

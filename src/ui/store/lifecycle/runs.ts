@@ -224,6 +224,7 @@ const VIEW_OF_NEW_RUN = {
   explanationQuery: null,
   comparedBranch: 0,
   viewAsServer: 0,
+  quizCaption: '',
 } as const satisfies Partial<State>;
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {

@@ -2,6 +2,8 @@
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface LifecycleState {
+  /** What the open run demonstrates, if it is the example run of a quiz answer; otherwise ''. */
+  readonly quizCaption: string;
   /** Increases each time the user opens another run. */
   readonly openedRunCount: number;
   /** The label of the Undo button, which undoes either a command or the opening of this run; '' if neither is possible. */
@@ -10,4 +12,9 @@ export interface LifecycleState {
   readonly previousRun: { readonly at: Micros; readonly commandCount: number; readonly noteCount?: number } | null;
 }
 
-export const initialLifecycleState: LifecycleState = { openedRunCount: 0, undoLabel: '', previousRun: null };
+export const initialLifecycleState: LifecycleState = {
+  quizCaption: '',
+  openedRunCount: 0,
+  undoLabel: '',
+  previousRun: null,
+};

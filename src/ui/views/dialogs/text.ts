@@ -33,7 +33,7 @@ export const dialogText = {
       role: 'role changes, such as becoming a candidate or stepping down',
       vote: 'granted votes',
       refusal: 'rejected requests',
-      commit: 'commits',
+      commit: 'commits, deleted entries and membership changes',
       apply: 'applied entries',
       client: 'client requests and responses',
       fault: 'faults and your other actions',

@@ -60,6 +60,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
         aria-invalid={problem !== undefined}
         aria-describedby={message ? messageId : undefined}
         value={row.text}
+        placeholder={id === 1 ? logEditorText.placeholder : undefined}
         autoComplete="off"
         spellCheck={false}
         onFocus={({ currentTarget }) => {

@@ -28,6 +28,7 @@ export const logEditorText = {
   servers: 'Servers',
   server: 'Server',
   terms: 'Entry terms',
+  placeholder: 'For example: 1 1 2',
   currentTerm: 'Current term',
   state: 'State',
   up: 'Up',

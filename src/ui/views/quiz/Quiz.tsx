@@ -6,7 +6,13 @@ import { pageText } from '../../components/page/text.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { buttonClassName, icons } from '../../kit/controls/index.ts';
 import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
-import { forgetExampleRun, getSavedQuizView, openExampleRun, type QuizViewState, type QuizVisit } from './proof-run.ts';
+import {
+  clearSavedQuizView,
+  getSavedQuizView,
+  openExampleRun,
+  type QuizViewState,
+  type QuizVisit,
+} from './proof-run.ts';
 import { QuizQuestionCard } from './QuizQuestionCard.tsx';
 import { QuestionList, QuizResults } from './QuizResults.tsx';
 import { QuizSectionPicker, QuizSidebar } from './QuizSidebar.tsx';
@@ -79,7 +85,7 @@ function Questions(content: Content) {
   // `visits` lists the questions that the user has opened, with the current one last.
   const { dueQuestions, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, dueQuestions), [syllabus, dueQuestions]);
-  useEffect(forgetExampleRun, []);
+  useEffect(clearSavedQuizView, []);
   // Follow the sidebar's links, the browser's Back button and the search.
   useEffect(
     () =>

@@ -1,8 +1,6 @@
-/** Opens the example run that demonstrates a quiz answer, with a caption and a button that returns to the question. */
-import { PROOF_CAPTIONS } from '../../../content/quiz/proof-captions.ts';
+/** Opens the example run that demonstrates a quiz answer, and remembers the question to return to. */
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import type { QuizPosition } from './sections.ts';
-import { quizText } from './text.ts';
 
 /** A question that the user has visited. `submittedOption` is -1 before submission. */
 export interface QuizVisit extends QuizPosition {
@@ -28,16 +26,11 @@ export async function openExampleRun({ item }: DueQuizItem, view: QuizViewState)
   if (useStore.getState().page !== 'run') return;
   savedView = view;
   actions.openPanel('details');
-  const run = () => actions.setPage('quiz', view.visits.at(-1)?.sectionId);
-  actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.backToQuiz, run });
 }
 
 /** Returns the view that was saved for returning from an example run, or null. */
 export const getSavedQuizView = (): QuizViewState | null => savedView;
 
-/** Clears the saved view and the notice that leads back to it, once the quiz is open again. */
-export function forgetExampleRun(): void {
+export function clearSavedQuizView(): void {
   savedView = null;
-  const { notices } = useStore.getState();
-  for (const { id, button } of notices) if (button?.label === quizText.backToQuiz) actions.dismissNotice(id);
 }

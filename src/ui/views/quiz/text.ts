@@ -27,8 +27,6 @@ export const quizText = {
   previous: 'Previous',
   correctAnswer: 'Correct answer',
   showExampleRun: 'Show an example run',
-  /** The label of the button that returns from an example run to the quiz. */
-  backToQuiz: 'Back to the quiz',
   closeRule: 'Close rule',
   reviewFinished:
     'You have finished this review. After a few more lessons, you will get new questions on the same material.',

@@ -1,3 +1,4 @@
+import { QuizCaption } from '../../components/question/QuizCaption.tsx';
 import { type PanelTab, useStore } from '../../store/index.ts';
 import { ScenarioPanel } from '../scenario/ScenarioPanel.tsx';
 import { DetailsTab } from './details/DetailsTab.tsx';
@@ -8,7 +9,12 @@ import { SettingsTab } from './settings/SettingsTab.tsx';
 
 function DetailsWithNotes() {
   const isNotesEditorOpen = useStore((state) => state.isNotesEditorOpen);
-  return <DetailsTab>{isNotesEditorOpen ? <NotesEditor /> : <ScenarioPanel />}</DetailsTab>;
+  return (
+    <DetailsTab>
+      <QuizCaption />
+      {isNotesEditorOpen ? <NotesEditor /> : <ScenarioPanel />}
+    </DetailsTab>
+  );
 }
 
 const TAB_CONTENTS = {

@@ -6,7 +6,7 @@ import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
 
 /** Three of five servers have replied, which is a majority. */
-const quorumRing = quorumRingPaths(29, 3, 5, 3);
+const quorumRing = quorumRingPaths(25, 3, 5, 3);
 
 export const otherMarks: LegendGroup = {
   title: 'Other marks',
@@ -22,7 +22,7 @@ export const otherMarks: LegendGroup = {
     {
       name: 'CheckQuorum',
       drawing: (
-        <ServerDrawing role="leader" radius={17}>
+        <ServerDrawing role="leader" radius={15}>
           <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
           <path className={styles.future} d={quorumRing.remainingArcs.path} />
         </ServerDrawing>

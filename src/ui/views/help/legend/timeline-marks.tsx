@@ -43,7 +43,7 @@ export const timelineMarks: LegendGroup = {
       drawing: (
         <Drawing>
           <RowSegment barStyle="down" from={-22} />
-          <PlacedFault kind="crash" x={-30} />
+          <PlacedFault kind="circledCross" x={-30} />
         </Drawing>
       ),
       definition: 'The server crashes at the cross, and stays down until it restarts.',

@@ -17,12 +17,15 @@ import styles from './Form.module.css';
 const RULES = ruleGroups().flatMap(({ rules }) =>
   rules.flatMap(({ id }) => waysToDisableRule(id).map((mutant) => mutant.id)),
 );
-const LOGS_WIDTH = 245;
+const MAX_LOGS_WIDTH = 245;
+/** The width of the server names and the form's padding, which share a narrow window with the logs. */
+const WIDTH_BESIDE_LOGS = 130;
 const SMALL_CLUSTER_START = { kind: 'smallCluster' } as const;
 
 /** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
   const { start, cluster, disabledRules } = form;
+  const logsWidth = Math.min(MAX_LOGS_WIDTH, window.innerWidth - WIDTH_BESIDE_LOGS);
   const startLabels = {
     moment: queryFormText.currentState,
     smallCluster: startText(SMALL_CLUSTER_START),
@@ -49,7 +52,7 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
             {cluster.longestLogLength === 0 ? (
               <p className={styles.note}>{queryFormText.noEntries}</p>
             ) : (
-              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longestLogLength, LOGS_WIDTH)} />
+              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longestLogLength, logsWidth)} />
             )}
           </div>
           {disabledRules.length > 0 && (
