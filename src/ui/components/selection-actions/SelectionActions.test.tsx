@@ -73,7 +73,7 @@ test('an applied entry can be the end of a snapshot', async () => {
 });
 
 test('every action is disabled during a lesson question', () => {
-  show(server(2), { lesson: { position: { phase: 'asking' } } as unknown as State['lesson'] });
+  show(server(2), { lesson: { isFromScenario: true, position: { phase: 'asking' } } as unknown as State['lesson'] });
   expect(labels()).toEqual(['(Crash)', '(Isolate)', '(Time out)', '(Write)', '(More)']);
 });
 

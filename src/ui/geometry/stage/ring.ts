@@ -14,6 +14,9 @@ export const SERVER_CLEARANCE_RADII = 1.7;
 const GRID_TOP = 52;
 /** The largest horizontal radius of a ring with labels, as a fraction of the frame's width. The rest is for labels. */
 const MAX_RX_FRACTION = 0.343;
+/** A ring grows wider than `NORMAL_RX` only if whole labels still fit on both sides of it. */
+const NORMAL_RX = 216;
+const SIDE_LABEL_WIDTH = 160;
 /** The gap above and below the ring. It grows with the height above `GAPLESS_HEIGHT`, up to `MAX_GAP`. */
 const GAPLESS_HEIGHT = 190;
 const GAP_PER_PIXEL = 0.06;
@@ -47,7 +50,8 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
   // A crown reaches higher than any icon reaches down, so the top gets more of the space.
   const topGap = 1.4 * gap;
   const usableHeight = height - 2 * (clearance + gap);
-  const maxRx = Math.max(serverRadius, mode === 'ring' ? width * MAX_RX_FRACTION : width / 2 - clearance - 12);
+  const labeledRx = Math.min(width * MAX_RX_FRACTION, Math.max(NORMAL_RX, width / 2 - clearance - SIDE_LABEL_WIDTH));
+  const maxRx = Math.max(serverRadius, mode === 'ring' ? labeledRx : width / 2 - clearance - 12);
   const ry = Math.max(serverRadius, usableHeight / (1 + lowestServerDepth));
   const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
   const limitedRy = Math.min(ry, 1.15 * rx);

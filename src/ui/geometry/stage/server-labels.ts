@@ -76,7 +76,8 @@ const COST = {
   below: 12,
   above: 38,
   facingCenter: 120,
-  onLink: 150,
+  nearLink: 40,
+  onLink: 110,
   onOutline: 80,
   missingLineOfTallLabel: 160,
 };
@@ -107,14 +108,16 @@ function rankedSlots(input: LabelPlacementInput, id: number): readonly LabelSlot
   const { positions, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
   const server = positions[id]!;
   const peers = positions.filter((_, other) => other !== 0 && other !== id);
-  const isOnLink = (slot: LabelSlot) => peers.some((peer) => segmentIntersectsBox(server, peer, slot, LINK_CLEARANCE));
+  const isNearLink = (slot: LabelSlot, gap: number) =>
+    peers.some((peer) => segmentIntersectsBox(server, peer, slot, gap));
   const isOnOutline = (slot: LabelSlot) =>
     outlineCenterlines.some(({ a, b }) => segmentDistanceToBox(a, b, slot) < outlineRadius);
   return sort(
     candidatesAround(server, input).filter(({ slot }) => isFree(slot, input) && looksAttached(slot, server, peers)),
     ({ slot, cost }) =>
       cost +
-      (isOnLink(slot) ? COST.onLink : 0) +
+      (isNearLink(slot, LINK_CLEARANCE) ? COST.nearLink : 0) +
+      (isNearLink(slot, 0) ? COST.onLink : 0) +
       (isOnOutline(slot) ? COST.onOutline : 0) +
       (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0),
   ).map(({ slot }) => slot);

@@ -44,6 +44,8 @@ interface ShapeProps {
    * arrowhead.
    */
   readonly direction?: number;
+  /** The smallest font size, in the drawing's own units. It keeps the text legible if the glyph is scaled down. */
+  readonly minFontSize?: number;
 }
 
 /** Returns the distance from the glyph's center to the tip of its arrowhead, in multiples of `unit`. */
@@ -55,7 +57,8 @@ export function messageTipOffset(kind: MessageGlyphKind): number {
  * Draws a message's glyph, centered on (0, 0). Diamonds are election messages, boxes are replication requests, and
  * circles are their replies.
  */
-export const MessageShape = memo(function MessageShape({ kind, term, entryCount = 0, unit, direction }: ShapeProps) {
+export const MessageShape = memo(function MessageShape(props: ShapeProps) {
+  const { kind, term, entryCount = 0, unit, direction, minFontSize = 0 } = props;
   const tipOffset = messageTipOffset(kind) * unit;
   return (
     <g data-term={isClientMessage(kind) ? undefined : termColorSlot(colorTermOfMessage(kind, term))} data-kind={kind}>
@@ -66,18 +69,19 @@ export const MessageShape = memo(function MessageShape({ kind, term, entryCount 
           transform={`rotate(${(direction * 180) / Math.PI})`}
         />
       )}
-      <Body kind={kind} count={entryCount} unit={unit} />
+      <Body kind={kind} count={entryCount} unit={unit} fontSize={Math.max(minFontSize, 1.25 * unit)} />
     </g>
   );
 });
 
-function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; unit: number }) {
+function Body(props: { kind: MessageGlyphKind; count: number; unit: number; fontSize: number }) {
+  const { kind, count, unit, fontSize } = props;
   switch (kind) {
     case 'voteRequest':
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
-          <TextOnTermFill text="?" size={1.3 * unit} />
+          <TextOnTermFill text="?" size={fontSize} />
         </>
       );
     case 'voteGranted':
@@ -115,11 +119,11 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
         <>
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box((count > 9 ? 1.5 : 1.25) * unit, unit)}
+            {...box(Math.max(1.25 * unit, (count > 9 ? 1.1 : 0.8) * fontSize), unit)}
             rx="2"
             strokeWidth="1.3"
           />
-          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={1.25 * unit} />
+          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={fontSize} />
         </>
       );
     case 'stored':
@@ -150,7 +154,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
             strokeWidth="2"
             {...diamondDashes(3)}
           />
-          {kind === 'preVoteRequest' && <InkText text="?" size={1.3 * unit} />}
+          {kind === 'preVoteRequest' && <InkText text="?" size={fontSize} />}
           {kind === 'preVoteGranted' && <InkCheckmark unit={unit} />}
           {kind === 'preVoteRefused' && <Cross unit={unit} />}
         </>
@@ -206,7 +210,7 @@ function Body({ kind, count, unit }: { kind: MessageGlyphKind; count: number; un
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.3" />
-          {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={1.3 * unit} /> : <Checkmark unit={unit} />}
+          {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={fontSize} /> : <Checkmark unit={unit} />}
         </>
       );
     case 'readIndexRefused':
@@ -284,14 +288,18 @@ function isClientMessage(kind: MessageGlyphKind): boolean {
   return kind === 'clientRequest' || kind === 'clientAnswer';
 }
 
+const ICON_HALF_WIDTH = 15;
+/** The smallest text on the page, in pixels. */
+const MIN_FONT_SIZE = 13;
+
 /** `MessageShape` as a standalone inline icon. */
 export const MessageGlyph = memo(function MessageGlyph(
-  props: Omit<ShapeProps, 'unit' | 'direction'> & { size?: number; label?: string },
+  props: Omit<ShapeProps, 'unit' | 'direction' | 'minFontSize'> & { size?: number; label?: string },
 ) {
   const { size = 22, label, ...shape } = props;
   return (
-    <InlineGlyph size={size} label={label} halfWidth={15}>
-      <MessageShape {...shape} unit={10.5} />
+    <InlineGlyph size={size} label={label} halfWidth={ICON_HALF_WIDTH}>
+      <MessageShape {...shape} unit={10.5} minFontSize={(MIN_FONT_SIZE * 2 * ICON_HALF_WIDTH) / size} />
     </InlineGlyph>
   );
 });

@@ -81,7 +81,7 @@ describe('servers', () => {
     const twoLeaders = withServer(makeServer(4, { role: 'leader', currentTerm: 4 }));
     expect(count(draw(twoLeaders), '>Stale leader<')).toBe(1);
     expect(draw()).not.toContain('Stale');
-    const lesson = { position: { phase: 'asking' } } as unknown as State['lesson'];
+    const lesson = { isFromScenario: true, position: { phase: 'asking' } } as unknown as State['lesson'];
     expect(draw({ ...twoLeaders, state: { lesson } })).not.toContain('Stale');
   });
 

@@ -21,7 +21,7 @@ test('shows a Heal button for a cut link, with the link in its accessible name',
 
 test('shows no button during a lesson question or in a presentation', () => {
   expect(
-    showCutLink({ lesson: { position: { phase: 'asking' } } as unknown as State['lesson'] }),
+    showCutLink({ lesson: { isFromScenario: true, position: { phase: 'asking' } } as unknown as State['lesson'] }),
   ).toBeEmptyDOMElement();
   expect(showCutLink({ presenting: true })).toBeEmptyDOMElement();
 });

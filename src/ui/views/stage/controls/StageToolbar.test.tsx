@@ -1,22 +1,27 @@
-import { screen } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
-import type { State } from '../../../store/index.ts';
+import { type State, useStore } from '../../../store/index.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { sampleState } from '../../../testing/scene.ts';
 import type { ToolbarForm } from '../layout/arrangement.ts';
 import { StageToolbar } from './StageToolbar.tsx';
 import { toolMenuItems } from './tool-menu.ts';
 
+const buttonTexts = () => screen.queryAllByRole('button').map(({ textContent }) => textContent);
+
 function buttonsOf(state: Partial<State> = {}, form: ToolbarForm = 'row', width = 596) {
   renderView(<StageToolbar form={form} width={width} />, { undoLabel: 'Undo crash S1', ...state });
-  return screen.queryAllByRole('button').map(({ textContent }) => textContent);
+  return buttonTexts();
 }
-const lessonIn = (phase: string) => ({ lesson: { position: { phase } } as unknown as State['lesson'] });
+const lessonIn = (phase: string) => ({
+  lesson: { isFromScenario: true, position: { phase } } as unknown as State['lesson'],
+});
 
 test('offers Undo and New run only after the welcome has closed', () => {
   expect(buttonsOf()).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1', 'New run']);
-  expect(buttonsOf({ isWelcomeOpen: true })).toEqual(['Write', 'Partition', 'Tools']);
+  act(() => useStore.setState({ isWelcomeOpen: true }));
+  expect(buttonTexts()).toEqual(['Write', 'Partition', 'Tools']);
 });
 
 test('shortens the text of Undo in a narrow view, but not its accessible name', () => {

@@ -266,7 +266,8 @@ function layOutLabels(input: StageLayoutInput, drawing: Drawing, obstacles: read
   return placeServerLabels({
     ...ring,
     ...drawing,
-    tallIds: input.candidates ?? [],
+    // Inside a dense ring, a tally would disappear under the candidate's own requests.
+    tallIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
     ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
     obstacles,
     outlineCenterlines: groups.flatMap((ids) => {
