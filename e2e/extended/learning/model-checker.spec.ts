@@ -11,31 +11,31 @@ test('finds a run in which the selected server wins an election, plays it as a b
   const follower = ((await cluster.leaderId()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button(`Can S${follower} win an election?`).click();
-  const dialog = page.getByRole('dialog', { name: 'Model checker' });
-  await expect(dialog.getByRole('heading', { level: 2 })).toHaveText('Yes. The shortest run takes 3 steps.');
+  const checker = page.getByRole('main', { name: 'Model checker' });
+  await expect(checker.getByRole('heading', { level: 2 })).toHaveText('Yes. The shortest run takes 3 steps.');
   await expectAccessible(page);
 
   await test.step('an invalid bound is reported at its field, and two steps are too few', async () => {
-    const steps = dialog.getByRole('textbox', { name: 'Steps' });
+    const steps = checker.getByRole('textbox', { name: 'Steps' });
     await steps.fill('many');
-    await dialog.getByRole('button', { name: 'Search again' }).click();
+    await checker.getByRole('button', { name: 'Search again' }).click();
     await expect(steps).toBeFocused();
     await expect(steps).toHaveAccessibleDescription(/whole number from 1/);
     await steps.fill(' 2 ');
-    await expect(dialog).toContainText('The form has changed since this search');
+    await expect(checker).toContainText('The form has changed since this search');
     await steps.press('Enter');
-    await expect(dialog.getByRole('status')).toContainText([
+    await expect(checker.getByRole('status')).toContainText([
       'No, not within these bounds. The model checker explored every run of up to 2 steps',
     ]);
     await expectAccessible(page);
   });
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await dialog.getByRole('list', { name: 'Previous searches' }).getByRole('button', { name: 'Show' }).click();
-  await dialog.getByRole('button', { name: 'Play this run' }).click();
-  await expect(dialog).toBeHidden();
+  await checker.getByRole('list', { name: 'Previous searches' }).getByRole('button', { name: 'Show' }).click();
+  await checker.getByRole('button', { name: 'Play this run' }).click();
+  await expect(checker).toBeHidden();
   await page.keyboard.press('End');
-  await expect(page.getByRole('banner')).toContainText(new RegExp(`S${follower}.* term 2`));
+  await expect(cluster.headline).toContainText(new RegExp(`S${follower}.* term 2`));
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
 });
@@ -44,7 +44,7 @@ test('a question about an entry uses the chosen term if the logs differ at that 
   await page.goto('./#figure-8-with-rule');
   await expect(page.getByText('Figure 8 with the commit rule').first()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
+  await expect(page.getByText('Step 16 of 16', { exact: true })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   const answer = page.getByRole('region', { name: 'Result' });
   const term = page.getByRole('combobox', { name: 'Term of the entry' });
@@ -63,22 +63,22 @@ test('a question about an entry uses the chosen term if the logs differ at that 
   await expectAccessible(page);
 });
 
-test('Escape stops a search, which can be continued, and a second Escape closes the dialog', async ({ page }) => {
+test('Escape stops a search, which can be continued, and a second Escape leaves the page', async ({ page }) => {
   await new ClusterPage(page).open();
   await page.keyboard.press('Shift+Q');
-  const dialog = page.getByRole('dialog', { name: 'Model checker' });
-  const answer = dialog.getByRole('heading', { level: 2 });
-  await dialog.getByRole('textbox', { name: 'Highest term' }).fill('9');
-  await dialog.getByRole('textbox', { name: 'Steps' }).fill('');
+  const checker = page.getByRole('main', { name: 'Model checker' });
+  const answer = checker.getByRole('heading', { level: 2 });
+  await checker.getByRole('textbox', { name: 'Highest term' }).fill('9');
+  await checker.getByRole('textbox', { name: 'Steps' }).fill('');
   await page.keyboard.press('Enter');
-  await expect(dialog).toContainText(/states in [\d.]+ s, [\d,]+ per second/);
+  await expect(checker).toContainText(/states in [\d.]+ s, [\d,]+ per second/);
   await page.keyboard.press('Escape');
   await expect(answer).toHaveText('Inconclusive.');
-  await dialog.getByRole('button', { name: 'Continue' }).click();
+  await checker.getByRole('button', { name: 'Continue' }).click();
   await expect(answer).toHaveText(/^Searching: step/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
+  await expect(checker).toBeHidden();
   // Only the simulation worker remains.
   await expect.poll(() => page.workers().length).toBe(1);
 });
@@ -89,7 +89,7 @@ test('a Break it level is solved with a hint, has no solution with all rules on,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('./#break-it');
-  const game = page.getByRole('dialog', { name: 'Break it' });
+  const game = page.getByRole('main', { name: 'Break it' });
   const press = (name: string | RegExp) => game.getByRole('button', { name }).click();
   for (const [i, step] of [/^S1 times out/, /^S2 times out/, /^S3 votes for S1, so/].entries()) {
     await press(step);
@@ -107,5 +107,5 @@ test('a Break it level is solved with a hint, has no solution with all rules on,
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(page.getByText('Break it: Election Safety violated in 4 steps').first()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByRole('banner')).toContainText('two leaders in term 1');
+  await expect(new ClusterPage(page).headline).toContainText('two leaders in term 1');
 });

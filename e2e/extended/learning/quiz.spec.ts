@@ -1,17 +1,8 @@
-import type { Locator, Page } from 'playwright/test';
 import { expect, test } from '../../support/test.ts';
 
-/** Opens the quiz at a topic. */
-async function openTopic(page: Page, topic: string): Promise<Locator> {
-  await page.goto('./#lessons');
-  await page.getByRole('dialog').getByRole('button', { name: 'Quiz', exact: true }).first().click();
-  const quiz = page.getByRole('dialog', { name: 'Quiz' });
-  await quiz.getByRole('button', { name: new RegExp(`^${topic}, `) }).click();
-  return quiz;
-}
-
 test('nothing moves when an answer is chosen, even on a phone', async ({ page }) => {
-  const quiz = await openTopic(page, 'Network partitions');
+  await page.goto('./#quiz/partitions');
+  const quiz = page.getByRole('main', { name: 'Quiz' });
   for (const size of [
     { width: 1366, height: 657 },
     { width: 390, height: 844 },
@@ -19,8 +10,9 @@ test('nothing moves when an answer is chosen, even on a phone', async ({ page })
     await page.setViewportSize(size);
     // This question has options that fill their lines, so any change in width would rewrap them.
     await quiz.getByRole('button', { name: /S1 is the leader of term 3 in a five-server cluster/ }).click();
+    await expect(quiz.getByRole('radio')).toHaveCount(4);
     const submit = quiz.getByRole('button', { name: 'Submit answer' });
-    const list = quiz.getByRole('heading', { name: 'Questions in this section' });
+    const list = quiz.getByRole('heading', { name: 'Questions' });
     const positions = async () => [await submit.boundingBox(), await list.boundingBox()];
     const before = await positions();
     for (const option of await quiz.getByRole('radio').all()) {

@@ -9,7 +9,7 @@ test('a run that the model checker found is presented step by step, and its deci
   await renderApp('#figure-8-with-rule', { reducedMotion: true });
   expect(region('Scenario')).toHaveTextContent('Figure 8 with the commit rule');
   await press('End');
-  expect(screen.getByText('16 of 16')).toBeVisible();
+  expect(screen.getByText('Step 16 of 16')).toBeVisible();
   await press('Shift+Q');
   await user.click(screen.getByRole('radio', { name: /still be lost/ }));
   await press('Enter');
@@ -29,9 +29,9 @@ test('a run that the model checker found is presented step by step, and its deci
 
 describe('the model checker opens with a prefilled query', () => {
   const click = (name: string | RegExp, scope?: HTMLElement) => user.click(button(name, scope));
-  async function expectAnswerAndLeave(text: RegExp): Promise<void> {
+  async function expectAnswerAndLeave(text: RegExp, linkBack = 'Playground'): Promise<void> {
     await waitUntil(() => expect(within(region('Result')).getByRole('heading', { level: 2 })).toHaveTextContent(text));
-    await user.click(screen.getByRole('link', { name: 'Playground' }));
+    await user.click(screen.getByRole('link', { name: linkBack }));
   }
 
   test('from Details, a rule, typed logs and a stop condition', async () => {
@@ -61,7 +61,7 @@ describe('the model checker opens with a prefilled query', () => {
     await renderApp('#lesson/split-vote/summary');
     await user.click(screen.getByText('Check this with the model checker'));
     await click(/Search for a counterexample/);
-    await expectAnswerAndLeave(/^No, not within/);
+    await expectAnswerAndLeave(/^No, not within/, 'Back to Lesson');
     expect(screen.getByText('Check this with the model checker')).toBeVisible();
   });
 });

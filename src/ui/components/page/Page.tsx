@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useDocumentTitle } from '../../hooks/use-document-title.ts';
 import { buttonClassName, cx, icons } from '../../kit/controls/index.ts';
-import { actions } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import styles from './Page.module.css';
 import { PageLink } from './PageLink.tsx';
 import { pageText } from './text.ts';
@@ -47,17 +47,20 @@ export function Page({ title, header, className, onEscape, children }: Props) {
 }
 
 function PageHeader({ title, sentence, parent, controls }: PageHeaderContent & { readonly title: string }) {
+  const parentName = useStore(({ lesson }) =>
+    parent === 'run' && lesson !== null ? pageText.openLesson : parent && pageText.names[parent],
+  );
   return (
     <div className={styles.header}>
       <h1>{title}</h1>
       <p>{sentence}</p>
       <div className={styles.controls}>
         {controls}
-        {parent && (
-          <PageLink page={parent} className={buttonClassName()} aria-label={pageText.backTo(pageText.names[parent])}>
+        {parent && parentName && (
+          <PageLink page={parent} className={buttonClassName()} aria-label={pageText.backTo(parentName)}>
             <icons.ChevronLeft />
-            <span className={styles.longLabel}>{pageText.backTo(pageText.names[parent])}</span>
-            <span className={styles.shortLabel}>{pageText.names[parent]}</span>
+            <span className={styles.longLabel}>{pageText.backTo(parentName)}</span>
+            <span className={styles.shortLabel}>{parentName}</span>
           </PageLink>
         )}
       </div>

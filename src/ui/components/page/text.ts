@@ -9,6 +9,8 @@ export const pageText = {
     help: 'Help',
     savedScenarios: 'Saved scenarios',
   },
+  /** The Playground's name while it shows a lesson. */
+  openLesson: 'Lesson',
   backTo: (pageName: string) => `Back to ${pageName}`,
   retry: 'Try again',
 } as const;

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { type ExperimentState, experimentActions, useExperiment } from '../../store/experiment/index.ts';
 import { Page } from '../../components/page/Page.tsx';
+import { useToolParentPage } from '../../hooks/use-tool-parent-page.ts';
 import { ExperimentControls, ProgressAnnouncement } from './controls.tsx';
 import { ExperimentPlot } from './ExperimentPlot.tsx';
 import { PredictionOutcome, Prediction } from './Prediction.tsx';
@@ -13,9 +14,10 @@ const selectIsPredicting = ({ phase }: ExperimentState) => phase === 'predicting
 /** The page that runs many elections to reproduce Figure 16 of the Raft paper. */
 export function Experiment() {
   const isPredicting = useExperiment(selectIsPredicting);
+  const parentPage = useToolParentPage();
   useEffect(() => experimentActions.leave, []);
   return (
-    <Page title={experimentText.title} header={{ sentence: experimentText.subtitle, parent: 'practice' }}>
+    <Page title={experimentText.title} header={{ sentence: experimentText.subtitle, parent: parentPage }}>
       <div className={styles.page}>
         <section className={styles.about}>
           <h2>{experimentText.setupTitle}</h2>

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { Page } from '../../components/page/Page.tsx';
+import { useToolParentPage } from '../../hooks/use-tool-parent-page.ts';
 import { Button } from '../../kit/controls/index.ts';
 import {
   modelCheckResults,
@@ -24,6 +25,7 @@ export function ModelCheckerPage() {
     void queryFormActions.applyPreset(preset);
     return () => void queryFormActions.leave();
   }, [preset]);
+  const parentPage = useToolParentPage();
   const { form, output } = useQueryForm();
   // The id of the search whose result is shown, or 0 for none.
   const searchId = output.kind === 'searchResult' ? output.id : 0;
@@ -37,7 +39,7 @@ export function ModelCheckerPage() {
   return (
     <Page
       title={modelCheckerText.title}
-      header={{ sentence: modelCheckerText.subtitle, parent: 'practice' }}
+      header={{ sentence: modelCheckerText.subtitle, parent: parentPage }}
       className={styles.toolPage}
       onEscape={modelCheckResults.stopAll}
     >

@@ -5,7 +5,7 @@ import { expect, test } from '../../support/test.ts';
 test('keeps the most recently chosen number of servers, and typing replaces an example', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const editor = page.getByRole('main', { name: 'Log puzzles' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
   const logs = editor.getByRole('textbox', { name: /^Log of/ });
   const openEditorWithServers = async (servers: string) => {
@@ -23,6 +23,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
     await expect(logs).toHaveCount(4);
     await log(1).fill('1 1');
     await page.keyboard.press('Escape');
+    await expect(editor).toBeHidden();
     await page.keyboard.press('Shift+E');
     await expect(logs).toHaveCount(4);
     await page.keyboard.press('Escape');
@@ -59,7 +60,7 @@ test('on a phone a summary stays visible during typing and links to the full ana
   await page.goto('./#cluster?seed=1&servers=5');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   await page.keyboard.press('Shift+E');
-  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const editor = page.getByRole('main', { name: 'Log puzzles' });
   await editor.getByRole('radio', { name: '3', exact: true }).check({ force: true });
   for (const [i, log] of ['1 1 2', '1 1 1', '1 1 2 3'].entries())
     await editor.getByRole('textbox', { name: `Log of S${i + 1} (entry terms)` }).fill(log);
@@ -71,14 +72,14 @@ test('on a phone a summary stays visible during typing and links to the full ana
   await summary.click();
   await expect(answer).toBeInViewport({ ratio: 1 });
   await expect(summary).toBeInViewport({ ratio: 1 });
-  await expect(editor.getByRole('button', { name: 'Back to the run' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'Playground' })).toBeInViewport({ ratio: 1 });
 });
 
 test('typed logs are analyzed, validated and used to start a run', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('Shift+E');
-  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const editor = page.getByRole('main', { name: 'Log puzzles' });
   const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
   const startButton = editor.getByRole('button', { name: 'Start from here' });
 
@@ -106,7 +107,8 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
   await test.step('a denied vote links to its rule, and the logs are kept', async () => {
     await editor.getByRole('button', { name: 'Show the election restriction (RV-3)' }).click();
     await expect(editor).toBeHidden();
-    await expect(page.getByRole('tab', { name: 'Rules' })).toHaveAttribute('aria-selected', 'true');
+    await expect(cluster.tab('Settings')).toHaveAttribute('aria-selected', 'true');
+    await expect(page.getByRole('button', { name: /Election restriction/, expanded: true })).toBeInViewport();
     await page.keyboard.press('Shift+E');
     await expect(log(2)).toHaveValue('112');
   });
@@ -142,7 +144,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
 test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
   await new ClusterPage(page).open();
   await page.keyboard.press('Shift+E');
-  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const editor = page.getByRole('main', { name: 'Log puzzles' });
   const firstLogField = editor.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
   const paste = (text: string) =>
     firstLogField.evaluate((field, data) => {
