@@ -67,7 +67,7 @@ describe('servers', () => {
   test('show their role as a shape and a label, with a status line', () => {
     const html = draw();
     for (const role of ['follower', 'candidate', 'leader']) expect(html).toContain(`data-role="${role}"`);
-    for (const text of ['Leader', 'no new commits', 'Follower', 'voted for S4', 'still in term 3'])
+    for (const text of ['Leader', 'stale, no new commits', 'Follower', 'voted for S4', 'still in term 3'])
       expect(html).toContain(`>${text}<`);
     for (const id of [1, 2, 3, 4, 5]) expect(html).toContain(`>S${id}<`);
   });

@@ -20,7 +20,8 @@ const lessonIn = (phase: string) => ({
 
 test('offers Undo and New run only after the welcome has closed', () => {
   expect(buttonsOf()).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1', 'New run']);
-  act(() => useStore.setState({ isWelcomeOpen: true }));
+  // The sample run has a command by the user, which would close the welcome.
+  act(() => useStore.setState({ isWelcomeOpen: true, run: null }));
   expect(buttonTexts()).toEqual(['Write', 'Partition', 'Tools']);
 });
 
