@@ -62,8 +62,14 @@ export type {
   NetworkState,
   ServerState,
 } from '../../workers/simulation/frame/types.ts';
-export type { EventDetail, FiringsQuery, ScenarioPreview } from '../../workers/simulation/protocol.ts';
-export type * from '../../workers/simulation/queries/message-detail-types.ts';
+export type {
+  EventDetail,
+  FiringsQuery,
+  MessageDetail,
+  MessageField,
+  MessageRecord,
+  ScenarioPreview,
+} from '../../workers/simulation/protocol.ts';
 export type { LogCell } from '../../sim/analysis/log-cell.ts';
 export type {
   BranchId,

@@ -80,7 +80,7 @@ function canAnswer(request: Envelope, to: number, body: Body): boolean {
  * Returns the reply to the request that a server handled in `handling`, as it was when sent. The result is
  * 'awaitingDisk' while the reply waits for a disk write, and null if there is no reply.
  *
- * Most replies don't name their request, and a slow disk can hold several at once. The run is therefore replayed from
+ * Most replies don't name their request, and a slow disk can hold several at the same time. The run is therefore replayed from
  * the request, which allows following the reply by its identity.
  */
 export function findReply(history: History, handling: SimEvent): Envelope | 'awaitingDisk' | null {

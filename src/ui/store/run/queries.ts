@@ -23,10 +23,10 @@ import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type {
   EventDetail,
   FiringsQuery,
+  MessageDetail,
   SimulationApi,
   SimulationParams,
 } from '../../../workers/simulation/protocol.ts';
-import type { MessageDetail } from '../../../workers/simulation/queries/message-detail-types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';

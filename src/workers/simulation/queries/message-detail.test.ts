@@ -4,7 +4,7 @@ import { changeSetting, playScript, readX, scriptedHistory, writeX } from '../..
 import { messageKind, messagesInFlight } from '../../../sim/index.ts';
 import type { MessageKind } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
-import type { MessageDetail, MessageRecord } from './message-detail-types.ts';
+import type { MessageDetail, MessageRecord } from '../protocol.ts';
 import { messageDetail } from './message-detail.ts';
 
 /** Returns the id of the newest message in flight that has this kind and recipient. */

@@ -11,7 +11,7 @@ import type { History } from '../../../history/record/history.ts';
 import { messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import { type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
-import type { MessageDetail, MessageRecord } from './message-detail-types.ts';
+import type { MessageDetail, MessageRecord } from '../protocol.ts';
 import { messageFields } from './message-fields.ts';
 
 /** Returns null if the message has not been sent by the present moment. */

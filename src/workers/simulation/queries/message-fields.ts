@@ -5,7 +5,7 @@ import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
 import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
-import type { MessageField } from './message-detail-types.ts';
+import type { MessageField } from '../protocol.ts';
 
 /** The number of entries to list from an AppendEntries request. The rest are only counted. */
 const MAX_ENTRIES = 12;

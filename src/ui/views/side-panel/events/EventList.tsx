@@ -42,8 +42,10 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
   const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
   const hasOlder = eventList.rows.length < eventList.matchCount;
   const loadOlder = () => {
-    const { scrollTop, scrollHeight, clientHeight } = scrollArea.current!;
-    if (hasOlder && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD) actions.showOlderEvents();
+    const { scrollTop, scrollHeight, clientHeight, offsetParent } = scrollArea.current!;
+    // A hidden list has no height, and would otherwise load every row.
+    if (hasOlder && offsetParent !== null && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD)
+      actions.showOlderEvents();
   };
   const oldestEventId = eventList.rows.at(-1)?.id ?? -1;
   useEffect(loadOlder, [hasOlder, oldestEventId]);
