@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { parse } from 'jsonc-parser';
 import type { Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
-import { PAGE_PATHS } from '../../../src/formats/link/pages/paths.ts';
+import { PAGE_PATHS } from '../../../src/formats/link/page-paths.ts';
 import { expect, test } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
 
