@@ -99,7 +99,7 @@ test('the URL is updated while the run is paused, and a reload restores the run'
   await expect(cluster.button('Play')).toBeVisible();
 });
 
-test('Back and Forward move between opened scenarios', async ({ page }) => {
+test('Back and Forward move between scenarios and pages, and a reload stays on the page', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#figure-8');
   await expect(notices(page)).toContainText('paused at the start');
@@ -115,24 +115,36 @@ test('Back and Forward move between opened scenarios', async ({ page }) => {
   await page.goForward();
   await expect(cluster.clock).toHaveText('0.000 s');
   await expect.poll(() => page.url()).toMatch(/#normal-election/);
+
+  await cluster.goToPage('Practice');
+  await page.getByRole('link', { name: 'Load Figure 8' }).click();
+  await expect(page).toHaveURL(/#log-puzzles\?logs=1\.2\.4,/);
+  await page.reload();
+  await expect(page).toHaveTitle('Log puzzles · Raftarium');
+  await expect(page.getByRole('textbox', { name: /^Log of S1/ })).toHaveValue('1 2 4');
+  await page.goBack();
+  await expect(page.getByRole('main', { name: 'Practice' })).toBeFocused();
+  await page.goBack();
+  await expect(page).toHaveTitle('A normal election · Raftarium');
+  await expect(cluster.clock).toHaveText('0.000 s');
 });
 
 test('Back restores the previous view, and skips an invalid link', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#figure-8?at=0.05&tab=rules&select=S3');
-  const rules = page.getByRole('tab', { name: 'Rules' });
-  await expect(rules).toHaveAttribute('aria-selected', 'true');
+  const settingsTab = cluster.tab('Settings');
+  await expect(settingsTab).toHaveAttribute('aria-selected', 'true');
   await expect.poll(() => page.url()).toMatch(/at=0\.050\.\d+&tab=rules&select=S3$/);
   const [originalUrl, clock] = [page.url(), await cluster.clock.innerText()];
   await page.goto('./#figure-8?at=99999&select=S4');
   await expect(notices(page)).toContainText(/paused at its end .* \(99999 s\) is past the end/);
-  await expect(rules).toHaveAttribute('aria-selected', 'false');
+  await expect(settingsTab).toHaveAttribute('aria-selected', 'false');
   await page.goto('./#nothing-of-the-kind');
   await expect(notices(page)).toContainText('Your current run is unchanged.');
   await page.goBack();
   await expect(cluster.server(4)).toHaveAttribute('aria-pressed', 'true');
   await page.goBack();
-  await expect(rules).toHaveAttribute('aria-selected', 'true');
+  await expect(settingsTab).toHaveAttribute('aria-selected', 'true');
   await expect(cluster.server(3)).toHaveAttribute('aria-pressed', 'true');
   await expect(cluster.clock).toHaveText(clock);
   await expect.poll(() => page.url()).toBe(originalUrl);

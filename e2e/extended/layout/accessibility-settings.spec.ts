@@ -96,11 +96,9 @@ const PHONES = [
 const TABLETS = [{ width: 820, height: 1180 }] as const;
 
 test.describe('on a touch screen', () => {
-  // Start at tablet size, because `pressUntil` reads the event count, which phones hide. Reduced motion avoids waiting
-  // for transitions.
+  // Reduced motion avoids waiting for transitions.
   test.use({ viewport: TABLETS[0], hasTouch: true, isMobile: true, contextOptions: { reducedMotion: 'reduce' } });
 
-  // A phone shows one view at a time, and a tablet shows them all together.
   for (const [device, sizes] of Object.entries({ phones: PHONES, tablets: TABLETS }))
     test(`on ${device} touch targets are at least 44 px, and nothing scrolls sideways`, async ({ page }) => {
       const cluster = new ClusterPage(page);
@@ -111,34 +109,26 @@ test.describe('on a touch screen', () => {
           await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, rootSelector);
         }
       };
-      const openView = async (name: string) => {
-        if (device === 'phones')
-          await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).tap();
-      };
       // The event that the run stops at stays selected.
       await cluster.pressUntil('Shift+ArrowRight', async () =>
         /is the leader/.test(await cluster.headline.innerText()),
       );
       await checkAllSizes('the run');
-      await openView('Logs');
-      await checkAllSizes('logs');
-      await openView('More');
       for (const name of SIDE_PANEL_TABS) {
         await cluster.openPanel(name);
         await checkAllSizes(name);
       }
-      await openView('Cluster');
       await cluster.tap(1);
       await checkAllSizes('a selection');
       await cluster.longPress(1);
       await checkAllSizes('the server menu', '[role=menu]');
       await page.keyboard.press('Escape');
-      await cluster.playbackControls.getByRole('button', { name: 'More', exact: true }).tap();
-      await checkAllSizes('the More menu', '[role=menu]');
+      await cluster.button('More playback actions').tap();
+      await checkAllSizes('the playback menu', '[role=menu]');
       await page.keyboard.press('Escape');
       await cluster.button('Menu').tap();
       await expect(page.getByRole('switch').first()).toBeVisible();
-      await checkAllSizes('the main menu', '#settings-panel');
+      await checkAllSizes('the app bar’s menu', ':popover-open');
       await page.keyboard.press('Escape');
       for (const [key, name] of [
         ['?', 'Keyboard shortcuts'],
@@ -147,8 +137,6 @@ test.describe('on a touch screen', () => {
         ['g', 'Go to time'],
         ['Shift+G', 'Run until'],
         ['s', 'Share this run'],
-        ['Shift+S', 'Scenarios'],
-        ['Shift+Q', 'Model checker'],
       ] as const) {
         await page.keyboard.press(key);
         await expect(page.getByRole('dialog')).toBeVisible();
@@ -157,18 +145,24 @@ test.describe('on a touch screen', () => {
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
       }
+      await page.keyboard.press('Shift+Q');
+      await expect(page.getByRole('radio').first()).toBeVisible();
+      await checkAllSizes('the model checker');
     });
 
-  test('touch targets are at least 44 px in lessons and questions', async ({ page }) => {
+  test('touch targets are at least 44 px on the main pages and in lesson questions', async ({ page }) => {
     const checkAllSizes = async (label: string, rootSelector?: string) => {
       for (const size of [...PHONES, ...TABLETS]) {
         await page.setViewportSize(size);
         await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, rootSelector);
       }
     };
-    await page.goto('#lessons');
-    await expect(page.getByRole('heading', { level: 1, name: 'Lessons' })).toBeVisible();
-    await checkAllSizes('the list of lessons', 'dialog[open]');
+    for (const name of ['Learn', 'Practice', 'Teach', 'Help']) {
+      await page.goto(`#${name.toLowerCase()}`);
+      await expect(page).toHaveTitle(new RegExp(name));
+      await expect(page.getByRole('main').getByRole('link').first()).toBeVisible();
+      await checkAllSizes(name);
+    }
     // These are the ids of three lesson steps that ask a question.
     for (const step of ['the-cut', 'a-write-to-s1', 'whole-again']) {
       await page.goto(`#lesson/losing-a-leader/${step}`);
@@ -192,7 +186,6 @@ test.describe('at 200% zoom', () => {
     for (const size of [largerViewport, smallerViewport])
       await test.step(`${size.width} x ${size.height}`, async () => {
         await page.setViewportSize(size);
-        await page.getByRole('radio', { name: 'Details' }).check();
         for (const control of [
           ...(await cluster.playbackControls.getByRole('button').all()),
           cluster.speedSelect,
@@ -207,8 +200,7 @@ test.describe('at 200% zoom', () => {
           });
           expect(obscuredControl, 'the control is in the viewport and not covered').toBe('');
         }
-        await page.getByRole('radio', { name: 'Logs' }).check();
-        await expect(page.getByRole('heading', { name: /^Logs at/ })).toBeInViewport();
+        await expect(page.getByRole('grid', { name: 'Logs of all servers' })).toBeInViewport();
         expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
       });
   });
@@ -225,7 +217,7 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
   const findBackplatedText = () =>
     page.evaluate(() => {
       const pageBackground = getComputedStyle(document.body).backgroundColor;
-      return [...document.querySelectorAll<HTMLElement>('button, [role=tab], label span, kbd')]
+      return [...document.querySelectorAll<HTMLElement>('button, a, [role=tab], label span, kbd')]
         .filter((element) => element.checkVisibility() && element.innerText.trim() !== '')
         .filter((element) => {
           const { backgroundColor, forcedColorAdjust } = getComputedStyle(element);
@@ -237,7 +229,7 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
   await expect(cluster.button('New run')).toBeVisible();
   expect(await findBackplatedText()).toEqual([]);
   await page.keyboard.press('Shift+S');
-  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Guided lessons' })).toBeVisible();
   expect(await findBackplatedText()).toEqual([]);
 });
 

@@ -35,6 +35,9 @@ test.afterEach(async () => {
 /** A paused run. A playing one would compete with the service worker's downloads for the CPU. */
 const PAUSED_RUN_LINK = '#cluster?seed=3';
 
+/** Matches only in the version that `beginUpdate` deploys. */
+const updateMarker = (page: Page) => page.locator('html[data-updated]');
+
 /** Opens the page, and waits until the service worker has cached every file. */
 async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
   await page.goto(baseUrl + PAUSED_RUN_LINK);
@@ -44,10 +47,10 @@ async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
   });
 }
 
-test('the manual opens from the menu when the server is down, and is accessible', async ({ page, context }) => {
+test('the manual opens from Help when the server is down, and is accessible', async ({ page, context }) => {
   await visitAndCache(page);
   await host.close();
-  await page.getByRole('button', { name: 'View', exact: true }).click();
+  await new ClusterPage(page).goToPage('Help');
   const [manual] = await Promise.all([
     context.waitForEvent('page'),
     page.getByRole('link', { name: /^Manual/ }).click(),
@@ -80,11 +83,11 @@ test('everything works when the server is closed after the first visit', async (
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await page.keyboard.press('Shift+S');
-    await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
+    await expect(page.getByText('A normal election').first()).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(cluster.server(5)).toBeVisible();
     await page.keyboard.press('u');
-    await expect(page.getByRole('tabpanel', { name: 'Rules' })).toContainText('RequestVote');
+    await expect(page.getByRole('tabpanel', { name: 'Settings' })).toContainText('RequestVote');
     await page.keyboard.press('e');
     await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
     const missingPaths = await page.evaluate(async () => {
@@ -137,14 +140,14 @@ test('an update installs atomically, is offered, and applies only to the tab tha
     await otherTab.goto(host.url + PAUSED_RUN_LINK);
     const cluster = new ClusterPage(otherTab);
     await expect(otherTab.getByText('A new version is available.')).toBeVisible();
-    expect(await otherTab.title()).toBe('Raftarium');
+    await expect(updateMarker(otherTab)).not.toBeAttached();
     await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
     await cluster.stepForward(2);
     const clock = await cluster.clock.innerText();
     const headline = await cluster.headline.innerText();
     await otherTab.getByRole('button', { name: 'Reload to update' }).click();
 
-    await expect(otherTab).toHaveTitle('Newer');
+    await expect(updateMarker(otherTab)).toBeAttached();
     await expect(cluster.clock).toHaveText(clock);
     await expect(cluster.headline).toHaveText(headline);
     await expect(otherTab.getByText('A new version is available.')).toBeHidden();
@@ -152,7 +155,7 @@ test('an update installs atomically, is offered, and applies only to the tab tha
 
   await test.step('another tab keeps its version, and can still load code on demand', async () => {
     await host.close();
-    expect(await page.title()).toBe('Raftarium');
+    await expect(updateMarker(page)).not.toBeAttached();
     await page.keyboard.press('s');
     await expect(page.getByRole('dialog')).toBeVisible();
   });
@@ -186,7 +189,7 @@ test('two copies on one host do not share their files', async ({ page, context }
  */
 async function beginUpdate(): Promise<() => Promise<void>> {
   const page = join(folder, 'index.html');
-  const updatedHtml = (await readFile(page, 'utf8')).replace('<title>Raftarium<', '<title>Newer<');
+  const updatedHtml = (await readFile(page, 'utf8')).replace('<html ', '<html data-updated ');
   const integrity = `sha256-${createHash('sha256').update(updatedHtml).digest('base64')}`;
   const script = join(folder, 'sw.js');
   const text = await readFile(script, 'utf8');

@@ -22,7 +22,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test('the single-file build runs, writes, shows the library and exports a scenario without a network', async ({
+test('the single-file build runs, writes, shows Learn and exports a scenario without a network', async ({
   page,
   context,
 }) => {
@@ -50,14 +50,15 @@ test('the single-file build runs, writes, shows the library and exports a scenar
     .poll(async () => (await cluster.stepForward(), cluster.logSummary(await cluster.leaderId())))
     .toMatch(/last log index 1/);
 
-  await page.getByRole('button', { name: 'Scenarios' }).click();
-  await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
+  await cluster.goToPage('Learn');
+  await expect(page.getByText('A normal election').first()).toBeVisible();
   await page.keyboard.press('Escape');
 
   // The model checker has its own worker, which is embedded too.
   await page.getByRole('button', { name: 'What could happen next?' }).click();
   await expect(page.getByRole('heading', { name: /possible within two steps/ })).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(cluster.server(5)).toBeVisible();
 
   // A link to a local file is useless to other people, so the run is shared as a scenario file.
   await page.keyboard.press('s');
@@ -71,7 +72,7 @@ test('the single-file build runs, writes, shows the library and exports a scenar
   await page.keyboard.press('Escape');
 
   // A reload restores the run once the URL is updated, which happens half a second after the last action.
-  await expect(page).not.toHaveURL(/#cluster/);
+  await expect(page).toHaveURL(/#1/);
   await page.reload();
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
   expect(errors).toEqual([]);

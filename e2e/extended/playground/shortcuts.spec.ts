@@ -22,7 +22,7 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
   });
 
   await test.step('the shortcut list opens with ?, is searchable, and restores the focus', async () => {
-    await cluster.button('Keyboard shortcuts').focus();
+    await cluster.button('Share').focus();
     await page.keyboard.press('?');
     const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
     const search = dialog.getByRole('searchbox', { name: 'Search shortcuts' });
@@ -33,7 +33,7 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
     await expect(dialog.getByText('No shortcuts match “teleport”')).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
-    await expect(cluster.button('Keyboard shortcuts')).toBeFocused();
+    await expect(cluster.button('Share')).toBeFocused();
   });
 
   await test.step('shortcuts that need a selection or server numbers prompt for them', async () => {
@@ -52,13 +52,13 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
     await expect(cluster.server(1)).toBeVisible();
   });
 
-  await test.step('Escape closes an open panel while its button still has the focus', async () => {
-    const view = cluster.button('View');
-    await view.click();
-    await expect(page.getByRole('group', { name: 'View' })).toBeVisible();
-    await expect(view).toBeFocused();
+  await test.step('Escape closes the menu while its button still has the focus', async () => {
+    const menuButton = cluster.button('Menu');
+    await menuButton.click();
+    await expect(page.getByRole('group', { name: 'Menu' })).toBeVisible();
+    await expect(menuButton).toBeFocused();
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
+    await expect(page.getByRole('group', { name: 'Menu' })).toBeHidden();
   });
 
   await test.step('a key pressed immediately after Escape is not lost, even while the page is busy', async () => {
@@ -80,10 +80,10 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
   });
 
   await test.step('single-key shortcuts can be turned off', async () => {
-    await cluster.button('View').click();
+    await cluster.button('Menu').click();
     await page.getByRole('switch', { name: /^Enable single-key shortcuts/ }).uncheck();
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
+    await expect(page.getByRole('group', { name: 'Menu' })).toBeHidden();
     await page.keyboard.press('?');
     await page.keyboard.press('0');
     await expect(page.getByRole('dialog')).toHaveCount(0);
