@@ -46,8 +46,11 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
           for (const pseudo of ['::before', '::after']) {
             const style = getComputedStyle(element, pseudo);
             if (style.content === 'none' || style.position !== 'absolute') continue;
-            const x = ownBox.left + element.clientLeft + parseFloat(style.left);
-            const y = ownBox.top + element.clientTop + parseFloat(style.top);
+            // A link can stretch over a whole card, in which case the card positions the pseudo-element.
+            const anchor = getComputedStyle(element).position === 'static' ? element.offsetParent! : element;
+            const anchorBox = anchor.getBoundingClientRect();
+            const x = anchorBox.left + anchor.clientLeft + parseFloat(style.left);
+            const y = anchorBox.top + anchor.clientTop + parseFloat(style.top);
             widen({ left: x, top: y, right: x + parseFloat(style.width), bottom: y + parseFloat(style.height) });
           }
           const isWidened = bottom - top > ownBox.height + 1 || right - left > ownBox.width + 1;
@@ -182,7 +185,7 @@ test.describe('at 200% zoom', () => {
   test('every playback control, every tab and the logs are reachable', async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open({ seed: 6 });
-    await cluster.button('Next key event').click();
+    await cluster.skipUntilHeadline(/is the leader/);
     for (const size of [largerViewport, smallerViewport])
       await test.step(`${size.width} x ${size.height}`, async () => {
         await page.setViewportSize(size);
@@ -200,8 +203,10 @@ test.describe('at 200% zoom', () => {
           });
           expect(obscuredControl, 'the control is in the viewport and not covered').toBe('');
         }
+        await cluster.button('Logs').click();
         await expect(page.getByRole('grid', { name: 'Logs of all servers' })).toBeInViewport();
         expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
+        await cluster.button('Cluster').click();
       });
   });
 });
@@ -235,8 +240,14 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
 
 test('with reduced motion nothing moves by itself, even in a lesson', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  // An animation on another timeline follows the scroll position, so it doesn't move by itself.
   const countAnimations = () =>
-    page.evaluate(() => document.getAnimations().filter((animation) => animation.playState === 'running').length);
+    page.evaluate(
+      () =>
+        document
+          .getAnimations()
+          .filter(({ playState, timeline }) => playState === 'running' && timeline === document.timeline).length,
+    );
   const cluster = new ClusterPage(page);
   await page.goto('#cluster?seed=6');
   await expect(cluster.button('Play')).toBeFocused();

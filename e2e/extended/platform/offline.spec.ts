@@ -83,7 +83,7 @@ test('everything works when the server is closed after the first visit', async (
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await page.keyboard.press('Shift+S');
-    await expect(page.getByText('A normal election').first()).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Why replicate a service/ })).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(cluster.server(5)).toBeVisible();
     await page.keyboard.press('u');

@@ -51,7 +51,7 @@ test('the single-file build runs, writes, shows Learn and exports a scenario wit
     .toMatch(/last log index 1/);
 
   await cluster.goToPage('Learn');
-  await expect(page.getByText('A normal election').first()).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Why replicate a service/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // The model checker has its own worker, which is embedded too.

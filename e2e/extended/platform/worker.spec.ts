@@ -23,7 +23,8 @@ test('the simulation runs in a Worker and streams at most one frame at a time', 
   });
   const cluster = new ClusterPage(page);
   const counts = () => page.evaluate(() => (window as unknown as { counts: Record<string, number> }).counts);
-  await page.goto('./');
+  await cluster.open();
+  await cluster.button('Play').click();
   await expect.poll(async () => (await counts())['responses']).toBeGreaterThan(20);
   expect(page.workers()).toHaveLength(1);
   await cluster.pause();

@@ -87,7 +87,6 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
     await page.keyboard.press('?');
     await page.keyboard.press('0');
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    // 'follow' is the id of the Auto speed, so pressing 0 has not changed the speed.
-    await expect(cluster.speedSelect).toHaveValue('follow');
+    await expect(cluster.speedSelect).toHaveValue('auto');
   });
 });
