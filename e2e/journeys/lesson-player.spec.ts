@@ -45,8 +45,8 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
 }) => {
   const lesson = new Lesson(page);
   await lesson.open('logs');
-  await expect(page.getByRole('heading', { level: 1, name: 'Lesson 3: The replicated log' })).toBeVisible();
-  await expect(page.getByText('Step 1 of 5')).toBeVisible();
+  await expect(lesson.panel.getByRole('heading', { name: 'The replicated log' })).toBeVisible();
+  await expect(lesson.panel.getByText('Basics, lesson 3 · Step 1 of 5')).toBeVisible();
   await lesson.expectPhase('Read');
   await expectAccessible(page);
   await lesson.button('Continue').click();
@@ -132,7 +132,9 @@ test('the lesson detects when the student causes a stale read', async ({ page })
   const [lesson, cluster] = [new Lesson(page), new ClusterPage(page)];
   await page.goto('./#lesson/stale-read/your-turn');
   await lesson.expectPhase('Your turn');
-  await cluster.chooseServerAction(4, 'Read here');
+  await cluster.server(4).click();
+  await cluster.selectionAction('More').click();
+  await page.getByRole('menuitem', { name: /^Read here/ }).click();
   await page.getByRole('radio', { name: /^Local read \(any server\)/ }).check();
   await cluster.button('Send').click();
   await expect(lesson.panel).toContainText('The server had not applied x=2 yet');
@@ -145,12 +147,12 @@ test('an open question blocks playback, and the submit button is visible at ever
   await lesson.open('two-writes');
   await lesson.expectPhase('Predict');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
-  const logsHeading = page.getByRole('heading', { name: /^Logs at/ });
-  const initialText = await logsHeading.innerText();
+  const { clock } = new ClusterPage(page);
+  const initialTime = await clock.innerText();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('End');
   await page.keyboard.press('Space');
-  await expect(logsHeading).toHaveText(initialText);
+  await expect(clock).toHaveText(initialTime);
   await lesson.expectPhase('Predict');
 
   for (const [width, height] of [

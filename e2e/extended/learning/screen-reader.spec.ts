@@ -22,7 +22,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   // The leader and its term are announced.
   expect(atStart).toMatch(/S1 is the leader of term 3/);
   const tree = await screenReader.accessibilityTree();
-  expect(tree).toMatch(/heading "Lesson \d+: Replacing an unreachable leader" \[level=1\]/);
+  expect(tree).toMatch(/heading "Replacing an unreachable leader" \[level=2\]/);
   expect(tree).toContain('Step 1 of 8');
   expect(tree).toMatch(/button "S1, leader, term 3, /);
 

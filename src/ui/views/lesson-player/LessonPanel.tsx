@@ -62,9 +62,9 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
       <LessonHeader openLesson={openLesson} />
       <div ref={scroller} className={styles.scroller}>
         <div className={styles.body}>
-          <h3 ref={heading} tabIndex={-1} className={styles.kicker}>
+          <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
             {headingText(openLesson)}
-          </h3>
+          </h2>
           <Phase key={positionKey} openLesson={openLesson} step={step}>
             <p className={styles.chips}>
               <DisabledRuleChip />

@@ -1,0 +1,77 @@
+import { expectAccessible } from '../../support/axe.ts';
+import { speedUpClock } from '../../support/fast-clock.ts';
+import { expect, test } from '../../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 657 }, hasTouch: true });
+
+test('a first visit has at most 22 controls, and on a phone the tour is finished by tapping where it points', async ({
+  page,
+}) => {
+  await speedUpClock(page);
+  await page.goto('./');
+  const welcome = page.getByRole('complementary', { name: 'Welcome to Raftarium' });
+  await expect(page.getByRole('gridcell').first()).toBeVisible();
+
+  await test.step('the first screen', async () => {
+    const controlCount = await page.locator('button, a[href], select, input, [role=slider]').evaluateAll(
+      (controls) =>
+        controls.filter((control) => {
+          const { bottom, width } = control.getBoundingClientRect();
+          // Servers, messages and log entries don't count, and neither does the skip link above the window.
+          return width > 1 && bottom > 0 && !control.closest('[data-thing], [role=grid]');
+        }).length,
+    );
+    expect(controlCount).toBeLessThanOrEqual(22);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(welcome.getByRole('link', { name: /^Exam practice/ })).toBeInViewport({ ratio: 1 });
+    await expectAccessible(page);
+  });
+
+  const lesson = page.getByRole('complementary', { name: 'Lesson' });
+  const ring = page.locator('[data-tour-pointer]');
+  const tapButton = (name: string) => lesson.getByRole('button', { name, exact: true }).tap();
+
+  /** Waits until the tour's ring surrounds the control with this name, and taps there. */
+  async function tapPointedControl(name: RegExp): Promise<void> {
+    const centerOf = (box: { x: number; y: number; width: number; height: number } | null) =>
+      box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    await expect(async () => {
+      const center = centerOf(await ring.boundingBox({ timeout: 500 }))!;
+      const controls = await page.getByRole('button', { name }).all();
+      const centers = await Promise.all(controls.map(async (control) => centerOf(await control.boundingBox())));
+      expect(centers.some((other) => other && Math.hypot(other.x - center.x, other.y - center.y) < 4)).toBe(true);
+      await page.touchscreen.tap(center.x, center.y);
+    }).toPass({ intervals: [50] });
+  }
+  async function finishTask(): Promise<void> {
+    await expect(lesson.getByText('Done:')).toBeVisible();
+    await tapButton('Continue');
+  }
+
+  await test.step('the tour', async () => {
+    await welcome.getByRole('button', { name: /^2-minute tour/ }).tap();
+    await tapPointedControl(/^Play$/);
+    await finishTask();
+    await tapPointedControl(/AppendEntries/);
+    await expect(lesson.getByRole('heading', { name: /AppendEntries/ }).first()).toBeInViewport();
+    await tapButton('Continue');
+    await tapPointedControl(/^S1, leader/);
+    await tapPointedControl(/^Crash/);
+    await finishTask();
+    await tapPointedControl(/^Play$/);
+    await finishTask();
+    await tapPointedControl(/^S1, /);
+    await tapPointedControl(/^Restart/);
+    await finishTask();
+    await tapPointedControl(/^Tools$/);
+    await page.getByRole('menuitem', { name: /^Write/ }).tap();
+    await page.getByRole('dialog').getByRole('button', { name: /^Send/ }).tap();
+    await finishTask();
+    await expect(page.getByRole('gridcell', { name: /x=1/ }).first()).toBeInViewport();
+    for (const name of ['Continue', 'Continue', 'Continue', 'Finish']) {
+      await expect(ring).toBeVisible();
+      await tapButton(name);
+    }
+    await expect(lesson.getByRole('heading', { name: 'Lesson complete' })).toBeVisible();
+  });
+});
