@@ -175,7 +175,7 @@ test('the cluster view shows neither the scenario title nor the replica counts w
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
   await lesson.expectPhase('Predict');
-  const replicaCount = page.getByText(/^Cnew: only 1 of 3$/);
+  const replicaCount = page.getByText(/^Cnew: 1 of 3/);
   await expect(replicaCount).toBeAttached();
   await expect(replicaCount).toBeHidden();
   await expect(page.getByText('Replacing two servers through joint consensus')).toHaveCount(0);

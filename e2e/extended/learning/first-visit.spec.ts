@@ -13,15 +13,12 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
   await expect(page.getByRole('gridcell').first()).toBeVisible();
 
   await test.step('the first screen', async () => {
-    const controlCount = await page.locator('button, a[href], select, input, [role=slider]').evaluateAll(
-      (controls) =>
-        controls.filter((control) => {
-          const { bottom, width } = control.getBoundingClientRect();
-          // Servers, messages and log entries don't count, and neither does the skip link above the window.
-          return width > 1 && bottom > 0 && !control.closest('[data-thing], [role=grid]');
-        }).length,
-    );
-    expect(controlCount).toBeLessThanOrEqual(22);
+    // Servers, messages and log entries don't count, and the skip link is visible only while it has the focus.
+    const controls = page
+      .locator(':is(button, a[href], select, input, [role=slider]):not([data-thing], [role=grid] *)')
+      .filter({ visible: true, hasNotText: /^Skip to/ });
+    const labels = await controls.allInnerTexts();
+    expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(22);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(welcome.getByRole('link', { name: /^Exam practice/ })).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);
