@@ -48,7 +48,7 @@ test('joint consensus lasts while voters use C_old,new, although the crashed lea
   const withS1 = (changes: Parameters<typeof makeServer>[1]) => ({
     ...sampleState,
     membership,
-    servers: sampleServers.map((_, id) => makeServer(id, id === 1 ? changes : {})),
+    servers: sampleServers.map((server, id) => server && makeServer(id, id === 1 ? changes : {})),
   });
   expect(activeJointConfiguration(withS1({ status: 'down' }))).toBe(joint);
   expect(activeJointConfiguration(withS1({ role: 'leader' }))).toBeUndefined();
