@@ -64,7 +64,7 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
     await page.getByRole('menuitem', { name: /^Write/ }).tap();
     await page.getByRole('dialog').getByRole('button', { name: /^Send/ }).tap();
     await finishTask();
-    await expect(page.getByRole('gridcell', { name: /x=1/ }).first()).toBeInViewport();
+    await expect(page.getByRole('grid').getByText('x=1').first()).toBeInViewport();
     for (const name of ['Continue', 'Continue', 'Continue', 'Finish']) {
       await expect(ring).toBeVisible();
       await tapButton(name);
