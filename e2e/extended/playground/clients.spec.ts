@@ -36,12 +36,19 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.open();
   await press(page, 'Shift+W');
-  await cluster.button('Add a client').click();
-  await expect(cluster.button('C2.')).toHaveAttribute('aria-pressed', 'true');
+  const clientCount = page.getByRole('textbox', { name: 'Number of clients, exact value' });
+  await expect(clientCount).toBeInViewport();
+  await clientCount.fill('2');
+  await clientCount.press('Enter');
   await page.getByRole('radio', { name: /^Lease/ }).check();
   await cluster.button('Use this read mode for all clients').click();
-  await page.getByRole('group', { name: 'Cut C2’s links to' }).getByRole('button', { name: 'S1' }).click();
   await expectAccessible(page);
+  await cluster.button('C2.').press('Enter');
+  await cluster.selectionAction('More').click();
+  await page.getByRole('menuitem', { name: 'Cut link to S4' }).click();
+  await expect(page.getByRole('tabpanel', { name: 'Details' })).toContainText(
+    /Read mode\s*Lease read\s*Links cut to\s*S4/,
+  );
   await runTo(cluster, 0.5);
   await expect(clusterView.getByText(/^lease:? .*\d+ ms( left)?$/)).toBeVisible();
 
@@ -53,10 +60,12 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   await press(page, 'Enter');
   await expect(clusterView.getByText(/^clock .*50%$/)).toBeVisible();
 
-  await cluster.openPanel('Network');
+  await cluster.openPanel('Settings');
   await page.getByRole('combobox', { name: 'Second server' }).selectOption('S4');
   await cluster.button('Edit link…').click();
-  await cluster.button('Make S1 to S4 flaky…').click();
+  await cluster.selectionAction('Flaky').click();
+  await page.getByRole('menuitem', { name: 'Make S1 to S4 flaky…' }).click();
+  await expect(page.getByRole('dialog').getByRole('textbox')).toBeFocused();
   await press(page, '3', '0', 'Enter');
   await cluster.button('Heal C2’s links').click();
   await expect(cluster.button('Heal C2’s links')).toBeHidden();

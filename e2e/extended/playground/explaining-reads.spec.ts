@@ -2,16 +2,11 @@ import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-for (const [scenario, condition, heading, reason] of [
-  [
-    'stale-read',
-    'a response is not linearizable',
-    'Why is this response stale?',
-    'S1 had not learned that S3 was elected',
-  ],
-  ['read-index', 'a read has to wait…', 'Why is there no response yet?', 'unreachable from S1'],
+for (const [scenario, condition, verdict, reason] of [
+  ['stale-read', 'a response is not linearizable', "C1's read of x is stale", 'S1 had not learned that S3 was elected'],
+  ['read-index', 'a read has to wait…', 'C1 has not received a response', 'unreachable from S1'],
 ] as const) {
-  test(`runs until ${condition}, and explains the read in the Why? panel`, async ({ page }) => {
+  test(`runs until ${condition}, and explains the read under Why?`, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await page.goto(`/#${scenario}`);
     await expect(cluster.button(/^S5, /)).toBeVisible();
@@ -19,11 +14,12 @@ for (const [scenario, condition, heading, reason] of [
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: condition }).click();
     if (condition.endsWith('…')) await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-    await page.getByRole('tab', { name: 'Why?' }).click();
-    const panel = page.getByRole('tabpanel', { name: 'Why?' });
-    await expect(panel).toContainText(heading);
-    await expect(panel).toContainText(reason);
-    await expect(panel).toContainText('C1 reads x from S1');
+    await expect(dialog).toBeHidden();
+    await page.keyboard.press('y');
+    const why = page.getByRole('group', { name: 'Why?' });
+    await expect(why).toContainText(verdict);
+    await expect(why).toContainText(reason);
+    await expect(why).toContainText('C1 reads x from S1');
     await expectAccessible(page);
   });
 }

@@ -7,13 +7,14 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 const STALE_READ_HEADLINE = 'Stale read: C1 got x=1, but x was already 2';
+const safetyTab = (page: Page): Locator => page.getByRole('tabpanel', { name: 'Safety' });
 const requestGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
 
 async function openStaleRead(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await page.goto('./#stale-read');
-  await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await cluster.tab('Safety').click();
+  await expect(safetyTab(page)).toContainText('Linearizability holds');
   await cluster.button('Skip ahead to the violation').click();
   await expect(cluster.headline).toHaveText(STALE_READ_HEADLINE);
   return cluster;
@@ -25,9 +26,8 @@ test('a stale read shows its two conflicting operations, and a replay with ReadI
   const cluster = await openStaleRead(page);
   const conflict = page.getByRole('list', { name: 'Operations that cannot be linearized' }).getByRole('listitem');
   await expect(conflict).toHaveText([/C2 sets x to 2 and gets a confirmation/, /C1 reads x and gets 1/]);
-  await expect(
-    page.getByRole('region', { name: 'Safety properties' }).getByRole('img', { name: /holds$/ }),
-  ).toHaveCount(5);
+  await expect(cluster.tab('Safety')).toHaveAccessibleName('Safety is violated');
+  await expect(safetyTab(page)).toContainText('All five safety properties hold.');
 
   const staleRead = requestGrid(page).getByRole('gridcell', { name: /gets 1, from .* Conflicts with: C2 sets x to 2/ });
   await expect(staleRead).toBeAttached();
@@ -40,12 +40,12 @@ test('a stale read shows its two conflicting operations, and a replay with ReadI
     'C1 tries to read x and is waiting for a response',
   );
   await expect(cluster.tab('Safety')).toBeFocused();
-  await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
+  await expect(cluster.tab('Safety')).toHaveAccessibleName('Safety holds');
   await expectAccessible(page);
 
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(STALE_READ_HEADLINE);
-  await cluster.button(/^Space-time/).click();
+  await cluster.chooseFromTransportMenu(/^Space-time/);
   await expect(cluster.button('Zoom to causes')).toBeVisible();
   await expect(staleRead).toBeAttached();
 });

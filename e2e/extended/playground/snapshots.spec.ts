@@ -1,4 +1,5 @@
 import { expectAccessible } from '../../support/axe.ts';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** A link to the moment when S1 has ten entries, the first eight of them in a snapshot, and S3 has none. */
@@ -15,13 +16,11 @@ test('a compacted log can be read entry by entry with a keyboard and a screen re
   await expect(thirdEntry).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(thirdEntry).toHaveAttribute('aria-selected', 'true');
-  await page.getByRole('tab', { name: 'Inspect' }).click();
-  const panel = page.getByRole('tabpanel', { name: 'Inspect' });
-  await expect(panel.getByRole('heading', { name: 'Entry 3' })).toBeVisible();
-  await expect(panel).toContainText(/stored on\s*S1 and S2 \(2 of 3\)\s*in a snapshot on\s*S1/);
+  const panel = page.getByRole('tabpanel', { name: 'Details' });
+  await expect(panel.getByRole('heading', { name: 'Entry 3 in S1’s log', exact: true })).toBeVisible();
+  await expect(panel).toContainText(/Stored on\s*S1 and S2 \(2 of 3\)\s*In a snapshot on\s*S1/);
   await expectAccessible(page);
-  await panel.getByRole('button', { name: 'Why can’t entry 3 be sent?' }).click();
-  await expect(page.getByRole('heading', { name: 'S1 can no longer send entry 3' })).toBeVisible();
+  await expect(panel.getByRole('group', { name: 'Why?' })).toContainText('S1 can no longer send entry 3');
 
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(grid.getByText('snapshot 1–8', { exact: true })).toBeInViewport({ ratio: 1 });
@@ -32,10 +31,11 @@ test('after a snapshot is taken, the next key press triggers no other action', a
   await page.goto(COMPACTED_LOG_LINK);
   const leader = page.getByRole('button', { name: /^S1, leader/ });
   await leader.click();
-  const snapshotButton = page.getByRole('toolbar', { name: 'S1' }).getByRole('button', { name: /^Take a snapshot/ });
-  await snapshotButton.click();
-  await expect(snapshotButton).toHaveCount(0);
-  await expect(leader).toBeFocused();
+  const more = new ClusterPage(page).selectionAction('More');
+  await more.click();
+  await page.getByRole('menuitem', { name: /^Take a snapshot/ }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(more).toBeFocused();
   await page.keyboard.press('Space');
   await expect(leader).toHaveAccessibleName(/^S1, leader/);
 });

@@ -1,6 +1,6 @@
 /**
  * The protocol options: features that servers add to Figure 2. The five safety properties never depend on them. The option
- * types, run validation, the scenario schema, the CLI's help and the Options panel are all derived from this table.
+ * types, run validation, the scenario schema, the CLI's help and Settings > Protocol options are all derived from this table.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 
@@ -148,7 +148,7 @@ export const needsCheckQuorum = (values: OptionValues): boolean =>
 
 export const optionOf = (id: OptionId): OptionDefinition => OPTIONS.find((option) => option.id === id)!;
 
-/** Combinations of options that resemble a known system. The Options panel lists the remaining differences. */
+/** Combinations of options that resemble a known system. The side panel lists the remaining differences. */
 export const PRESETS = [
   {
     id: 'paper',

@@ -1,6 +1,6 @@
 /**
  * Checks that all views agree on the cluster's status. At random points in random runs, the labels, the headline, the
- * Why? panel and the screen reader text are compared with a naive analysis of the simulator's state.
+ * Why? section and the screen reader text are compared with a naive analysis of the simulator's state.
  */
 import { expect, test } from 'vitest';
 import { speakState } from '../../narration/state/spoken-state.ts';
@@ -235,12 +235,12 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
     }
 }
 
-/** Checks that the headline and the Why? panel agree on whether any candidate can win. */
+/** Checks that the headline and the Why? section agree on whether any candidate can win. */
 function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>): void {
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
   const { text, detail: subtitle } = headlineOf({ ...view, isManualClock: false });
-  // The Why? panel's explanation of why there is no leader.
+  // The Why? section's explanation of why there is no leader.
   const whyText = diagnosisText(diagnosis, 0).reasons.map(plainText).join(' ');
   const context = `${text}. ${subtitle} ${whyText}`;
   expect(text, context).not.toMatch(/No server can win/.test(whyText) ? /^Election: S. needs/ : /^No majority/);

@@ -10,12 +10,9 @@ const labels = {
 const selectPreset = ({ network }: State) => presetOf(network.options);
 
 /**
- * Whether the servers use an extension to the paper's protocol. Turning off the no-op entry, as many scenarios do,
- * doesn't count.
+ * A chip that is shown while any protocol extension is on. Turning off the no-op entry, as many scenarios do, doesn't
+ * count. A click opens the protocol options.
  */
-export const selectUsesExtensions = (state: State): boolean => selectPreset(state)?.id !== 'paper';
-
-/** A chip that is shown while any protocol extension is on. A click opens the protocol options. */
 export function OptionsChip() {
   const preset = useStore(selectPreset);
   if (preset?.id === 'paper') return null;

@@ -22,7 +22,8 @@ import { ServerDetails } from './ServerDetails.tsx';
 
 /**
  * The Details tab: the selection's data, then Why?, then everything else about the selection. `children` go above the
- * data, in the same scroll area. In a lesson, the tab offers no way to leave the lesson's run, and explains nothing during a question.
+ * data, in the same scroll area. In a lesson, the tab has no links to the model checker, and explains nothing during a
+ * question.
  */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   // `comparedBranch` is 0 if no comparison is open.

@@ -66,7 +66,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
 }
 
 /**
- * A button that opens the answer to a question in the Why? tab. `voter` asks why the server doesn't count toward a
+ * A button that opens the answer to a question under Why?. `voter` asks why the server doesn't count toward a
  * majority, and `members` asks why it uses its configuration.
  */
 function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>) {

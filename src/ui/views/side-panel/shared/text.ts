@@ -11,6 +11,5 @@ export const sidePanelText = {
   none: 'none',
   changed: 'changed',
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
-  actions: 'Actions',
   goToPoint: 'Go to this point',
 } as const;
