@@ -89,5 +89,5 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.skipUntilHeadline(/^Split vote in term \d+/);
   });
 
-  await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();
+  await expect(cluster.tab('Safety')).toHaveAccessibleName(/holds/);
 });

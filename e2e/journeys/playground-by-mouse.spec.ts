@@ -25,7 +25,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
 
   const secondLeader = await cluster.leaderId();
   await test.step('the old leader restarts and catches up', async () => {
-    await cluster.chooseServerAction(firstLeader, 'Restart');
+    await cluster.selectionAction('Restart').click();
     await cluster.button('Play').click();
     await expect.poll(() => cluster.haveSameLog(firstLeader, secondLeader)).toBe(true);
     await cluster.pause();
@@ -35,8 +35,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
   await test.step('the new leader and its neighbor are partitioned from the rest, and the majority elects another leader', async () => {
     await cluster.button('Partition').click();
     await lasso(page, cluster, secondLeader, neighbor);
-    await cluster.button('Select').click();
-    await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
+    await expect(page.getByText('Minority: 2 of 5').first()).toBeVisible();
     await write(page, cluster, secondLeader, 'Set');
     await cluster.playUntilHeadline(new RegExp(`^S[^${secondLeader}${neighbor}] is the leader of term`));
   });
@@ -44,18 +43,17 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
   const thirdLeader = await cluster.leaderId();
   await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
     await write(page, cluster, thirdLeader, 'Increment');
-    await cluster.tab('Network').click();
     await cluster.button('Play').click();
-    await page.getByRole('tabpanel', { name: 'Network' }).getByRole('button', { name: 'Heal all' }).click();
+    await cluster.chooseTool(/^Heal everything/);
     await expect.poll(() => cluster.haveSameLog(secondLeader, thirdLeader)).toBe(true);
     await cluster.pause();
     await cluster.tab('Events').click();
     const deletionPattern = new RegExp(`S[${secondLeader}${neighbor}] (steps down and )?deletes entr`);
     const deletionRow = cluster.eventList.getByRole('row').filter({ hasText: deletionPattern });
     await deletionRow.first().getByRole('button', { name: /AE-3/ }).click();
-    const rules = page.getByRole('tabpanel', { name: 'Rules' });
+    const rules = page.getByRole('tabpanel', { name: 'Settings' });
     await expect(rules.getByRole('button', { name: /AE-3/, expanded: true })).toBeVisible();
-    await expect(rules.getByText('§5.3').first()).toBeVisible();
+    await expect(rules.getByText('§5.3').filter({ visible: true }).first()).toBeVisible();
   });
 
   await test.step('all followers time out together, so the vote is split', async () => {
@@ -65,8 +63,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.skipUntilHeadline(/^Split vote in term \d+/);
   });
 
-  await cluster.tab('Safety').click();
-  await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();
+  await expect(cluster.tab('Safety')).toHaveAccessibleName(/holds/);
   await expect(headline).not.toHaveText(/violated/);
 });
 

@@ -80,11 +80,11 @@ test('radio buttons, tabs and tooltips follow the standard keyboard conventions'
   await test.step('the tabs are a single tab stop, and arrow keys switch between them', async () => {
     await cluster.tab('Events').focus();
     for (const [key, name] of [
-      ['ArrowRight', 'Rules'],
-      ['End', 'Teach'],
-      ['ArrowRight', 'Why?'],
-      ['ArrowLeft', 'Teach'],
-      ['Home', 'Why?'],
+      ['ArrowRight', 'Safety'],
+      ['End', 'Settings'],
+      ['ArrowRight', 'Details'],
+      ['ArrowLeft', 'Settings'],
+      ['Home', 'Details'],
     ] as const) {
       await page.keyboard.press(key);
       await expect(cluster.tab(name)).toBeFocused();
@@ -96,7 +96,7 @@ test('radio buttons, tabs and tooltips follow the standard keyboard conventions'
   });
 
   await test.step('arrow keys choose a radio button, and other keys remain page shortcuts', async () => {
-    await cluster.tab('Network').click();
+    await cluster.tab('Settings').click();
     const sides = page.getByRole('radiogroup', { name: 'Side for S2' });
     await sides.getByRole('radio', { name: 'A' }).click();
     const events = await cluster.eventCount();
@@ -126,7 +126,7 @@ test('radio buttons, tabs and tooltips follow the standard keyboard conventions'
     await expect(tip).toHaveText('Step forward one event');
 
     // Esc closes the dialog even while a tooltip is showing.
-    await cluster.button('Keyboard shortcuts').press('Enter');
+    await cluster.button('New run').press('Enter');
     const close = page.getByRole('dialog').getByRole('button', { name: 'Close' });
     await close.focus();
     await page.keyboard.press('Tab');

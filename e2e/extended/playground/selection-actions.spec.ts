@@ -1,31 +1,40 @@
 import { ClusterPage } from '../../support/cluster.ts';
+import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('a selected server shows its actions, and a partition can be healed in the cluster view', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  const toolbar = page.getByRole('toolbar', { name: 'S3' });
+  const toolbar = page.getByRole('toolbar', { name: 'Actions for S3' });
 
-  await test.step('Tab moves from a server to its buttons, and Escape moves back', async () => {
+  await test.step('Tab reaches a server’s buttons, which keep the focus, and Escape moves back', async () => {
     await cluster.server(3).click();
     await expect(toolbar).toBeVisible();
-    await page.keyboard.press('Tab');
-    await expect(toolbar.getByRole('button', { name: 'Crash, S3' })).toBeFocused();
+    await new Keyboard(page).moveFocusTo(cluster.selectionAction('Crash'));
     await page.keyboard.press('Enter');
     await expect(cluster.server(3)).toHaveAccessibleName(/down/);
-    await expect(toolbar.getByRole('button', { name: 'Restart, S3' })).toBeFocused();
+    await expect(cluster.selectionAction('Restart')).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(cluster.server(3)).toBeFocused();
     await expect(toolbar).toBeVisible();
   });
 
+  await test.step('the buttons keep their places when the server is isolated', async () => {
+    const writeBox = await cluster.selectionAction('Write').boundingBox();
+    await cluster.selectionAction('Isolate').click();
+    await expect(page.getByText('Minority: 1 of 5')).toBeVisible();
+    expect(await cluster.selectionAction('Write').boundingBox()).toEqual(writeBox);
+    await cluster.selectionAction('Reconnect').click();
+    await expect(page.getByText('Minority: 1 of 5')).toHaveCount(0);
+  });
+
   await test.step('the Heal button disappears with the partition', async () => {
     for (const key of ['l', '1', '2', 'Enter']) await page.keyboard.press(key);
     const healButton = cluster.button('Heal the partition');
-    await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
+    await expect(page.getByText('Minority: 2 of 5').first()).toBeVisible();
     await healButton.click();
     await expect(healButton).toBeHidden();
-    await expect(page.getByText('Minority side: 2 of 5')).toHaveCount(0);
+    await expect(page.getByText('Minority: 2 of 5')).toHaveCount(0);
   });
 });
 
@@ -33,9 +42,11 @@ test('Space and arrow keys control playback after a click, and the focused contr
   const cluster = new ClusterPage(page);
   await cluster.open();
 
-  await test.step('Space plays a scenario that was started paused', async () => {
-    await cluster.button('Scenarios').click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Start paused' }).click();
+  await test.step('Space pauses and plays a run that was just opened', async () => {
+    await cluster.button('New run').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+    await expect(cluster.button('Pause')).toBeFocused();
+    await page.keyboard.press('Space');
     await expect(cluster.button('Play')).toBeFocused();
     await page.keyboard.press('Space');
     await expect(cluster.button('Pause')).toBeVisible();
@@ -45,7 +56,7 @@ test('Space and arrow keys control playback after a click, and the focused contr
   });
 
   await test.step('the keys still control playback after a click on a server or a tab', async () => {
-    for (const clickTarget of [cluster.server(2), cluster.tab('Rules')]) {
+    for (const clickTarget of [cluster.server(2), cluster.tab('Safety')]) {
       await clickTarget.click();
       const before = await cluster.eventCount();
       await page.keyboard.press('ArrowRight');
@@ -58,13 +69,13 @@ test('Space and arrow keys control playback after a click, and the focused contr
   });
 
   await test.step('Space presses a button that was focused with Tab', async () => {
-    await cluster.button('Scenarios').click();
+    await cluster.button('New run').click();
     await page.keyboard.press('Escape');
-    await expect(cluster.button('Scenarios')).toBeFocused();
+    await expect(cluster.button('New run')).toBeFocused();
     await page.keyboard.press('Tab');
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Space');
-    await expect(page.getByRole('dialog', { name: /Scenarios/ })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'New run' })).toBeVisible();
   });
 });
 
@@ -75,8 +86,8 @@ test('a teacher can write a question, share it without its answer, and present i
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.tab('Teach').click();
-  const notes = page.getByRole('tabpanel', { name: 'Teach' });
+  await cluster.chooseFromTransportMenu(/^Add a note or question/);
+  const notes = page.getByRole('region', { name: 'Notes and questions' });
 
   await test.step('the form reports what is missing until the question is complete', async () => {
     await notes.getByRole('button', { name: 'Add a question' }).click();
@@ -130,13 +141,9 @@ test('the write dialog links to the write rate setting, and clicking elsewhere r
   await expect(writeRate).toBeFocused();
   await page.keyboard.type('10');
   await page.keyboard.press('Enter');
-  // This field stays visible regardless of the selection.
-  await cluster.openPanel('Network');
   const latency = page.getByRole('textbox', { name: 'Latency, exact value', exact: true });
   await latency.fill('6');
   await page.keyboard.press('Enter');
-  await cluster.server(1).click();
-  await page.keyboard.press('Escape');
   // The next dialog returns the focus to the page, not to the field, so shortcuts keep working.
   await page.getByRole('region', { name: 'Cluster' }).click({ position: { x: 6, y: 200 } });
   await page.keyboard.press('g');

@@ -1,7 +1,7 @@
-import { type ComponentProps, type ComponentType, useEffect, useRef, useState } from 'react';
+import { type ComponentProps, type ComponentType, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useEndedMessage, wasDelivered } from '../../hooks/use-ended-message.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { icons, moveRovingFocus, recoverFocus, useTooltip } from '../../kit/controls/index.ts';
+import { hasPassiveFocus, icons, moveRovingFocus, recoverFocus, useTooltip } from '../../kit/controls/index.ts';
 import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
 import { useStore, whyCommandsBlocked } from '../../store/index.ts';
 import { ActionMenu } from './ActionMenu.tsx';
@@ -71,12 +71,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
       <p role="status" className={styles.note} data-error={(error !== '' && error !== whyMessageIsGone) || undefined}>
         {error || whyMessageIsGone}
       </p>
-      <div
-        role="toolbar"
-        aria-label={actionText.toolbar(targetName)}
-        className={styles.row}
-        onKeyDown={(event) => moveRovingFocus(event, 'button', 'horizontal')}
-      >
+      <div role="toolbar" aria-label={actionText.toolbar(targetName)} className={styles.row} onKeyDown={onRowKeyDown}>
         {rowActions.map(({ label, Icon, help, shortcut, disabledReason = '', effect }, i) => (
           // The key is the position, so that the focus stays on Crash when it becomes Restart.
           <ActionButton
@@ -99,6 +94,17 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
       {menu && <ActionMenu target={target} {...menu} onClose={() => setMenu(null)} showError={showError} />}
     </div>
   );
+}
+
+/** The arrow keys move within the row. For a keyboard user, Escape returns to the selection in the cluster view. */
+function onRowKeyDown(event: KeyboardEvent<HTMLElement>): void {
+  if (moveRovingFocus(event, 'button', 'horizontal') || event.key !== 'Escape') return;
+  // `data-thing` marks the button of a server, client, message or link in the cluster view.
+  const selected = document.querySelector<HTMLElement>('[data-thing][data-selected]');
+  if (!selected || hasPassiveFocus(event.target as Element)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  selected.focus();
 }
 
 interface ActionButtonProps extends ComponentProps<'button'> {
