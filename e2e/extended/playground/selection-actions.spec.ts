@@ -44,7 +44,7 @@ test('Space and arrow keys control playback after a click, and the focused contr
 
   await test.step('Space pauses and plays a run that was just opened', async () => {
     await cluster.button('New run').click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
     await expect(cluster.button('Pause')).toBeFocused();
     await page.keyboard.press('Space');
     await expect(cluster.button('Play')).toBeFocused();
