@@ -35,7 +35,7 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
     Math.max(entryCount, items.length - entryCount) <= RESERVED_LINES ? entryCount : Math.ceil(items.length / 2);
   const gridAreaOf = (i: number) => (i < lineCount ? `${i + 1} / 1` : `${i - lineCount + 1} / 2`);
   const children = items.map(({ item, term }, i) => (
-    <span key={item} style={{ gridArea: gridAreaOf(i) }}>
+    <span key={item} style={{ gridArea: gridAreaOf(i) }} title={logsText.legendHints[item]}>
       {!TEXT_ITEMS.includes(item) && <Swatch item={item} term={term} />}
       {labelOf(item)}
     </span>

@@ -44,7 +44,7 @@ describe('the logs', () => {
       ]);
     show();
     expect(legendItems()).toEqual([
-      ['committed', '1'],
+      ['committed', '3'],
       ['open', '3'],
       ['missing', '0'],
       ['commitIndex', '0'],
@@ -58,10 +58,18 @@ describe('the logs', () => {
       ),
     });
     expect(legendItems()).toEqual([
-      ['committed', '1'],
+      ['committed', '3'],
       ['open', '3'],
       ['missing', '0'],
     ]);
+  });
+
+  test('explain a committed entry that is beyond every commitIndex, while paused', () => {
+    const servers = sampleServers.map((server, id) => server && makeServer(id, { commitIndex: 4, lastApplied: 4 }));
+    show({ servers, playing: false });
+    expect(screen.getByText('Entry 5 is committed, but no server knows that yet')).toBeVisible();
+    show({ servers, playing: true });
+    expect(screen.queryByText(/no server knows/)).toBeNull();
   });
 
   test('have a single tab stop', () => {
@@ -75,7 +83,7 @@ describe('the logs', () => {
 
   test('show that a crash keeps the log, but not commitIndex and lastApplied', () => {
     show({ servers: withCrashedServer });
-    expect(screen.getByText('The log stays on disk.')).toBeVisible();
+    expect(screen.getByText(/The log stays on disk/)).toBeVisible();
     expect(screen.getAllByRole('row')[5]!.querySelector('i, [data-applied="yes"], [data-applied="hollow"]')).toBeNull();
   });
 
@@ -90,7 +98,7 @@ describe('the logs', () => {
       facts: {},
     } as const;
     show({ servers: withCrashedServer, violations: [violation] });
-    expect(screen.getAllByText(/^commitIndex \d, lastApplied \d$/)).toHaveLength(4);
+    expect(screen.getAllByText(/commitIndex \d, lastApplied \d$/)).toHaveLength(4);
     expect(count('[data-applied="hollow"]')).toBe(4);
     expect(screen.getByText('Before the crash')).toBeVisible();
   });
@@ -125,8 +133,8 @@ describe('the logs', () => {
     const message = { kind: 'voteRequest', from: 4, to: 2 };
     vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ message } as never);
     show({ selection: { kind: 'message', message: 9 } });
-    const notes = await screen.findAllByText(/^Last entry/);
-    expect(notes.map(({ textContent }) => textContent.replace('\n', ' '))).toEqual(
+    const notes = await screen.findAllByText(/Last entry/);
+    expect(notes.map(({ textContent }) => textContent.replace('\n', ' ').replace(/^S\d: /, ''))).toEqual(
       [2, 4].map((id) => `Last entry: index ${sampleServers[id]!.lastIndex}, term ${sampleServers[id]!.lastTerm}`),
     );
   });

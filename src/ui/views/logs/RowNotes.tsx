@@ -24,8 +24,9 @@ const GAP = 4;
 const OVERHANG = 16;
 
 /**
- * Draws each note after the last entry, or below the row if the entries leave no room. A note that fits in neither
- * place is left out. Screen readers get the same facts from the grid's row headers and cells.
+ * Draws each note after the last entry, or below the row if the entries leave no room. There it names its server,
+ * because it is between two rows. A note that fits in neither place is left out.
+ * Screen readers get the same facts from the grid's row headers and cells.
  */
 export function RowNotes({ notes, rows, top, left, availableWidth, entriesWidth, hasMarksBelow }: RowNotesProps) {
   const { rowHeight, cellTop, cellHeight } = rows;
@@ -42,7 +43,7 @@ export function RowNotes({ notes, rows, top, left, availableWidth, entriesWidth,
       : { left, top: rowTop + cellHeight + GAP + 2, height: LINE_HEIGHT };
     return (
       <span key={id} className={styles.note} style={style} data-tone={tone} aria-hidden="true">
-        {isBeside ? lines.join('\n') : oneLine}
+        {isBeside ? lines.join('\n') : `S${id}: ${oneLine}`}
       </span>
     );
   });

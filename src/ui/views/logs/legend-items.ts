@@ -35,7 +35,7 @@ export interface LegendSource {
 }
 
 interface Legend {
-  /** Each item with the lowest term that is drawn in its style, which rarely changes while the run plays. */
+  /** Each item with the highest term that is drawn in its style, so that it matches the newest entries. */
   readonly items: readonly { readonly item: LegendItem; readonly term: number }[];
   /** Whether an entry is from the starting logs, so that nobody knows if it was committed. */
   readonly hasUnknownCommitStatus: boolean;
@@ -68,7 +68,7 @@ export function useLegend(source: LegendSource): Legend {
   const showsVerdicts = useStore(selectShowsVerdicts);
   const rowMarks = useStore(useShallow(selectRowMarks(source)));
   const termByItem = new Map<LegendItem, number>();
-  const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.min(term, termByItem.get(item) ?? term));
+  const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
   let hasUnknownCommitStatus = false;
   for (const id of serverIds) {
     const snapshotIndex = visible.snapshotIndexes[id] ?? 0;

@@ -34,6 +34,7 @@ export const logsText = {
   grid: 'Logs of all servers',
   index: 'Index',
   entryNote: 'Each entry shows its term and command',
+  committedAhead: (index: number) => `Entry ${index} is committed, but no server knows that yet`,
   branch: (id: number) => `Branch ${id}`,
   showCommands: 'Show commands',
   hideCommands: 'Hide commands',
@@ -83,6 +84,12 @@ export const logsText = {
   incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
     `A snapshot of ${entriesUpTo(lastIndex).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
   openLegend: 'Open the full legend in Help',
+  /** Tooltips for the legend's items that students confuse. */
+  legendHints: {
+    committed:
+      'An entry is committed as soon as the leader that created it has replicated it on a majority. Each server finds out later, and then advances its commitIndex.',
+    commitIndex: 'The highest index that this server knows to be committed. Later entries may already be committed.',
+  } as Readonly<Record<string, string>>,
   legend: {
     committed: 'Committed',
     majority: 'On a majority',
