@@ -34,7 +34,7 @@ test('a partition is drawn with a finger, and each side is labeled', async ({ pa
   await tapMenuItem(page, 'Tools', /^Partition/);
   await expect(page.getByText(/^Draw a line between the two sides/)).toBeVisible();
   const [s1, s2] = [await cluster.centerOf(1), await cluster.centerOf(2)];
-  await page.mouse.move(s1.x - 40, s1.y - 40);
+  await page.mouse.move(s1.x - 40, s1.y - 15);
   await page.mouse.down();
   await page.mouse.move(s2.x + 40, s2.y + 40, { steps: 6 });
   await page.mouse.up();

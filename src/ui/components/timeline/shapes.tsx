@@ -58,9 +58,11 @@ export function RowMarks(props: {
   glyphSize: number;
 }) {
   const { row, x = 0, y, radius, candidateRadius, glyphSize } = props;
+  // Where two bullets would overlap, the later term is the one that matters.
+  const bullets = row.termBullets.filter((bullet, i, all) => (all[i + 1]?.x ?? Infinity) - bullet.x >= 1.5 * radius);
   return (
     <>
-      {row.termBullets.map((bullet, i) => (
+      {bullets.map((bullet, i) => (
         <TermBulletShape
           key={i}
           term={bullet.term}
