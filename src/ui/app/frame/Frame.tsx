@@ -89,14 +89,5 @@ export function useTimelineSize(screen: ScreenClass): { readonly height: number;
   return { height, style: style as CSSProperties };
 }
 
-/** A faint outline of the cluster, shown until the first frame arrives. */
-export function LoadingPlaceholder() {
-  return (
-    <div className={styles.loading}>
-      <svg viewBox="0 0 600 420" aria-hidden="true">
-        <ellipse cx="300" cy="200" rx="200" ry="150" />
-      </svg>
-      <p>{appText.loading}</p>
-    </div>
-  );
-}
+/** Shown until the first frame arrives. */
+export const LoadingPlaceholder = () => <p className={styles.loading}>{appText.loading}</p>;

@@ -2,6 +2,7 @@
  * One fixed-length slice of the run's history. Tiles are fetched one by one and cached, and a tile is fetched again
  * only while it is still growing or has messages in flight.
  */
+import { range } from 'd3';
 import type { Tiling } from '../../geometry/time-axis/tiling.ts';
 import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts';
 import { joinSegments, type RoleSegment, segmentAt } from '../../geometry/timeline/role-bars.ts';
@@ -45,22 +46,13 @@ export class TileCache {
     this.drawsPassingMessages = drawsPassingMessages;
   }
 
-  /** Fetches the tiles that are missing or may have changed, newest first, up to the end of the run. */
-  async refresh({ tileDuration, firstTile, lastTile }: Tiling, end: Micros, stopped = () => false): Promise<void> {
-    for (let index = Math.min(lastTile, Math.floor(end / tileDuration)); index >= firstTile && !stopped(); index--) {
-      const key = `${tileDuration} ${index}`;
-      if (this.cachedTiles.get(key)?.isFinal) continue;
-      const from = index * tileDuration;
-      const to = from + tileDuration;
-      // Start one microsecond early, so that a change exactly at the tile's start is recognized as a change.
-      const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
-      // An empty reply means that the worker is still starting, or that the run has been replaced.
-      if (timeline.tracks.length === 0) break;
-      const hasMessageInFlight = timeline.messages.some(
-        (message) => message.end === 'inFlight' && (this.drawsPassingMessages || message.sentAt >= from),
-      );
-      this.cachedTiles.set(key, { index, from, to, timeline, isFinal: end >= to && !hasMessageInFlight });
-    }
+  /**
+   * Fetches the tiles that are missing or may have changed, up to the end of the run. The requests go out together,
+   * newest first, because each reply can wait a long time for a busy page.
+   */
+  async refresh({ tileDuration, firstTile, lastTile }: Tiling, end: Micros): Promise<void> {
+    const newestTile = Math.min(lastTile, Math.floor(end / tileDuration));
+    await Promise.all(range(newestTile, firstTile - 1, -1).map((index) => this.refreshTile(index, tileDuration, end)));
     for (const [key, { index, from, to }] of this.cachedTiles)
       if (
         this.cachedTiles.size > MAX_CACHED_TILES &&
@@ -78,6 +70,21 @@ export class TileCache {
       else if (previous && fillsMissingTiles) tiles.push(this.extendTile(previous));
     }
     return tiles;
+  }
+
+  private async refreshTile(index: number, tileDuration: Micros, end: Micros): Promise<void> {
+    const key = `${tileDuration} ${index}`;
+    if (this.cachedTiles.get(key)?.isFinal) return;
+    const from = index * tileDuration;
+    const to = from + tileDuration;
+    // Start one microsecond early, so that a change exactly at the tile's start is recognized as a change.
+    const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
+    // An empty reply means that the worker is still starting, or that the run has been replaced.
+    if (timeline.tracks.length === 0) return;
+    const hasMessageInFlight = timeline.messages.some(
+      (message) => message.end === 'inFlight' && (this.drawsPassingMessages || message.sentAt >= from),
+    );
+    this.cachedTiles.set(key, { index, from, to, timeline, isFinal: end >= to && !hasMessageInFlight });
   }
 
   // Creates a placeholder for the tile after `previous`, in which each server's last state continues.

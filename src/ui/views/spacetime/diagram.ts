@@ -146,7 +146,7 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tileDu
     const cache = new TileCache(fetchTile, true);
     const refresh = async (isStopped: () => boolean) => {
       const { clock, recordedEnd } = useStore.getState();
-      await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(clock, recordedEnd.now), isStopped);
+      await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(clock, recordedEnd.now));
       if (isStopped()) return;
       // `false` leaves out missing tiles, instead of filling them in by extending the previous tile.
       const fetchedTiles = {

@@ -34,7 +34,7 @@ export function useTiles(axis: TimelineScale): readonly TimelineTile[] {
       const origin = getTimelineOrigin(axis);
       // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
       const target = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
-      await cache.refresh(timelineTiling(target, axis), recordedEnd.now, isStopped);
+      await cache.refresh(timelineTiling(target, axis), recordedEnd.now);
       if (!isStopped()) show();
     };
     const getInterval = () => refreshIntervalAt(useStore.getState().speed);
