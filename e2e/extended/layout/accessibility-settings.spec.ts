@@ -54,12 +54,14 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
             widen({ left: x, top: y, right: x + parseFloat(style.width), bottom: y + parseFloat(style.height) });
           }
           const isWidened = bottom - top > ownBox.height + 1 || right - left > ownBox.width + 1;
+          // A label may be far from its input, so the space between them is not a target that others could overlap.
+          const ownArea = { left, top, right, bottom };
           if (element.matches('input')) {
             const label = element.closest('label') ?? document.querySelector(`label[for="${element.id}"]`);
             if (label) widen(label.getBoundingClientRect());
           }
           const name = element.getAttribute('aria-label') ?? (element.innerText || element.tagName);
-          return { name: name.trim(), left, top, right, bottom, isWidened };
+          return { name: name.trim(), left, top, right, bottom, isWidened, ownArea };
         })
         .filter(({ left, right, top, bottom }) => right > left && bottom > top);
       const size = ({ left, top, right, bottom }: (typeof areas)[number]) =>
@@ -67,7 +69,9 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
       const smallAreas = areas.filter(
         ({ left, top, right, bottom }) => Math.round(right - left) < 44 || Math.round(bottom - top) < 44,
       );
-      const widenedAreas = areas.filter(({ isWidened }) => isWidened);
+      const widenedAreas = areas
+        .filter(({ isWidened }) => isWidened)
+        .map(({ name, ownArea }) => ({ name, ...ownArea }));
       const overlaps = widenedAreas.flatMap((a, i) =>
         widenedAreas
           .slice(i + 1)
@@ -203,10 +207,10 @@ test.describe('at 200% zoom', () => {
           });
           expect(obscuredControl, 'the control is in the viewport and not covered').toBe('');
         }
-        await cluster.button('Logs').click();
+        await cluster.button('Show the logs').click();
         await expect(page.getByRole('grid', { name: 'Logs of all servers' })).toBeInViewport();
         expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
-        await cluster.button('Cluster').click();
+        await cluster.button('Show the cluster').click();
       });
   });
 });

@@ -17,7 +17,7 @@ import { type CrashRecoveryActions, createCrashRecovery } from './lifecycle/cras
 import { createPreviousRun } from './lifecycle/previous-run.ts';
 import { createRunCapture } from './lifecycle/run-capture.ts';
 import { createRuns, type RunActions, type Runs } from './lifecycle/runs.ts';
-import { createLinkResolver } from './links/link-target.ts';
+import type { LinkResolver } from './links/link-target.ts';
 import { createRunHashWriter } from './links/link-writer.ts';
 import { createUrlSync } from './links/url-sync.ts';
 import { createNotices, type NoticeActions } from './notices/notices.ts';
@@ -160,7 +160,11 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const syllabusActions = createSyllabus({ store, notices, progress });
 
   // Links, sharing and presentation
-  const resolveLink = createLinkResolver({ store, environment, previousRun, scenarios, lessons });
+  // The code that reads links loads on first use, because a URL without a hash doesn't need it.
+  const resolveLink: LinkResolver = async (hash, isFirstLink) => {
+    const { createLinkResolver } = await import('./links/link-target.ts');
+    return createLinkResolver({ store, environment, previousRun, scenarios, lessons })(hash, isFirstLink);
+  };
   const writeRunHash = createRunHashWriter({ queries, scenarios });
   const urlSync = createUrlSync({ store, environment, notices, pages, capture, runs, resolveLink, writeRunHash });
   const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });

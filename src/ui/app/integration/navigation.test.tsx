@@ -13,7 +13,7 @@ test('the app bar links to each page, which gets a URL, a title and the focus', 
     const hash = `#${name.toLowerCase()}`;
     expect(navigationLink(name)).toHaveAttribute('href', hash);
     await user.click(navigationLink(name));
-    expect(window.location.hash).toBe(hash);
+    expect(window.location.hash).toContain(hash);
     expect(navigationLink(name)).toHaveAttribute('aria-current', 'page');
     expect(document.title).toContain(name);
     expect(screen.getByRole('main')).toHaveFocus();
@@ -34,7 +34,16 @@ test('on a page, the page shortcuts work and the run’s shortcuts do not', asyn
   expect(screen.queryByRole('dialog')).toBeNull();
   expect(window.location.hash).toBe('#practice');
   await user.keyboard('{Shift>}L{/Shift}');
-  expect(window.location.hash).toBe('#learn');
+  expect(window.location.hash).toBe('#learn/first-steps');
+});
+
+test('Learn puts the topic that it chose in the URL, without adding a history entry', async () => {
+  await renderApp('#figure-8');
+  const { length } = window.history;
+  await user.click(navigationLink('Learn'));
+  await user.click(navigationLink('Learn'));
+  expect(window.location.hash).toMatch(/^#learn\/\w/);
+  expect(window.history).toHaveLength(length + 1);
 });
 
 test('an action that is chosen in Search on a page runs in the Playground', async () => {

@@ -1,9 +1,10 @@
 /**
- * Resolves a parsed link to the run, lesson or page that it opens. A story is the list of notes and questions that
+ * Resolves a link to the run, lesson or page that it opens. A story is the list of notes and questions that
  * accompanies a run.
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import type { ParsedLink, LinkViewState, PageLinkTarget, SharedRun } from '../../../formats/link/index.ts';
+import { readLink } from '../../../formats/link/reader.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { defaultRun, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
@@ -53,7 +54,7 @@ interface Dependencies {
 }
 
 /** `isFirstLink` is true for the link that the page was loaded with. */
-export type LinkResolver = (link: ParsedLink, isFirstLink: boolean) => Promise<LinkTarget>;
+export type LinkResolver = (hash: string, isFirstLink: boolean) => Promise<LinkTarget>;
 
 export function createLinkResolver({
   store,
@@ -93,7 +94,8 @@ export function createLinkResolver({
     return { kind: 'run', storedRun, viewState, getNotice, warning };
   }
 
-  return async (link, isFirstLink) => {
+  return async (hash, isFirstLink) => {
+    const link = await readLink(hash);
     switch (link.kind) {
       case 'none':
         return { kind: 'nothing' };

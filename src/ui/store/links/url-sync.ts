@@ -152,7 +152,7 @@ export function createUrlSync({
       if (hasLeftLesson) shownHash = null;
       if (page === previousState.page && pageSection === previousState.pageSection) return;
       if (previousState.page === 'run') rememberCurrentRun();
-      updateHash(writePageLink(page, pageSection).slice(1), 'page', 'push');
+      updateHash(writePageLink(page, pageSection).slice(1), 'page', state.isDefaultSection ? 'replace' : 'push');
     } else if (!isOpeningLink()) {
       const hasClosedPage = previousState.page !== 'run';
       if (hasClosedPage && shownHash !== null) updateHash(shownHash, entryKindOf(state), 'push');
@@ -296,17 +296,11 @@ export function createUrlSync({
     pages.setPage(getState().page, getState().pageSection);
   }
 
-  /** The link parser is loaded on first use, because a URL without a hash doesn't need it. */
-  async function resolveHash(hash: string, isFirstLink: boolean): Promise<LinkTarget> {
-    const { readLink } = await import('../../../formats/link/reader.ts');
-    return resolveLink(await readLink(hash), isFirstLink);
-  }
-
   async function openHash(hash: string, isFirstLink: boolean, isCurrent: () => boolean): Promise<void> {
     const url = environment.getFullUrl();
     if (!isFirstLink) rememberCurrentRun();
     const visitedRun = visitedRuns.get(hash);
-    const target = visitedRun ? toLinkTarget(visitedRun) : await resolveHash(hash, isFirstLink);
+    const target = visitedRun ? toLinkTarget(visitedRun) : await resolveLink(hash, isFirstLink);
     if (!isCurrent()) return;
     if (target.kind === 'nothing') {
       followUrl(() => setState({ page: 'run' }));

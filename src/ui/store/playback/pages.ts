@@ -7,6 +7,8 @@ import type { Player } from './player.ts';
 export interface PageActions {
   /** `section` is a lowercase id, such as a topic on Learn. */
   setPage(page: ViewState['page'], section?: string): void;
+  /** Records the section that a page chose by itself, so that Back, a reload and Share lead to the same one. */
+  setDefaultSection(section: string): void;
   /** Records the logs on the log puzzle page, for its URL. */
   setLogPuzzle(puzzle: ViewState['logPuzzle']): void;
   /** Records the query whose result the model checker shows, for its URL. */
@@ -38,11 +40,12 @@ export function createPages({ store, player }: Dependencies): PageActions {
       pausedAt = { historyVersion, jumpCount };
       player.pause();
     } else if (previousPage === 'run') pausedAt = null;
-    store.setState({ page, pageSection, quizPreset: null });
+    store.setState({ page, pageSection, isDefaultSection: false, quizPreset: null });
   }
 
   return {
     setPage,
+    setDefaultSection: (pageSection) => store.setState({ pageSection, isDefaultSection: true }),
     setLogPuzzle: (logPuzzle) => store.setState({ logPuzzle }),
     setShownModelCheck: (shownModelCheck) => store.setState({ shownModelCheck }),
     openModelChecker(preset = {}) {

@@ -13,6 +13,8 @@ export interface ViewState {
   readonly page: 'run' | LinkedPage;
   /** The open part of the page, such as a topic id or 'glossary'; '' for the page's start. It appears in the URL. */
   readonly pageSection: string;
+  /** Whether the page chose `pageSection` by itself, because it was opened without one. */
+  readonly isDefaultSection: boolean;
   /** Increases whenever a link replaces the contents of a page, so that the page starts over with them. */
   readonly pageLinkCount: number;
   /** The logs on the log puzzle page, which appear in its URL; null until there are any. */
@@ -118,6 +120,7 @@ export type PanelDestination = PanelTab | SettingsSection | PanelAnchor | 'notes
 export const initialViewState: ViewState = {
   page: 'run',
   pageSection: '',
+  isDefaultSection: false,
   pageLinkCount: 0,
   logPuzzle: null,
   shownModelCheck: null,

@@ -1,18 +1,17 @@
 import { useId, useState } from 'react';
-import { PageLink } from '../../components/page/PageLink.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { icons, useTooltip } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { actions, useStore } from '../../store/index.ts';
+import { actions } from '../../store/index.ts';
 import styles from './AppBar.module.css';
-import { NAVIGATION_PAGES, navigationLinkProps, selectCurrentItem } from './navigation-items.ts';
+import { MAIN_PAGES } from './main-pages.ts';
+import { NavigationLink } from './NavigationLink.tsx';
 import { appBarText } from './text.ts';
 
 const MenuContent = lazyComponent(async () => (await import('./MenuContent.tsx')).MenuContent);
 
 /** The bar at the top of every page. On a phone, the bottom navigation has the links to the main pages instead. */
 export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean }) {
-  const currentItem = useStore(selectCurrentItem);
   return (
     <header className={styles.bar}>
       <p className={styles.product}>
@@ -21,20 +20,20 @@ export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean 
       </p>
       {showsNavigation && (
         <nav className={styles.navigation} aria-label={appBarText.navigation}>
-          {NAVIGATION_PAGES.map((page) => (
-            <PageLink key={page} className={styles.item} {...navigationLinkProps(page, currentItem)}>
+          {MAIN_PAGES.map((page) => (
+            <NavigationLink key={page} className={styles.item} page={page}>
               {pageText.names[page]}
-            </PageLink>
+            </NavigationLink>
           ))}
         </nav>
       )}
       <div className={styles.tools}>
         <DialogButton dialog="search" Icon={icons.Search} />
         <DialogButton dialog="share" Icon={icons.Share} />
-        <PageLink className={styles.item} {...navigationLinkProps('help', currentItem)}>
+        <NavigationLink className={styles.item} page="help">
           <icons.Help />
           <span className={styles.label}>{pageText.names.help}</span>
-        </PageLink>
+        </NavigationLink>
         <Menu />
       </div>
     </header>

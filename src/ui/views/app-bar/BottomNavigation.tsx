@@ -1,9 +1,8 @@
-import { PageLink } from '../../components/page/PageLink.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { icons } from '../../kit/controls/index.ts';
-import { useStore } from '../../store/index.ts';
 import styles from './BottomNavigation.module.css';
-import { NAVIGATION_PAGES, navigationLinkProps, selectCurrentItem } from './navigation-items.ts';
+import { MAIN_PAGES } from './main-pages.ts';
+import { NavigationLink } from './NavigationLink.tsx';
 import { appBarText } from './text.ts';
 
 const PAGE_ICONS = {
@@ -15,14 +14,13 @@ const PAGE_ICONS = {
 
 /** The links to the main pages on a phone. */
 export function BottomNavigation() {
-  const currentItem = useStore(selectCurrentItem);
   return (
     <nav className={styles.navigation} aria-label={appBarText.navigation}>
-      {NAVIGATION_PAGES.map((page) => (
-        <PageLink key={page} {...navigationLinkProps(page, currentItem)}>
+      {MAIN_PAGES.map((page) => (
+        <NavigationLink key={page} page={page}>
           {PAGE_ICONS[page]}
           {pageText.names[page]}
-        </PageLink>
+        </NavigationLink>
       ))}
     </nav>
   );

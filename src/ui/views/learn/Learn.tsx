@@ -1,5 +1,6 @@
+import { useEffect } from 'react';
 import type { SyllabusTopic } from '../../../content/lessons/types.ts';
-import { type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
 import { type CatalogContent, fetchCatalogContent } from '../../components/page/catalog-content.ts';
 import { Page } from '../../components/page/Page.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
@@ -16,6 +17,10 @@ export function Learn() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
   const showsSaved = useStore((state) => state.page === 'savedScenarios');
   const topic = useStore((state) => (content && !showsSaved ? topicToShow(content, state) : null));
+  const isTopicInUrl = useStore((state) => state.pageSection === topic?.id);
+  useEffect(() => {
+    if (topic && !isTopicInUrl) actions.setDefaultSection(topic.id);
+  }, [topic, isTopicInUrl]);
   return (
     <Page className={styles.page} title={showsSaved ? learnText.saved.title : learnText.documentTitle(topic?.title)}>
       {content ? (

@@ -1,10 +1,8 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { readPreference, savePreference } from '../../components/preferences.ts';
+import { MAX_WIDTH, MIN_WIDTH, setPanelWidth } from './panel-width.ts';
 import styles from './SidePanel.module.css';
 
 const labels = { separator: 'Side panel width', width: (px: number) => `${px} pixels` } as const;
-const MIN_WIDTH = 320;
-const MAX_WIDTH = 560;
 const KEYBOARD_STEP = 20;
 
 /**
@@ -16,15 +14,7 @@ export function ResizeHandle() {
   const [width, setWidth] = useState(MIN_WIDTH);
   const panel = () => handle.current!.parentElement!;
 
-  const resize = (px: number) => {
-    applyWidth(px);
-    savePreference('panelWidth', String(clamp(px)));
-  };
-
   useEffect(() => {
-    // If no width is stored, the layout's default applies.
-    const storedWidth = Number(readPreference('panelWidth') ?? Number.NaN);
-    if (Number.isFinite(storedWidth)) applyWidth(storedWidth);
     // Keep a reference, because the observer can still fire just after the panel unmounts.
     const panelElement = panel();
     const observer = new ResizeObserver(() => setWidth(panelElement.offsetWidth));
@@ -43,11 +33,11 @@ export function ResizeHandle() {
     if (newWidth === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    resize(newWidth);
+    setPanelWidth(newWidth);
   };
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-    resize(panel().getBoundingClientRect().right - event.clientX);
+    setPanelWidth(panel().getBoundingClientRect().right - event.clientX);
   };
   return (
     <div
@@ -66,11 +56,4 @@ export function ResizeHandle() {
       onPointerMove={onPointerMove}
     />
   );
-}
-
-const clamp = (px: number): number => Math.round(Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, px)));
-
-/** Sets a CSS variable that the page layout reads, so that the panel and the logs share a left edge. */
-function applyWidth(px: number): void {
-  document.documentElement.style.setProperty('--panel-width', `${clamp(px)}px`);
 }

@@ -1,18 +1,10 @@
-import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { tabPanelProps } from '../../kit/controls/index.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore } from '../../store/index.ts';
+import { ActiveTab } from './ActiveTab.tsx';
 import { PANEL_ID_PREFIX, PanelTabs, panelTabsText } from './PanelTabs.tsx';
 import { ResizeHandle } from './ResizeHandle.tsx';
 import styles from './SidePanel.module.css';
-
-/** Loaded after the first paint, when there are no events to explain yet. */
-const DeferredActiveTab = lazyComponent(async () => (await import('./ActiveTab.tsx')).ActiveTab, afterFirstPaint);
-
-const DeferredSelectionActions = lazyComponent(
-  async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
-  afterFirstPaint,
-);
 
 /** The side panel: four tabs, and the actions for the selection below them. It fills the box that it is given. */
 export function SidePanel() {
@@ -23,9 +15,9 @@ export function SidePanel() {
       <PanelTabs />
       <div {...tabPanelProps(PANEL_ID_PREFIX, tab)} className={styles.tabPanel} data-tab={tab}>
         <h2 className="visually-hidden">{panelTabsText.tabs[tab]}</h2>
-        <DeferredActiveTab tab={tab} />
+        <ActiveTab tab={tab} />
       </div>
-      <DeferredSelectionActions />
+      <SelectionActions />
     </aside>
   );
 }

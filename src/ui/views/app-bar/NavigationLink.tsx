@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { actions, type State, useStore } from '../../store/index.ts';
+
+type NavigationItem = 'run' | 'learn' | 'practice' | 'teach' | 'help';
+
+const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
+  run: 'run',
+  learn: 'learn',
+  savedScenarios: 'learn',
+  editor: 'learn',
+  practice: 'practice',
+  quiz: 'practice',
+  experiment: 'practice',
+  logEditor: 'practice',
+  modelChecker: 'practice',
+  game: 'practice',
+  teach: 'teach',
+  help: 'help',
+};
+
+/** Selects the navigation item that the open page belongs to. A lesson belongs to Learn. */
+const selectCurrentItem = ({ page, lesson }: State): NavigationItem =>
+  page === 'run' && lesson !== null ? 'learn' : ITEM_OF_PAGE[page];
+
+/** A link in the app bar or the bottom navigation. */
+export function NavigationLink(props: {
+  readonly page: NavigationItem;
+  readonly className?: string | undefined;
+  readonly children: ReactNode;
+}) {
+  const { page } = props;
+  const isCurrent = useStore(selectCurrentItem) === page;
+  // The link to the open page stays in its section, so that it adds no history entry.
+  const section = useStore((state) => (state.page === page ? state.pageSection : ''));
+  return (
+    <PageLink
+      {...props}
+      section={section}
+      aria-current={isCurrent ? 'page' : undefined}
+      // The tour finds the controls that it points at by this attribute.
+      data-tour={page}
+      // An open lesson takes the Playground's place, so this link ends the lesson.
+      onClick={page === 'run' ? actions.leaveLesson : undefined}
+    />
+  );
+}
