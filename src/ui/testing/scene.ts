@@ -320,6 +320,7 @@ export const sampleState: State = {
   previousRun: null,
   firstVisitHint: 'none',
   isWelcomeOpen: false,
+  demoWriteCount: 0,
   eventList: { filter: 'key', server: 0, rows: eventRows, matchCount: 2, totalCount: 141, pendingRowCount: 0 },
   page: 'run',
   scenario: null,

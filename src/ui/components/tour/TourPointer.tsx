@@ -4,13 +4,11 @@ import styles from './TourPointer.module.css';
 import { selectTourTargets } from './targets.ts';
 
 /** The space between the ring and its target, and the least space between the ring and the window's edge, in pixels. */
-const GAP = 4;
+const GAP = 3;
 const MARGIN = 2;
-/** A target that is closer than this to the top of the window gets its arrow from below. */
-const ARROW_ROOM = 80;
 
 /**
- * Draws a ring and an arrow at the control that the tour's step mentions. It is only visual, because the step's text
+ * Draws a ring around the control that the tour's step mentions. It is only visual, because the step's text
  * names the control too.
  */
 export function TourPointer() {
@@ -25,7 +23,11 @@ export function TourPointer() {
     });
     return () => cancelAnimationFrame(frame);
   }, [selectors]);
-  return selectors !== '' && <div ref={ring} className={styles.ring} aria-hidden="true" data-tour-pointer="" hidden />;
+  return (
+    selectors !== '' && (
+      <div key={selectors} ref={ring} className={styles.ring} aria-hidden="true" data-tour-pointer="" hidden />
+    )
+  );
 }
 
 function findVisibleBox(selectors: readonly string[]): DOMRect | undefined {
@@ -43,6 +45,4 @@ function placeRing(ring: HTMLElement, box: DOMRect | undefined): void {
   const width = Math.min(window.innerWidth - MARGIN, box.right + GAP) - left;
   const height = Math.min(window.innerHeight - MARGIN, box.bottom + GAP) - top;
   Object.assign(ring.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
-  // A whole view is easy to find, and an arrow would cover its neighbors.
-  ring.dataset['arrow'] = height > 2 * ARROW_ROOM ? 'none' : top < ARROW_ROOM ? 'below' : 'above';
 }

@@ -38,7 +38,7 @@ interface Dependencies {
   readonly notices: Notices;
   readonly player: Pick<Player, 'pauseAndRequest'>;
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
-  readonly runs: Pick<Runs, 'undoNewRun'>;
+  readonly runs: Pick<Runs, 'undoNewRun' | 'hasOnlyDemoWrites'>;
   readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
@@ -83,7 +83,8 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   return {
     undo() {
-      if (!showIfRejected(policy.whyUndoBlocked()) && !runs.undoNewRun()) void move({ type: 'undo' });
+      if (showIfRejected(policy.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
+      void move({ type: 'undo' });
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {

@@ -6,6 +6,7 @@ import { type Run, SIMULATOR_VERSION } from '../../../sim/state/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
+import { areAllDemoWrites } from '../run/demo-run.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import { isManualClockIdle } from '../run/position.ts';
@@ -43,6 +44,8 @@ export interface Runs {
   switchToPrebuiltRun(storedRun: StoredRun): Promise<string>;
   /** Whether the user has changed nothing since the run was opened. */
   isUntouched(storedRun: StoredRun): boolean;
+  /** Whether all of the run's commands came from the first visit's demo. */
+  hasOnlyDemoWrites(): boolean;
   /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
   undoNewRun(): boolean;
   /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
@@ -164,7 +167,9 @@ export function createRuns({
   }
 
   // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
-  frames.onPublish(({ run, undoLabel: commandLabel }) => {
+  frames.onPublish(({ run, undoLabel: lastCommandLabel }) => {
+    // The demo's writes are not the user's to undo.
+    const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;
     const canReturn =
       runBeforeSwitch !== null && !policy.isLessonOpen() && run?.commands.length === openedRun?.run.commands.length;
     const undoLabel =
@@ -204,6 +209,7 @@ export function createRuns({
       scenario?.story.length === openedRun.scenario?.story.length &&
       (branches === null) === (openedRun.branches === null),
     onLeaveRun: leaveEvent.subscribe,
+    hasOnlyDemoWrites: () => areAllDemoWrites(getState().run?.commands ?? [], getState().demoWriteCount),
     undoNewRun() {
       // Commands in the current run are undone first.
       if (runBeforeSwitch === null || getState().undoLabel !== storeText.undoNewRun) return false;

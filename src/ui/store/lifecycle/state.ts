@@ -8,6 +8,8 @@ export interface LifecycleState {
   readonly openedRunCount: number;
   /** The label of the Undo button, which undoes either a command or the opening of this run; '' if neither is possible. */
   readonly undoLabel: string;
+  /** How many writes the first visit's demo has sent; 0 if there was no demo. */
+  readonly demoWriteCount: number;
   /** A summary of the run saved by the previous page load; null if there is none or the user declined to continue it. */
   readonly previousRun: { readonly at: Micros; readonly commandCount: number; readonly noteCount?: number } | null;
 }
@@ -16,5 +18,6 @@ export const initialLifecycleState: LifecycleState = {
   quizCaption: '',
   openedRunCount: 0,
   undoLabel: '',
+  demoWriteCount: 0,
   previousRun: null,
 };

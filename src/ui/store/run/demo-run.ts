@@ -14,7 +14,7 @@ const write = (key: string, value: string) => ({ target: 0, op: 'set', key, valu
 export const DEMO_WRITES = [write('x', '1'), write('y', '2'), write('x', '3'), write('y', '4')] as const;
 
 /** The times of the writes that are already committed when the run opens. */
-const EARLY_WRITE_TIMES = [260 * MS, 340 * MS];
+export const EARLY_WRITE_TIMES = [260 * MS, 340 * MS];
 const OPENING_TIME = 430 * MS;
 
 export function createDemoRun(): StoredRun {
@@ -31,6 +31,10 @@ export function withoutDemoWrites(commands: readonly RunCommand[]): readonly Run
   const firstUserCommand = commands.findIndex((command, i) => !isDemoWrite(command, i));
   return firstUserCommand < 0 ? [] : commands.slice(firstUserCommand);
 }
+
+/** Whether the commands are only the demo's. The count tells them from an equal write that the user sent afterward. */
+export const areAllDemoWrites = (commands: readonly RunCommand[], demoWriteCount: number): boolean =>
+  commands.length > 0 && commands.length <= demoWriteCount && withoutDemoWrites(commands).length === 0;
 
 function isDemoWrite({ name, args, at }: RunCommand, position: number): boolean {
   const demoWrite = DEMO_WRITES[position];

@@ -47,6 +47,20 @@ test('replaying the demo from its start sends no write into the past', async () 
   expect(state().branches).toHaveLength(1);
 });
 
+test('Undo reverts the user’s write but not the demo’s, even if the demo would have sent the same write', async () => {
+  const { state, actions, environment } = await startFirstVisit();
+  actions.pause();
+  actions.closeWelcome();
+  expect(state().undoLabel).toBe('');
+  await actions.command('write', DEMO_WRITES[2]);
+  expect(state().undoLabel).toBe('Undo write');
+  for (let presses = 0; presses < 2; presses++) {
+    actions.undo();
+    await environment.advance(100);
+    expect([state().run!.commands.length, state().undoLabel]).toEqual([2, '']);
+  }
+});
+
 test('an embed has no welcome', async () => {
   const { state } = await startTestStore((environment) => {
     environment.hasVisited = false;

@@ -3,7 +3,7 @@ import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Player } from '../playback/player.ts';
-import { DEMO_WRITES, withoutDemoWrites } from '../run/demo-run.ts';
+import { DEMO_WRITES, EARLY_WRITE_TIMES, withoutDemoWrites } from '../run/demo-run.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -48,8 +48,6 @@ interface Dependencies {
 
 export function createWelcome({ store, environment, view, session, player }: Dependencies): Welcome {
   const { getState, setState, subscribe } = store;
-  /** The position in `DEMO_WRITES` of the last write that was sent. */
-  let lastSentWrite = -1;
 
   function closeWelcome(): void {
     if (!getState().isWelcomeOpen) return;
@@ -62,15 +60,15 @@ export function createWelcome({ store, environment, view, session, player }: Dep
   });
 
   player.onTick(() => {
-    const { isWelcomeOpen, run, servers, eventCount, recordedEnd, serverCount } = getState();
+    const { isWelcomeOpen, demoWriteCount, run, servers, eventCount, recordedEnd, serverCount } = getState();
     const nextWrite = run?.commands.length ?? 0;
     const args = DEMO_WRITES[nextWrite];
-    if (!isWelcomeOpen || args === undefined || nextWrite <= lastSentWrite) return;
+    if (!isWelcomeOpen || args === undefined || nextWrite < demoWriteCount) return;
     // A write in the recorded past would create a branch.
     if (eventCount < recordedEnd.events) return;
     // Each write is shown by itself, until every server knows that it is committed. The leader's no-op takes the first index.
     if (servers.slice(1).some(({ commitIndex }) => commitIndex <= nextWrite)) return;
-    lastSentWrite = nextWrite;
+    setState({ demoWriteCount: nextWrite + 1 });
     void session.request({ type: 'runCommand', name: 'write', args, view: view.getViewport(serverCount) });
   });
 
@@ -79,7 +77,8 @@ export function createWelcome({ store, environment, view, session, player }: Dep
     openOnFirstVisit() {
       const { embedded, presenting, previousRun } = getState();
       const isPlainVisit = !embedded && !presenting && previousRun === null && isEmptyHash(environment.getHash());
-      setState({ isWelcomeOpen: isPlainVisit && environment.isFirstVisit() });
+      if (isPlainVisit && environment.isFirstVisit())
+        setState({ isWelcomeOpen: true, demoWriteCount: EARLY_WRITE_TIMES.length });
     },
   };
 }

@@ -189,6 +189,7 @@ function Entries() {
               aria-pressed={draft?.kind === 'entry' && draft.server === server && draft.index === index}
               onClick={() => actions.draftAnswer({ kind: 'entry', server, index })}
             >
+              <small>#{index}</small>
               {term}
             </button>
           ))}

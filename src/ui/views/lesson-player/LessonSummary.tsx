@@ -34,7 +34,9 @@ export function LessonSummary({ openLesson: { lesson, isFromScenario }, children
     <>
       {/* The review question comes first, so that all its options fit on a laptop screen. */}
       {!isFromScenario && <ReviewQuestions lessonQuizIds={lesson.quizItemIds} />}
-      {lesson.goal !== '' && (
+      {lesson.id === TOUR_ID && <h3 className={styles.question}>{lessonPlayerText.tourEnd.title}</h3>}
+      {lesson.id === TOUR_ID && <p className={styles.text}>{lessonPlayerText.tourEnd.next}</p>}
+      {lesson.id !== TOUR_ID && lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>

@@ -1,5 +1,6 @@
 /** The headline text for lessons and presentations. */
 import { selectLessonPhase, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { headlineOf } from '../../../narration/index.ts';
 import type { State } from '../../store/index.ts';
 import { lessonPlayerText } from './text.ts';
@@ -41,6 +42,8 @@ export function spoilerFreeHeadline(state: State): HeadlineText {
  */
 export function lessonHeadline(state: State): HeadlineText {
   const status = runStatusHeadline(state);
+  // The supporting sentence uses terms that the tour has not introduced.
+  if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: '' };
   if (selectShowsVerdicts(state)) return status;
   const phase = selectLessonPhase(state);
   if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };

@@ -64,7 +64,7 @@ export const lessonPlayerText = {
       : 'Select a server, here or in the cluster view.',
   messages: 'Select a message, here or in the cluster view.',
   noMessages: 'No messages are in flight.',
-  entries: 'Select an entry, either here or in the log view.',
+  entries: 'Select an entry, either here or in the logs. Each box shows an entry’s index (#) and its term.',
   noEntries: 'The logs are empty.',
   entry: (id: number, index: number, term: number, command: string) =>
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
@@ -107,6 +107,10 @@ export const lessonPlayerText = {
   inPlan: ({ title, position, total }: { readonly title: string; readonly position: number; readonly total: number }) =>
     `This is lesson ${position} of ${total} in the lesson plan “${title}”.`,
   restart: 'Try again',
+  tourEnd: {
+    title: 'You have seen the core of Raft',
+    next: 'The servers elect a leader, replace it when it fails, and commit a write once a majority stores it. Start the lessons to learn why that is safe, or keep this run and cause more failures.',
+  },
   explore: 'Explore this run',
 
   details: 'Details',

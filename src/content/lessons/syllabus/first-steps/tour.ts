@@ -31,7 +31,7 @@ export const tour: Lesson = {
     },
     {
       id: 'message',
-      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select a message to read its fields, such as `term` and `entries`.',
+      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select the circled message to read its fields, such as the sender’s `term`.',
       startMarker: 'no-op-in-flight',
       jumpsToMarker: true,
       pointsAt: 'message',
@@ -88,13 +88,13 @@ export const tour: Lesson = {
     },
     {
       id: 'log',
-      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. A filled entry is committed, and a dashed one is not. The vertical bar is the server’s `commitIndex`: the last entry that the server knows is committed. Followers learn it from the leader.',
+      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. An entry is filled in once it is committed. The vertical bar in the leader’s row is its `commitIndex`: the last entry that it knows is committed.',
       view: 'logs',
       pointsAt: 'logs',
     },
     {
       id: 'back',
-      text: 'The run records every event. To go back in time, drag along the strip in the playback controls, or press the left arrow key.',
+      text: 'The run records every event. To go back in time, drag along the strip in the playback controls, or use the step buttons next to Play.',
       view: 'timeline',
       pointsAt: 'overview',
     },
