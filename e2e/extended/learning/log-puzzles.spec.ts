@@ -58,7 +58,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
 test('on a phone a summary stays visible during typing and links to the full analysis', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#cluster?seed=1&servers=5');
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.keyboard.press('Shift+E');
   const editor = page.getByRole('main', { name: 'Log puzzles' });
   await editor.getByRole('radio', { name: '3', exact: true }).check({ force: true });

@@ -35,7 +35,7 @@ test('finds a run in which the selected server wins an election, plays it as a b
   await checker.getByRole('button', { name: 'Play this run' }).click();
   await expect(checker).toBeHidden();
   await page.keyboard.press('End');
-  await expect(cluster.headline).toContainText(new RegExp(`S${follower}.* term 2`));
+  await expect(cluster.server(follower)).toHaveAccessibleName(/leader.* term 2/);
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
 });

@@ -23,14 +23,24 @@ test('Practice shows a solved puzzle and the number of questions, and each card 
   }
 });
 
-test('the log puzzles open with a figure of the paper, and keep what the user types', async () => {
+test('the log puzzles ask about a figure of the paper, grade the answers, and keep what the user types', async () => {
   await renderApp('#practice');
   await user.click(button('Load Figure 7'));
+  expect(region('Analysis')).not.toHaveTextContent('S5 can win');
+  for (const id of [1, 2, 4]) await user.click(screen.getByRole('checkbox', { name: `S${id}` }));
+  await user.selectOptions(screen.getByRole('combobox', { name: /^Up to which index/ }), 'Up to index 9');
+  await user.click(button('Check answers'));
+  expect(region('Analysis')).toHaveTextContent(
+    /Not quite: You missed S5, which can win\.Correct: The last safe entry is at index 9\./,
+  );
   expect(region('Analysis')).toHaveTextContent('S1, S2, S4 and S5 can win');
+  expect(region('Analysis')).toHaveFocus();
   await fill(logOf(7), '1 1');
   await backToPractice();
   await user.click(screen.getByRole('link', { name: 'Enter logs' }));
   expect(logOf(7)).toHaveValue('1 1');
+  await user.click(button('Hide answers'));
+  expect(button('Show answers')).toBeVisible();
 
   await backToPractice();
   await user.click(button('Load Figure 8'));

@@ -7,8 +7,6 @@ interface PageSidebarProps {
   readonly label: string;
   readonly title: string;
   readonly subtitle?: string;
-  /** Shown above the title, such as a link to the parent page. */
-  readonly overline?: ReactNode;
   /** Stays at the bottom, below a rule. */
   readonly footer?: ReactNode;
   /** Sets the width, and hides or rearranges the sidebar on narrow screens. */
@@ -17,11 +15,10 @@ interface PageSidebarProps {
 }
 
 /** The column on the left of a page, which lists the page's sections. */
-export function PageSidebar({ label, title, subtitle, overline, footer, className, children }: PageSidebarProps) {
+export function PageSidebar({ label, title, subtitle, footer, className, children }: PageSidebarProps) {
   return (
     <nav className={cx(styles.sidebar, className)} aria-label={label}>
       <header className={styles.header}>
-        {overline}
         <p className={styles.title}>{title}</p>
         {subtitle && <p className={styles.subtitle}>{subtitle}</p>}
       </header>

@@ -1,9 +1,13 @@
 import { Fragment, type ReactNode, type Ref } from 'react';
+import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
+import { questionText } from '../../components/question/text.ts';
 import { Button } from '../../kit/controls/index.ts';
 import type { Electability, ServerLog, EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
 import { DraftCell } from './DraftCell.tsx';
 import type { DraftAnalysis, DraftProblem } from './draft.ts';
 import { actions } from '../../store/index.ts';
+import { gradeAttempt, type PuzzleAnswers } from './puzzle-answers.ts';
+import { PuzzleQuestions } from './PuzzleQuestions.tsx';
 import { voteRejectionText } from './vote-rejections.ts';
 import { analysisLines, logEditorText } from './text.ts';
 import styles from './LogAnalysis.module.css';
@@ -14,18 +18,49 @@ import styles from './LogAnalysis.module.css';
  */
 export function LogAnalysis(props: {
   readonly analysis: DraftAnalysis;
+  readonly firstIndex: number;
+  /** Whether to ask the puzzle's questions instead of answering them. */
+  readonly hidesAnswers: boolean;
+  /** The student's answers, which are graded above the analysis. */
+  readonly attempt: PuzzleAnswers | null;
+  readonly onToggleAnswers: (attempt: PuzzleAnswers | null) => void;
   readonly ref: Ref<HTMLElement>;
   /** Notices to show above the analysis. */
   readonly children: ReactNode;
 }) {
+  const { firstIndex, hidesAnswers, attempt, onToggleAnswers } = props;
   const { result, problems, logs } = props.analysis;
   return (
     <section ref={props.ref} className={styles.analysis} aria-label={logEditorText.analysis} tabIndex={-1}>
       {props.children}
       {problems.length > 0 && <InvalidLogs problems={problems} />}
-      {result && (
+      {result && hidesAnswers && (
+        <PuzzleQuestions
+          electability={result.electability}
+          logs={logs}
+          firstIndex={firstIndex}
+          onReveal={onToggleAnswers}
+        />
+      )}
+      {result && !hidesAnswers && (
         <>
-          <h2>{logEditorText.winners(result.electability)}</h2>
+          {attempt && (
+            <div className={styles.feedback}>
+              {gradeAttempt(attempt, result, firstIndex).map(({ isCorrect, text }) => (
+                <AnswerVerdict
+                  key={text}
+                  isCorrect={isCorrect}
+                  label={isCorrect ? questionText.correct : questionText.incorrect}
+                  hasBoldLabel
+                  text={text}
+                />
+              ))}
+            </div>
+          )}
+          <div className={styles.heading}>
+            <h2>{logEditorText.winners(result.electability)}</h2>
+            <Button onClick={() => onToggleAnswers(null)}>{logEditorText.puzzle.hideAnswers}</Button>
+          </div>
           <p className={styles.support}>{logEditorText.electionDetails(result.electability)}</p>
           <Votes electable={result.electability} logs={logs} />
           <h3>{logEditorText.safetyHeading}</h3>
@@ -162,9 +197,7 @@ function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRang
           </li>
         ))}
       </ul>
-      <p className={styles.legend} aria-hidden="true">
-        {logEditorText.legend}
-      </p>
+      <p className={styles.definition}>{logEditorText.safeMeaning}</p>
     </>
   );
 }

@@ -12,13 +12,15 @@ import {
   createEditorForm,
   analyzeDraft,
   type DraftAnalysis,
-  saveEditorForm,
-  loadEditorForm,
+  saveEditorState,
+  loadEditorState,
   resizeForm,
   toLogPuzzle,
   DRAFT_SIZES,
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
+import type { PuzzleAnswers } from './puzzle-answers.ts';
+import { EntryKey } from './EntryKey.tsx';
 import { PasteNotice } from './PasteNotice.tsx';
 import { ServerRow } from './ServerRow.tsx';
 import { AnalysisAnnouncement, analysisSummary } from './AnalysisAnnouncement.tsx';
@@ -34,16 +36,21 @@ const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 
 }));
 
 /**
- * The page on which the user types logs, such as those of an exam question, sees their analysis, and starts a run from
+ * The page on which the user types logs, such as those of an exam question, solves them or sees their analysis, and starts a run from
  * them.
  */
 export function LogEditor() {
-  const [form, setForm] = useState(() => {
+  const [initialState] = useState(() => {
     const { logPuzzle, logEditorSize } = useStore.getState();
-    return loadEditorForm(logPuzzle, logEditorSize);
+    return loadEditorState(logPuzzle, logEditorSize);
   });
+  const [form, setForm] = useState(initialState.form);
+  const [hidesAnswers, setHidesAnswers] = useState(initialState.hidesAnswers);
+  /** The answers that the student submitted for the current logs, if any. */
+  const [attempt, setAttempt] = useState<PuzzleAnswers | null>(null);
+  useEffect(() => saveEditorState({ form, hidesAnswers }), [form, hidesAnswers]);
   useEffect(() => {
-    actions.setLogPuzzle(toLogPuzzle(saveEditorForm(form)));
+    actions.setLogPuzzle(toLogPuzzle(form));
     actions.setLogEditorSize(form.draft.length);
   }, [form]);
   const { draft, firstIndex } = form;
@@ -57,7 +64,20 @@ export function LogEditor() {
   const change = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(newForm);
     setLastPaste(paste);
+    setAttempt(null);
   };
+  const startWith = (newForm: LogEditorForm, isPuzzle: boolean) => {
+    change(newForm);
+    setHidesAnswers(isPuzzle);
+  };
+  const toggleAnswers = (newAttempt: PuzzleAnswers | null) => {
+    setAttempt(newAttempt);
+    setHidesAnswers(!hidesAnswers);
+    // The pressed button disappears, so move the focus to what replaces it.
+    scrollToAndFocus(analysisElement.current!);
+  };
+  const isSolving = hidesAnswers && analysis.result !== null;
+  const shownRanges = hidesAnswers ? [] : (analysis.result?.safetyRanges ?? []);
   const pasteAt = (rowIndex: number, text: string, replacesField: boolean): boolean => {
     const paste = pasteLogs(form, rowIndex, text, replacesField);
     if (paste !== null) change(paste.form, paste);
@@ -86,18 +106,24 @@ export function LogEditor() {
           className={styles.shortSummary}
           onClick={() => scrollToAndFocus(analysisElement.current!)}
         >
-          {logEditorText.shortSummary(analysis.result?.electability)} <span>{logEditorText.why}</span>
+          {isSolving ? logEditorText.puzzle.shortQuestion : logEditorText.shortSummary(analysis.result?.electability)}{' '}
+          <span>{isSolving ? logEditorText.puzzle.goToQuestions : logEditorText.why}</span>
         </button>
-        <section ref={formElement} className={styles.form} aria-label={logEditorText.form}>
+        <section
+          ref={formElement}
+          className={styles.form}
+          aria-label={logEditorText.form}
+          data-many={draft.length >= 7 || undefined}
+        >
           <div className={styles.presets}>
             <span aria-hidden="true">{logEditorText.startWith}</span>
             <span role="group" aria-label={logEditorText.startWith}>
               {EXAMPLES.map((name) => (
-                <Button key={name} onClick={() => change(createEditorForm(exampleDrafts[name]))}>
+                <Button key={name} onClick={() => startWith(createEditorForm(exampleDrafts[name]), true)}>
                   {logEditorText.examples[name]}
                 </Button>
               ))}
-              <Button onClick={() => change(createEmptyForm(draft.length))}>{logEditorText.emptyLogs}</Button>
+              <Button onClick={() => startWith(createEmptyForm(draft.length), false)}>{logEditorText.emptyLogs}</Button>
             </span>
             <span className={styles.size}>
               <span aria-hidden="true">{logEditorText.servers}</span>
@@ -119,7 +145,7 @@ export function LogEditor() {
                 key={serverLog.id}
                 row={draft[i]!}
                 serverLog={serverLog}
-                ranges={analysis.result?.safetyRanges ?? []}
+                ranges={shownRanges}
                 firstIndex={firstIndex}
                 problem={problems.find(({ server }) => server === serverLog.id)}
                 note={notes[i]!}
@@ -128,12 +154,20 @@ export function LogEditor() {
               />
             ))}
           </LogTable>
+          {shownRanges.length > 0 && <EntryKey />}
           <div className={styles.help}>
             <p>{logEditorText.help}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
           </div>
         </section>
-        <LogAnalysis ref={analysisElement} analysis={analysis}>
+        <LogAnalysis
+          ref={analysisElement}
+          analysis={analysis}
+          firstIndex={firstIndex}
+          hidesAnswers={hidesAnswers}
+          attempt={attempt}
+          onToggleAnswers={toggleAnswers}
+        >
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
           {typedCount > 1 && typedCount < draft.length && (
             <p className={styles.notice}>
@@ -163,7 +197,7 @@ export function LogEditor() {
           </p>
         </footer>
       </div>
-      <AnalysisAnnouncement text={analysisSummary(analysis)} />
+      <AnalysisAnnouncement text={isSolving ? '' : analysisSummary(analysis)} />
     </Page>
   );
 }

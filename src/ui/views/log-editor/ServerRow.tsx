@@ -55,7 +55,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
       <input
         className={styles.log}
         data-log
-        autoFocus={id === 1 && hasKeyboard()}
+        autoFocus={id === 1 && row.text === '' && hasKeyboard()}
         aria-label={logEditorText.logOf(id)}
         aria-invalid={problem !== undefined}
         aria-describedby={message ? messageId : undefined}

@@ -140,17 +140,29 @@ export function toLogPuzzle({ draft, firstIndex }: LogEditorForm): LogPuzzle | n
   return isBlank ? null : { firstIndex, servers };
 }
 
-/** The form as the user left it. Unlike the puzzle in the store, it remembers the rows of removed servers. */
-let savedForm = createEditorForm([]);
-export const saveEditorForm = (form: LogEditorForm): LogEditorForm => (savedForm = form);
+export interface EditorState {
+  readonly form: LogEditorForm;
+  /** Whether the page asks for the answers instead of showing the analysis. */
+  readonly hidesAnswers: boolean;
+}
 
-/** Returns the form for a puzzle. `size` applies unless the puzzle is new, as it is after opening a link. */
-export function loadEditorForm(puzzle: LogPuzzle | null, size: number): LogEditorForm {
-  if (puzzle === null) return createEmptyForm(size);
+/** The editor as the user left it. Unlike the puzzle in the store, it remembers the rows of removed servers. */
+let savedState: EditorState = { form: createEditorForm([]), hidesAnswers: false };
+
+export function saveEditorState(state: EditorState): void {
+  savedState = state;
+}
+
+/**
+ * Returns the editor's state for a puzzle. A figure of the paper or a new puzzle, as from a link, keeps its own size and
+ * starts with hidden answers.
+ */
+export function loadEditorState(puzzle: LogPuzzle | null, size: number): EditorState {
+  if (puzzle === null) return { form: createEmptyForm(size), hidesAnswers: false };
   const showsPuzzle = (form: LogEditorForm) => deepEqual(toLogPuzzle(form), puzzle);
-  if (showsPuzzle(savedForm) && !savedForm.draft.every(({ isExample }) => isExample))
-    return resizeForm(savedForm, size);
   const exampleForm = Object.values(exampleDrafts).map(createEditorForm).find(showsPuzzle);
+  if (exampleForm) return { form: exampleForm, hidesAnswers: true };
+  if (showsPuzzle(savedState.form)) return { ...savedState, form: resizeForm(savedState.form, size) };
   const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
-  return exampleForm ?? { ...createEditorForm(draft), firstIndex: puzzle.firstIndex };
+  return { form: { ...createEditorForm(draft), firstIndex: puzzle.firstIndex }, hidesAnswers: true };
 }

@@ -21,7 +21,7 @@ const describeEntries = ({
 export const logEditorText = {
   title: 'Log puzzles',
   form: 'Logs of the servers',
-  subtitle: 'Type the term of each entry to see which servers can win and which entries are safe.',
+  subtitle: 'Type or load logs, and work out which servers can win and which entries are safe.',
   startWith: 'Start with',
   examples: { figure7: 'Figure 7', figure8: 'Figure 8(c)' },
   emptyLogs: 'Empty logs',
@@ -127,6 +127,31 @@ export const logEditorText = {
   electionRestriction:
     'Election restriction (§5.4.1): a server doesn’t vote for a candidate whose log is less up-to-date than its own.',
 
+  puzzle: {
+    title: 'Solve the puzzle',
+    shortQuestion: 'Which servers can win?',
+    goToQuestions: 'Answer',
+    winnersQuestion: 'Which servers can win an election now?',
+    winnersHint: (term: number) =>
+      `Select all that can. The election is in term ${term}, in which no server has voted yet.`,
+    safetyQuestion: 'Up to which index are the entries safe?',
+    safetyHint: 'An index counts if every future leader must have the same entry there.',
+    safetyOption: (index: number) => (index === 0 ? 'No entry is safe' : `Up to index ${index}`),
+    check: 'Check answers',
+    showAnswers: 'Show answers',
+    hideAnswers: 'Hide answers',
+    winnersFeedback: (missedWinners: readonly number[], falseWinners: readonly number[]) =>
+      [
+        ...(missedWinners.length > 0 ? [`You missed ${serverNames(missedWinners)}, which can win.`] : []),
+        ...(falseWinners.length > 0 ? [`${serverNames(falseWinners)} cannot win.`] : []),
+      ].join(' ') || 'You chose exactly the servers that can win.',
+    safetyFeedback: (answeredIndex: number, lastSafeIndex: number) => {
+      const fact = lastSafeIndex === 0 ? 'No entry is safe.' : `The last safe entry is at index ${lastSafeIndex}.`;
+      if (answeredIndex === lastSafeIndex) return fact;
+      return `${fact} You answered ${answeredIndex === 0 ? 'that no entry is safe' : answeredIndex}.`;
+    },
+  },
+
   analysis: 'Analysis',
   safetyHeading: 'Which entries are safe',
   /** The label for each status of an entry: `open` means that a future leader may or may not have it. */
@@ -134,8 +159,9 @@ export const logEditorText = {
     EntrySafetyStatus,
     string
   >,
-  legend:
-    'An entry is safe if no future leader can overwrite it. A colored bottom edge marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
+  safeMeaning: 'An entry is safe if no future leader can overwrite it.',
+  onMajority: 'On a majority',
+  notOnMajority: 'Not on a majority',
   noEntries: 'There are no entries yet.',
   describeRange: (range: EntrySafetyRange) => {
     const { status, firstIndex, lastIndex, holders, isOnMajority, electableWithoutEntries } = range;

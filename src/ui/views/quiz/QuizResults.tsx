@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { Button, moveRovingFocus } from '../../kit/controls/index.ts';
+import { Button, icons, moveRovingFocus } from '../../kit/controls/index.ts';
 import { actions, type DueQuizItem, type LessonProgress } from '../../store/index.ts';
 import { saveFile } from '../../components/image-export/files.ts';
 import { Prose } from '../../components/text/Prose.tsx';
@@ -16,31 +16,42 @@ interface ListProps {
   readonly onSelectQuestion: (currentIndex: number) => void;
 }
 
-/** Lists questions with the user's record on each. The list has one tab stop, and the arrow keys move within it. */
+/**
+ * Lists questions with the user's record on each. Next to an open question, it shows only their numbers. The list has
+ * one tab stop, and the arrow keys move within it.
+ */
 export function QuestionList({ title, questions, currentIndex, progress, onSelectQuestion }: ListProps) {
   const headingId = useId();
+  const showsNumbers = currentIndex !== undefined;
+  const textClassName = showsNumbers ? 'visually-hidden' : undefined;
   return (
     <section aria-labelledby={headingId}>
       <h2 id={headingId}>{title}</h2>
-      <ol className={styles.list} onKeyDown={(event) => void moveRovingFocus(event, 'button', 'vertical')}>
+      <ol
+        className={showsNumbers ? styles.numbers : styles.list}
+        onKeyDown={(event) => void moveRovingFocus(event, 'button', showsNumbers ? 'horizontal' : 'vertical')}
+      >
         {questions.map((question, i) => {
           const { correctCount, total } = tallyForQuestion(question, progress);
           return (
             <li key={`${question.item.id}/${question.variantIndex}`}>
               <button
                 type="button"
+                data-correct={total > 0 ? correctCount > 0 : undefined}
                 aria-current={i === currentIndex}
                 tabIndex={i === (currentIndex ?? 0) ? 0 : -1}
                 onClick={() => onSelectQuestion(i)}
               >
-                <span>
+                {showsNumbers && <b>{i + 1} </b>}
+                {showsNumbers && total > 0 && (correctCount > 0 ? <icons.Check /> : <icons.Cross />)}
+                <span className={textClassName}>
                   <Prose text={question.variant.text} isInsideControl />
                 </span>
                 {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
                 {total > 0 ? (
-                  <small>{quizText.attemptSummary(correctCount, total)}</small>
+                  <small className={textClassName}>{quizText.attemptSummary(correctCount, total)}</small>
                 ) : (
-                  currentIndex !== undefined && <small>{quizText.unanswered}</small>
+                  showsNumbers && <small className={textClassName}>{quizText.unanswered}</small>
                 )}
               </button>
             </li>

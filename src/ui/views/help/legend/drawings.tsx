@@ -10,7 +10,7 @@ import styles from './drawings.module.css';
 
 /** The term of the servers and messages in the legend. */
 export const SAMPLE_TERM = 2;
-export const SERVER_RADIUS = 18;
+const SERVER_RADIUS = 18;
 const WIDTH = 96;
 
 interface DrawingProps {

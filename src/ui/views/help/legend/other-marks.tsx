@@ -90,11 +90,11 @@ export const otherMarks: LegendGroup = {
       drawing: (
         <Drawing>
           <rect className={styles.hollow} x="-34" y="-7" width="68" height="14" rx="3" />
-          <circle className={styles.solid} cx="10" r="3.5" />
+          <path className={styles.linearizationPoint} d="M10,-10v20" />
         </Drawing>
       ),
       definition:
-        'In the timeline, the bar runs from a client’s request to its response. The dot is a linearization point, at which the operation appears to take effect. A dashed bar has an unknown outcome (§8).',
+        'In the timeline, the bar runs from a client’s request to its response. The vertical line is a linearization point, at which the operation appears to take effect. A dashed bar has an unknown outcome (§8).',
       example: 'stale-read',
     },
     {
