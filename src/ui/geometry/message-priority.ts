@@ -45,9 +45,13 @@ const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
 };
 
 /**
- * Returns the ids of the messages to label. If a server sends several messages of one kind, only the first gets a
- * label.
+ * Messages in one group share a label: a server's messages of one kind, and all successful AppendEntries replies
+ * ('stored'), which would otherwise repeat one word around the leader.
  */
+export const labelGroupOf = ({ from, kind }: { readonly from: number; readonly kind: string }): string =>
+  kind === 'stored' ? kind : `${from} ${kind}`;
+
+/** Returns the ids of the messages to label, at most one of each group. */
 export function chooseLabeledMessages(
   messages: readonly {
     readonly id: number;
@@ -57,8 +61,8 @@ export function chooseLabeledMessages(
   }[],
 ): ReadonlySet<number> {
   const seenKeys = new Set<string>();
-  const firstOfEachKind = messages.filter(({ from, kind }) => {
-    const key = `${from} ${kind}`;
+  const firstOfEachKind = messages.filter((message) => {
+    const key = labelGroupOf(message);
     if (seenKeys.has(key)) return false;
     seenKeys.add(key);
     return true;

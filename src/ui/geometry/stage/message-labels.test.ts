@@ -8,7 +8,7 @@ const at = (x: number, y: number) => ({ x, y });
 test('places a label above a horizontal route', () => {
   // After the route come the label's width, the server positions, the distance to keep from them, and other labels.
   expect(placeMessageLabel(createRoute(at(0, 200), at(400, 200), 50), 80, [], 40, [])).toMatchObject({
-    y: -23,
+    y: -20,
     anchor: 'middle',
   });
 });

@@ -28,8 +28,8 @@ const MAX_FLAT_SLOPE = 0.34;
 /** The distance between collision checks along the route, in pixels. */
 const STEP = 4;
 export const messageLabelCandidates = {
-  above: { x: 0, y: -23, anchor: 'middle' },
-  below: { x: 0, y: 33, anchor: 'middle' },
+  above: { x: 0, y: -20, anchor: 'middle' },
+  below: { x: 0, y: 30, anchor: 'middle' },
   right: { x: 20, y: -12, anchor: 'start' },
   left: { x: -20, y: -12, anchor: 'end' },
   lowerRight: { x: 20, y: 22, anchor: 'start' },

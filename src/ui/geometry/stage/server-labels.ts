@@ -54,6 +54,8 @@ interface LabelPlacementInput {
 
 /** The height of one line of a label, at a font scale of 1. */
 export const LABEL_LINE_HEIGHT = 19;
+/** The share of a slot's unused height that goes above its text, which keeps the text close to the server. */
+export const SPARE_SHARE_ABOVE = { below: 0, beside: 0.5, above: 1 } as const;
 /** The candidate widths. The smallest fits "Candidate". */
 const WIDTHS = [164, 140, 128, 118, 108, 94, 78];
 /** A narrower slot has no room for a status line. */
@@ -103,6 +105,13 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
   return slots;
 }
 
+/** Returns the line of a slot that is closest to the slot's server. */
+export function closestLineOf({ left, right, top, bottom, side, lineCount }: LabelSlot): Box {
+  const height = (bottom - top) / lineCount;
+  const lineTop = top + (bottom - top - height) * SPARE_SHARE_ABOVE[side];
+  return { left, right, top: lineTop, bottom: lineTop + height };
+}
+
 /** Returns the slots that a server could have if there were no other labels, best first. */
 function rankedSlots(input: LabelPlacementInput, id: number): readonly LabelSlot[] {
   const { positions, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
@@ -147,7 +156,7 @@ function looksAttached({ left, right, top, bottom, anchor }: LabelSlot, server: 
 
 function candidatesAround(server: Point, { serverRadius, center, fontScale }: LabelPlacementInput): Candidate[] {
   const { x, y } = server;
-  const horizontalGap = serverRadius * SERVER_CLEARANCE_RADII + GAP;
+  const horizontalGap = serverRadius * SERVER_CLEARANCE_RADII + 2 * GAP;
   const gapBelow = serverRadius * MIN_DISTANCE_RADII + 1;
   // A slot above or below the server reaches this far past its center, and extends to one side.
   const overhang = 0.25 * serverRadius;

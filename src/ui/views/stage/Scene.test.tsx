@@ -67,7 +67,7 @@ describe('servers', () => {
   test('show their role as a shape and a label, with a status line', () => {
     const html = draw();
     for (const role of ['follower', 'candidate', 'leader']) expect(html).toContain(`data-role="${role}"`);
-    for (const text of ['Leader', 'stale, no new commits', 'Follower', 'voted for S4', 'still in term 3'])
+    for (const text of ['Stale leader', 'Follower', 'voted for S4', 'still in term 3'])
       expect(html).toContain(`>${text}<`);
     for (const id of [1, 2, 3, 4, 5]) expect(html).toContain(`>S${id}<`);
   });
@@ -80,7 +80,8 @@ describe('servers', () => {
   test('are called stale if they lead an earlier term, unless that could answer a lesson question', () => {
     const twoLeaders = withServer(makeServer(4, { role: 'leader', currentTerm: 4 }));
     expect(count(draw(twoLeaders), '>Stale leader<')).toBe(1);
-    expect(draw()).not.toContain('Stale');
+    // S1 reaches a majority here, and S4 is only a candidate.
+    expect(draw({ cluster: { ...sampleState, network: { ...sampleState.network, cuts: [] } } })).not.toContain('Stale');
     const lesson = { isFromScenario: true, position: { phase: 'asking' } } as unknown as State['lesson'];
     expect(draw({ ...twoLeaders, state: { lesson } })).not.toContain('Stale');
   });

@@ -6,32 +6,36 @@ import styles from './Stage.module.css';
 import { partitionSideLine } from './servers/status-lines.ts';
 import { stageText } from './text.ts';
 
-/** A caption for each side of a partition, with its size and whether it can elect a leader or commit. */
+/**
+ * A caption for each side of a partition, with its number of running voters and whether it can elect a leader or
+ * commit. Screen readers also get the parts that have no room.
+ */
 export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent, 'stageLayout' | 'cluster'>) {
   const { stageLayout, cluster } = props;
-  const { serverCount, membership, network } = cluster;
+  const { serverCount, membership, network, servers } = cluster;
   return network.sides.map((side, i) => {
     const box = stageLayout.sideCaptions[i];
-    if (!box) return null;
-    const { agreedCount, needed, voterCount } = quorumStatusForCluster({ serverCount, membership }, side);
+    const running = side.filter((id) => servers[id]?.status === 'up');
+    const { agreedCount, needed, voterCount } = quorumStatusForCluster({ serverCount, membership }, running);
     const hasQuorum = agreedCount >= needed;
     // If no hatched band is drawn between the sides, they are identified by letter.
     const letter = stageLayout.partitionBand ? '' : sideLetter(i);
     // During joint consensus, no single count decides whether a side has a quorum.
-    const isJoint = membership.current.outgoing.length > 0;
-    const hasRoomForSentence = box.bottom - box.top > CAPTION_SIZE.height;
+    const title =
+      membership.current.outgoing.length > 0
+        ? stageText.side.jointTitle(letter, hasQuorum)
+        : hasQuorum || running.length === side.length
+          ? stageText.side.title(letter, hasQuorum, agreedCount, voterCount)
+          : stageText.side.runningTitle(letter, agreedCount, voterCount);
+    const hasRoomForSentence = box && box.bottom - box.top > CAPTION_SIZE.height;
     return (
       <div
         key={i}
-        className={styles.side}
+        className={box ? styles.side : 'visually-hidden'}
         data-has-quorum={hasQuorum}
-        style={{ left: box.left, top: box.top, width: box.right - box.left }}
+        style={box ? { left: box.left, top: box.top, width: box.right - box.left } : undefined}
       >
-        <b>
-          {isJoint
-            ? stageText.side.jointTitle(letter, hasQuorum)
-            : stageText.side.title(letter, hasQuorum, agreedCount, voterCount)}
-        </b>
+        <b>{title}</b>
         <span data-spoiler="" className={hasRoomForSentence ? undefined : 'visually-hidden'}>
           {partitionSideLine(side, cluster)}
         </span>

@@ -128,6 +128,8 @@ export const stageText = {
     /** `letter` identifies the side if no band separates the sides, and is '' otherwise. */
     title: (letter: string, isMajority: boolean, size: number, total: number) =>
       `${letter === '' ? (isMajority ? 'Majority' : 'Minority') : `Side ${letter}`}: ${size} of ${total}`,
+    runningTitle: (letter: string, count: number, total: number) =>
+      `${letter === '' ? '' : `${letter}: `}${count} of ${total} running`,
     jointTitle: (letter: string, hasQuorum: boolean) =>
       letter === ''
         ? hasQuorum
@@ -154,6 +156,7 @@ export const stageText = {
   undo: 'Undo',
   nothingToUndo: 'Nothing to undo',
   newRun: 'New run',
+  settings: { options: 'Protocol options…', network: 'Network settings…' },
   /** For a wide view and for a narrow one. */
   instructions: {
     select: ['', ''],

@@ -46,6 +46,17 @@ test('shows the instructions of the active tool until the user is done', async (
 test('puts everything in the Tools menu of a small view', () => {
   expect(buttonsOf({}, 'menu', 390)).toEqual(['Tools']);
   const idsOf = (holdsEverything: boolean) => toolMenuItems(sampleState, holdsEverything).map(({ id }) => id);
-  expect(idsOf(false)).toEqual(['read', 'cut', 'members', 'healAll']);
-  expect(idsOf(true)).toEqual(['write', 'read', 'partition', 'cut', 'members', 'healAll', 'undo', 'newRun']);
+  expect(idsOf(false)).toEqual(['read', 'cut', 'members', 'healAll', 'options', 'network']);
+  expect(idsOf(true)).toEqual([
+    'write',
+    'read',
+    'partition',
+    'cut',
+    'members',
+    'healAll',
+    'options',
+    'network',
+    'undo',
+    'newRun',
+  ]);
 });

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap, distanceToBox, segmentIntersectsBox } from '../../../geometry/plane.ts';
+import { sampleState } from '../../../testing/scene.ts';
 import { layOutStage } from '../layout/arrangement.ts';
+import { linkFaultArrows } from '../network/link-fault-arrows.ts';
 import { groupFaults } from './barriers.ts';
 
 type Cuts = readonly (readonly [number, number])[];
@@ -38,6 +40,16 @@ test('treats a cut link within one side as separate from the partition', () => {
     ['partition', false, 6],
     ['link', false, 1],
   ]);
+});
+
+test('finds room for the button of any client link', () => {
+  const view = { width: 650, height: 440, size: 5, draggedPositions: new Map(), labeledServers: [], clientCount: 2 };
+  const stageLayout = layOutStage({ ...view, cuts: [], sides: [] });
+  for (const server of [1, 2, 3, 4, 5]) {
+    const network = { ...sampleState.network, cuts: [], sides: [], clients: [{}, { cutFrom: [server] }] };
+    const faultGroups = groupFaults(network, stageLayout, size, linkFaultArrows(network, stageLayout));
+    expect(faultGroups, `S${server}`).toMatchObject([{ kind: 'client' }]);
+  }
 });
 
 test('treats a one-way cut in either direction as one fault', () => {

@@ -36,6 +36,7 @@ export interface FaultGroup {
 /** More buttons than this would hide the cluster. A selected link still has its own Heal button. */
 const MAX_LINK_BUTTONS = 6;
 const GAP = 4;
+const DISTANCES_FROM_MARK = [GAP, 24, 44, 64];
 
 interface Size {
   readonly width: number;
@@ -62,6 +63,9 @@ export function groupFaults(
       stageLayout,
       faultGroups.map(({ buttonBox }) => buttonBox),
     );
+  /** Moves away from the marks until there is room, because a client's links start in a crowded corner. */
+  const bestNear = (marks: readonly Box[]) =>
+    DISTANCES_FROM_MARK.map((gap) => bestOf(marks.flatMap((box) => positionsAround(box, size, gap)))).find(Boolean);
   const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], buttonBox: Box | undefined) => {
     if (buttonBox)
       faultGroups.push({
@@ -83,7 +87,7 @@ export function groupFaults(
   // Faults between servers have the client id 0. They are flaky or slow links.
   const degradedLinks = linkFaults.filter(({ client }) => client === 0);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
-    add('degraded', [[from, to]], bestOf(positionsAround(box, size)));
+    add('degraded', [[from, to]], bestNear([box]));
   const cutsByClient = groups(
     linkFaults.filter(({ client }) => client !== 0),
     ({ client }) => client,
@@ -92,7 +96,7 @@ export function groupFaults(
     add(
       'client',
       links.map(({ to }) => [client, to]),
-      bestOf(links.flatMap(({ box }) => positionsAround(box, size))),
+      bestNear(links.map(({ box }) => box)),
     );
   }
   return faultGroups;
@@ -114,9 +118,9 @@ function positionsAtLink([a, b]: Pair, { links }: StageLayout, size: Size): Poin
   );
 }
 
-function positionsAround(box: Box, { width, height }: Size): Point[] {
+function positionsAround(box: Box, { width, height }: Size, gap = GAP): Point[] {
   const { x, y } = boxCenter(box);
-  const [offsetX, offsetY] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
+  const [offsetX, offsetY] = [width / 2 + box.right - x + gap, height / 2 + box.bottom - y + gap];
   return [
     { x: x + offsetX, y },
     { x: x - offsetX, y },

@@ -1,4 +1,5 @@
 /** The items of the cluster view's Tools menu. */
+import { selectHasSidePanel } from '../../../components/clients/client-settings.ts';
 import type { MenuItem } from '../../../kit/controls/Menu.tsx';
 import { actions, type State } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
@@ -43,6 +44,14 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
     disabledReason: undoLabel === '' ? stageText.nothingToUndo : '',
     onSelect: actions.undo,
   };
+  const settingsItem = (id: keyof typeof stageText.settings): ToolMenuItem => ({
+    id,
+    label: stageText.settings[id],
+    onSelect() {
+      actions.closeWelcome();
+      actions.openPanel(id);
+    },
+  });
   const offersRunItems = holdsEverything && !isWelcomeOpen;
   return [
     holdsEverything && dialogItem('write', 'W'),
@@ -51,6 +60,7 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
     toolItem('cut', 'K'),
     toolItem('members', 'Shift + I'),
     heal,
+    ...(selectHasSidePanel(state) ? [settingsItem('options'), settingsItem('network')] : []),
     offersRunItems && undo,
     offersRunItems && selectOffersNewRun(state) && dialogItem('newRun'),
   ].filter((item) => item !== false);

@@ -5,7 +5,7 @@
 import { useEffect } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { distanceToBox, type Point } from '../../../geometry/plane.ts';
+import { type Box, boxesOverlap, distanceToBox, type Point } from '../../../geometry/plane.ts';
 import {
   routeOffsetAt,
   pointOnRoute,
@@ -76,6 +76,8 @@ const maxTimerSpeed = (timers: number): number => (timers > 25 ? 0.5 : 20);
 const MIN_CHANGE = 0.3;
 /** Half the size of a message glyph, in pixels. */
 const GLYPH_RADIUS = 12;
+/** A label that is farther than this many pixels from its glyph is hidden, because it would seem to label another. */
+const MAX_LABEL_LAG = 24;
 /** The minimum length of a trail, in pixels. The message's glyph hides a trail this short. */
 const SHORTEST_TRAIL = 1;
 
@@ -101,10 +103,10 @@ export function createStageAnimator(): StageAnimator {
     if (isHidden) return;
     elements.trail.setAttribute('transform', stretchedTo(route, routeDistance));
     elements.glyph.setAttribute('transform', movedTo(route, routeDistance));
-    const labelTransform =
-      message.labelPlacement && !entry.isLabelCovered
-        ? movedTo(route, clampLabelDistance(message.labelPlacement, routeDistance))
-        : 'scale(0)';
+    const labelDistance = message.labelPlacement && clampLabelDistance(message.labelPlacement, routeDistance);
+    const showsLabel =
+      labelDistance !== null && !entry.isLabelCovered && Math.abs(labelDistance - routeDistance) <= MAX_LABEL_LAG;
+    const labelTransform = showsLabel ? movedTo(route, labelDistance) : 'scale(0)';
     elements.label?.setAttribute('transform', labelTransform);
     const button = keyboardButtons.get(id);
     if (button) button.style.transform = positionOn(route, routeDistance);
@@ -115,12 +117,13 @@ export function createStageAnimator(): StageAnimator {
     return isHidden ? null : pointOnRoute(route, distanceTraveled({ route, ...flight }, live.playhead));
   }
 
-  /** Hides labels that another message is passing over. While paused, labels are already placed clear of messages. */
+  /** Hides labels that another message or label is passing over. While paused, labels are already placed clear of messages. */
   function hideCoveredLabels(): void {
     const entries = [...messageEntries.values()];
     const labeledEntries = entries.filter(({ message }) => message.labelPlacement);
     const places =
       labeledEntries.length === 0 ? [] : entries.map((entry) => ({ entry, at: positionOf(entry.message) }));
+    const shownBoxes: Box[] = [];
     for (const entry of labeledEntries) {
       const { message } = entry;
       const labelPoint = pointOnRoute(
@@ -129,7 +132,11 @@ export function createStageAnimator(): StageAnimator {
       );
       const box = messageLabelBox(labelPoint, message.labelPlacement!, message.labelWidth);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
-      const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
+      const covered =
+        live.playing &&
+        (places.some((other) => other.entry !== entry && isOver(other.at)) ||
+          shownBoxes.some((other) => boxesOverlap(box, other)));
+      if (!covered && positionOf(message)) shownBoxes.push(box);
       if (covered === entry.isLabelCovered) continue;
       entry.isLabelCovered = covered;
       entry.lastDrawnValue = Number.NaN;

@@ -10,7 +10,7 @@ import {
 } from '../../../geometry/stage/client-placement.ts';
 import { layOutClientList } from '../../../geometry/stage/client-list.ts';
 import { outlineCenterline } from '../../../geometry/stage/hulls.ts';
-import { placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
+import { closestLineOf, placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import {
   PARTITION_BAND_WIDTH,
   type PartitionBand,
@@ -249,12 +249,12 @@ type Drawing = Pick<StageLayout, 'frame' | 'compact' | 'ring' | 'positions' | 'p
 
 const filledSlots = (slots: readonly LabelSlot[]) => slots.filter(({ lineCount }) => lineCount > 0);
 
-/** Labels choose their places first, unless that leaves no room for a caption. */
+/** Labels choose their places first. If that leaves no room for a caption, they give up all but one line. */
 function layOutText(input: StageLayoutInput, drawing: Drawing, obstacles: readonly Box[]) {
   const labelSlots = layOutLabels(input, drawing, obstacles);
   const captions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots)]);
   if (!captions.includes(null)) return { labelSlots, captions };
-  const firstCaptions = layOutCaptions(input, drawing, obstacles);
+  const firstCaptions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots).map(closestLineOf)]);
   const obstaclesWithCaptions = [...obstacles, ...firstCaptions.filter((box) => box !== null)];
   return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: firstCaptions };
 }

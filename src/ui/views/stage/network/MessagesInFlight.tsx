@@ -4,7 +4,7 @@ import { inFlightMessageLabel } from '../../../components/text/message-labels.ts
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
-import { byLabelPriority, chooseLabeledMessages } from '../../../geometry/message-priority.ts';
+import { byLabelPriority, chooseLabeledMessages, labelGroupOf } from '../../../geometry/message-priority.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import {
@@ -69,7 +69,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     if (Number.isNaN(pausedTime) || !showsGlyphs || !hasRoomForLabels) return null;
     const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
     const list = selectedFirst.flatMap((message) => {
-      const { id, from, kind, sentAt, deliverAt } = message;
+      const { id, sentAt, deliverAt } = message;
       const route = routeBetween(message, stageLayout);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
       if (!route || (collapsedIds.has(id) && !collapsedCounts.has(id))) return [];
@@ -78,7 +78,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
           ? 0
           : textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
-      return [{ id, group: `${from} ${kind}`, route, routeDistance, labelWidth }];
+      return [{ id, group: labelGroupOf(message), route, routeDistance, labelWidth }];
     });
     const { positions, ring, occupiedBoxes, frame } = stageLayout;
     return placeStationaryLabels(list, {

@@ -28,11 +28,15 @@ export function roleLabels(server: ServerState, cluster: StageCluster): readonly
   return [stageText.role[server.role], ...(server.role === 'preCandidate' ? [stageText.preVote] : [])];
 }
 
-/** Whether a server still acts as the leader, although another server has been elected in a later term. */
-export const isStaleLeader = ({ role, status, currentTerm }: ServerState, { servers }: StageCluster): boolean =>
-  role === 'leader' &&
-  status === 'up' &&
-  servers.some((other) => other?.role === 'leader' && other.currentTerm > currentTerm);
+/**
+ * Whether a server still acts as the leader although the cluster has moved on: either a later term has a leader, or a
+ * later term has begun and this server can't reach a majority.
+ */
+export const isStaleLeader = (server: ServerState, cluster: StageCluster): boolean =>
+  server.role === 'leader' &&
+  server.status === 'up' &&
+  (cluster.servers.some((other) => other?.role === 'leader' && other.currentTerm > server.currentTerm) ||
+    (hasStaleTerm(server, cluster) && whyLeaderIsIsolated(cluster, server) !== ''));
 
 /** Inputs for the status lines that don't come from the server's own state. */
 export interface ServerStatusContext {
