@@ -53,7 +53,7 @@ describe.each(Object.entries(stages))('on %s', (name, stage) => {
     }
   });
 
-  test('a partition has a band, and no caption is on the wrong side of it', () => {
+  test('no caption is on the wrong side of a partition’s band', () => {
     for (const minority of MINORITIES) {
       const network = partition(minority);
       const { sideCaptions, partitionBand, positions } = layOutStage({
@@ -62,10 +62,12 @@ describe.each(Object.entries(stages))('on %s', (name, stage) => {
         ...network,
         clientCount: 1,
       });
-      expect(partitionBand).not.toBeNull();
-      if (name === 'a laptop' || name === 'a desktop') expect(sideCaptions, `${minority}`).not.toContain(null);
+      if (name === 'a laptop' || name === 'a desktop')
+        expect([partitionBand, ...sideCaptions], `${minority}`).not.toContain(null);
+      // A flat ring has no room for a band around a server at the bottom.
+      if (!partitionBand) continue;
       for (const [i, box] of sideCaptions.entries())
-        if (box) expect(isOnSideOf(positions[network.sides[i]![0]!]!, box, partitionBand!)).toBe(true);
+        if (box) expect(isOnSideOf(positions[network.sides[i]![0]!]!, box, partitionBand)).toBe(true);
     }
   });
 

@@ -160,10 +160,10 @@ function layOutWithClients(input: StageLayoutInput, singleClientForm: ClientForm
     ? { ...frame, left: width - JOINT_TALLIES_SIZE.width, bottom: JOINT_TALLIES_SIZE.height }
     : null;
   const reservedBoxes = jointTallies ? [...toolBoxes, jointTallies] : toolBoxes;
-  const { ring, clients } = layOutRingAndClients(input, freeArea, reservedBoxes, singleClientForm);
+  const { ring, clients, serverArea } = layOutRingAndClients(input, freeArea, reservedBoxes, singleClientForm);
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
   const fixedBoxes = [...reservedBoxes, ...clients];
-  const partitionBand = bandBetween(sides, positions, ring, freeArea, fixedBoxes);
+  const partitionBand = bandBetween(sides, positions, ring, serverArea, fixedBoxes);
   const bandHealButton =
     partitionBand &&
     placeHealButton(partitionBand, {
@@ -224,9 +224,10 @@ function layOutRingAndClients(
     obstacles: toolBoxes,
   });
   // In a small view, the membership card takes the place of the list.
-  if (clients || !isNumbered || (hasMembershipCard && toolbar === 'menu')) return { ring, clients: clients ?? [] };
+  if (clients || !isNumbered || (hasMembershipCard && toolbar === 'menu'))
+    return { ring, clients: clients ?? [], serverArea: area };
   const { placements, serverArea } = layOutClientList(clientCount, area);
-  return { ring: layOutRing(size, serverArea), clients: placements };
+  return { ring: layOutRing(size, serverArea), clients: placements, serverArea };
 }
 
 const pointsOf = (ids: readonly number[], positions: readonly Point[]) => ids.flatMap((id) => positions[id] ?? []);
