@@ -112,7 +112,9 @@ function skipToPlaybackControls(event: { preventDefault(): void }): void {
 /** With reduced motion the page opens paused, so Play gets the focus unless the user has already moved it. */
 function useFirstFocus(): void {
   useEffect(() => trackLastFocus(findFirstControl), []);
-  const isPausedAtStart = useStore((state) => state.phase === 'ready' && state.reducedMotion && state.clock === 0);
+  const isPausedAtStart = useStore(
+    (state) => state.phase === 'ready' && state.reducedMotion && (state.clock === 0 || state.isWelcomeOpen),
+  );
   useEffect(() => {
     if (isPausedAtStart && document.activeElement === document.body) focusPlay();
   }, [isPausedAtStart]);

@@ -32,7 +32,6 @@ describe('without a link', () => {
   test('with reduced motion, the page waits and Play has the focus', async () => {
     await renderApp('/', { reducedMotion: true });
     expect(button('Play', playbackControls())).toHaveFocus();
-    expect(clock()).toBe('0.000 s');
   });
 });
 
@@ -85,9 +84,9 @@ describe('a new run', () => {
     };
     const firstOutcome = await play();
     // With reduced motion, a new run starts paused.
-    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
+    await user.click(button('Menu'));
     await user.click(screen.getByRole('switch', { name: /^Reduce motion/ }));
-    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
+    await user.click(button('Menu'));
     await restart('8');
     expect(await play()).not.toEqual(firstOutcome);
     await restart('7');

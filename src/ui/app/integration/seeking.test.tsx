@@ -62,7 +62,7 @@ test('the overview of the whole run is a slider that responds to keys', async ()
   await openCluster();
   await seekHeadline(/^S\d is the leader of term 1/);
   const endTime = clock();
-  const slider = within(region('Whole run')).getByRole('slider');
+  const slider = within(region('Playback controls')).getByRole('slider', { name: 'Time' });
   const secondsAfter = async (key: string) => {
     await pressOn(slider, key);
     return Number.parseFloat(clock());

@@ -20,6 +20,8 @@ describe('the playback controls', () => {
   });
 
   test('leave out the advanced controls next to the welcome', () => {
+    // A change of the selection closes the welcome, so load the sample state before opening it.
+    loadSampleState();
     renderView(<Transport />, { isWelcomeOpen: true, isTimelineExpanded: true });
     expect(buttonNames()).toEqual([play, stepBack, step, timeline]);
   });
