@@ -11,7 +11,6 @@ import {
   clusterView,
   stepEvents,
   tab,
-  playbackControls,
 } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 

@@ -20,9 +20,14 @@ describe('the playback controls', () => {
   });
 
   test('leave out the advanced controls next to the welcome', () => {
-    // A change of the selection closes the welcome, so load the sample state before opening it.
+    // A selection, a command or a change of view closes the welcome, so it opens after the sample state has loaded.
     loadSampleState();
-    renderView(<Transport />, { isWelcomeOpen: true, isTimelineExpanded: true });
+    renderView(<Transport />, {
+      isWelcomeOpen: true,
+      isTimelineExpanded: true,
+      selection: { kind: 'none' },
+      run: null,
+    });
     expect(buttonNames()).toEqual([play, stepBack, step, timeline]);
   });
 
