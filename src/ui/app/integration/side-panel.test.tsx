@@ -10,7 +10,7 @@ import {
   serverLabel,
   tab,
 } from '../../testing/playground.ts';
-import { renderApp, user } from '../../testing/render-app.tsx';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 import { textOf } from '../../testing/render-view.ts';
 
 const detailsText = (): string => textOf(panel('Details'));
@@ -51,6 +51,14 @@ test('an explanation stays while the user steps through its causes', async () =>
   expect(within(why()).getByRole('heading', { name: /^Why is commitIndex still 0/ })).toBeVisible();
   await user.click(button('Explain this step'));
   expect(within(why()).getByRole('heading', { name: 'Why did this happen?' })).toBeVisible();
+});
+
+test('the latest key event follows a command immediately, even during playback', async () => {
+  await openCluster({ servers: 3 });
+  await press('1', 't', 'Escape', 'Space', 'k', '1', '2');
+  // During playback, the page shows the cut a few frames later.
+  await waitUntil(() => expect(button('Heal the link between S1 and S2')).toBeVisible());
+  expect(screen.getByRole('heading', { name: /^Latest key event/ })).toHaveTextContent('You cut');
 });
 
 test.each([

@@ -12,7 +12,10 @@ import styles from './rules.module.css';
 
 const labels = {
   // The dissertation is cited only for rules that are not in the paper. The list of rules has both sources.
-  title: (id: RuleId) => `${ruleText(id)!.name} (${ruleText(id)!.section.replace(/, diss\..*/, '')})`,
+  title: (id: RuleId) =>
+    `${ruleText(id)!.name} (${ruleText(id)!
+      .section.replace(/, diss\..*/, '')
+      .replace('diss.', 'dissertation')})`,
   replay: 'Replay without this rule',
   more: (count: number) => `Show ${count} more ${plural(count, 'rule', 'rules')}`,
 } as const;

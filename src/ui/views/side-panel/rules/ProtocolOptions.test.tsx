@@ -16,7 +16,7 @@ test('shows each server option as a switch with its rule and help text', () => {
   const options = catalog.options.filter(({ group }) => group !== 'clients');
   for (const { label, rule, help } of options) {
     const row = within(screen.getByRole('switch', { name: label }).closest('li')!);
-    for (const text of [rule, help]) expect(row.getByText(text)).toBeVisible();
+    for (const text of [`Rule ${rule}`, help]) expect(row.getByText(text)).toBeVisible();
   }
   expect(screen.getAllByRole('switch')).toHaveLength(options.length);
 });

@@ -15,8 +15,8 @@ const labels = {
   custom: 'Custom',
   customHelp: 'This combination of options doesn’t match any preset.',
 
-  whyStuck:
-    'With these options, the cluster can get stuck when some links are cut. A leader that can’t reach a majority can’t commit anything, but the followers that still hear from it won’t help elect another leader. Without CheckQuorum, such a leader does not step down.',
+  whyStuck: (option: string) =>
+    `With ${option} on and CheckQuorum off, the cluster can get stuck when some links are cut. A leader that can’t reach a majority can’t commit anything, but the followers that still hear from it won’t help elect another leader. Without CheckQuorum, such a leader does not step down.`,
   undo: 'You can undo an option change like any other action.',
 } as const;
 
@@ -47,7 +47,7 @@ export function ProtocolOptions() {
       {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
       {needsCheckQuorum(switches) && (
         <div role="status">
-          <RuleCard rule="CQ-4">{labels.whyStuck}</RuleCard>
+          <RuleCard rule="CQ-4">{labels.whyStuck(switches.preVote ? 'PreVote' : 'leader stickiness')}</RuleCard>
         </div>
       )}
       <OptionSwitches options={optionsIn('log')} />

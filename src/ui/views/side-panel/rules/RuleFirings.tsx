@@ -10,7 +10,7 @@ import { EventButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RuleList.module.css';
 
 const labels = {
-  source: (section: string) => `Source: ${section}`,
+  source: (section: string) => `Source: ${section.replace('diss.', 'dissertation')}`,
   firings: 'Times this rule fired, newest first',
   verdicts: 'Filter by outcome',
   verdict: { both: 'All', acted: 'Allowed', refused: 'Rejected' },

@@ -8,6 +8,7 @@ import { RejectionMessage } from './parts.tsx';
 import styles from './OptionSwitches.module.css';
 
 const labels = {
+  rule: (id: string) => `Rule ${id}`,
   on: 'On',
   off: 'Off',
 } as const;
@@ -45,7 +46,7 @@ function Switch({ label, rule, help, on, onChange }: SwitchProps) {
       <div>
         <label htmlFor={id}>{label}</label>
         <button type="button" title={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>
-          {rule}
+          {labels.rule(rule)}
         </button>
         <p id={`${id}-help`}>
           <SubscriptText text={help} />

@@ -34,7 +34,9 @@ export function ExplanationView({ explanation, question, showsEffects = true, cu
   return (
     <div className={styles.explanation} key={event?.id}>
       <div>
-        <h3 className={styles.question}>{question ?? <NarrationText parts={explanationTitle(explanation)} />}</h3>
+        <h3 className={styles.question}>
+          <NarrationText parts={question === undefined ? explanationTitle(explanation) : [question]} />
+        </h3>
         <CausalChain
           causes={causes}
           isBrief={diagnosis?.kind === 'notCommitted'}

@@ -1,4 +1,5 @@
 import { selectHasMembershipChanged } from '../../../components/quorum/configuration-names.ts';
+import { explanationTitle, plainText } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { LinkButton, PanelNote } from '../shared/parts.tsx';
@@ -38,7 +39,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
       {hasAnswer ? (
         <ExplanationView
           explanation={explanation}
-          question={question}
+          question={query === LATEST_KEY_EVENT ? `${question}: ${plainText(explanationTitle(explanation))}` : question}
           showsEffects={(isEventSelected || isPresenting) && pinnedStep === null}
           currentEvent={pinnedStep ?? -1}
           onJump={why.jumpToStep}

@@ -21,6 +21,8 @@ export interface WhyState extends Answer {
   readonly readingHandlers: DOMAttributes<HTMLElement>;
 }
 
+const loadAnswer = ({ query }: WhySubject) => loadExplanation(query);
+
 /** Loads the answer that Why? shows, unless `isEnabled` is false. */
 export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | null): WhyState {
   // Selecting JSON keeps the query's identity stable for as long as its contents are unchanged.
@@ -30,7 +32,7 @@ export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | nu
   const playing = useStore((state) => state.playing);
   const { isBeingRead, handlers } = useIsBeingRead();
   const isFrozen = isBeingRead && playing && subject.query === LATEST_KEY_EVENT;
-  const explanation = useWorkerQuery(loadExplanation, isEnabled ? subject.query : null, isFrozen);
+  const explanation = useWorkerQuery(loadAnswer, isEnabled ? subject : null, isFrozen);
   // The previous answer stays with its question while the next one is loading.
   const [answer, setAnswer] = useState<Answer>({ ...subject, explanation });
   if (explanation !== undefined && (explanation !== answer.explanation || subject.question !== answer.question))

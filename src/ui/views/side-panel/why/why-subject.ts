@@ -9,6 +9,8 @@ import { LATEST_KEY_EVENT } from './explanation.ts';
 export interface WhySubject {
   readonly question: string;
   readonly query: ExplanationQuery | typeof LATEST_KEY_EVENT;
+  /** Makes the latest key event a new subject after each command, so that even during playback it updates immediately. */
+  readonly commandCount?: number;
 }
 
 /** A question about the selected message, and the event that answers it. */
@@ -28,7 +30,8 @@ const ROLE_PHRASES = {
 export function whySubjectOf(state: State, messageQuestion: MessageQuestion | null): WhySubject {
   const { explanationQuery, selection, servers } = state;
   const query = explanationQuery ?? whyQueryFor(selection);
-  if (query === null) return { question: 'Latest key event', query: LATEST_KEY_EVENT };
+  if (query === null)
+    return { question: 'Latest key event', query: LATEST_KEY_EVENT, commandCount: state.run?.commands.length ?? 0 };
   if (query.about === 'message' && messageQuestion !== null)
     return { question: messageQuestion.question, query: { about: 'event', event: messageQuestion.event } };
   const server = query.about === 'role' ? servers[query.server] : undefined;
