@@ -29,7 +29,6 @@ import { plannedChangeLabels } from './servers/membership-status.ts';
 import styles from './Stage.module.css';
 import { useThrottledRoles, useTimerRingLayout } from './servers/tokens.tsx';
 import { useSnapshotLabels } from './servers/SnapshotTransfers.tsx';
-import { LessonMarks } from './LessonMarks.tsx';
 import { isSelected, runDefaultAction, type StageTarget, type StageActionContext } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
 import { StageToolbar } from './controls/StageToolbar.tsx';
@@ -45,6 +44,8 @@ import {
   useVisibleMessages,
 } from './network/use-messages.ts';
 import { stageText } from './text.ts';
+
+const LessonMarks = lazyComponent(async () => (await import('./LessonMarks.tsx')).LessonMarks);
 
 /** Preloaded when the browser is idle, so that the card is ready when the user picks the Membership tool. */
 const MembershipCard = lazyComponent(

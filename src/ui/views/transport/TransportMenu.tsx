@@ -3,7 +3,7 @@ import { IconButton, icons } from '../../kit/controls/index.ts';
 import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
 import { useStore } from '../../store/index.ts';
-import { type MenuContext, speedMenuItems, type TransportMenuItem, transportMenuItems } from './menu-items.ts';
+import type { MenuContext, TransportMenuItem } from './menu-items.ts';
 import { transportText } from './text.ts';
 import styles from './Transport.module.css';
 
@@ -16,9 +16,10 @@ interface OpenMenu {
 /** The button at the end of the playback controls, and its menu. */
 export function TransportMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
-  const open = ({ currentTarget }: MouseEvent) => {
+  const open = async ({ currentTarget }: MouseEvent) => {
     const { left, top } = currentTarget.getBoundingClientRect();
     const position = { x: left, y: top - 4, opensUpward: true };
+    const { speedMenuItems, transportMenuItems } = await import('./menu-items.ts');
     const openSpeedMenu = () =>
       setMenu({ label: transportText.speed, items: speedMenuItems(useStore.getState()), position });
     const items = transportMenuItems(useStore.getState(), { ...props, openSpeedMenu });
@@ -32,7 +33,7 @@ export function TransportMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
         className={styles.trailing}
         aria-haspopup="menu"
         aria-expanded={menu !== null}
-        onClick={open}
+        onClick={(event) => void open(event)}
       >
         <icons.Dots />
       </IconButton>

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import { perspectiveHeadline } from '../../../narration/state/perspective-headline.ts';
+import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
+import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { actions, useStore } from '../../store/index.ts';
+
+/** The headline while viewing the cluster as one server. It states only what that server can know. */
+export function PerspectiveHeadline({
+  viewAs,
+  placeholder,
+}: {
+  readonly viewAs: number;
+  readonly placeholder: ReactNode;
+}) {
+  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewAs);
+  const self = useStore(({ servers }) => servers[viewAs]);
+  const clock = useStore(({ clock }) => clock);
+  if (!self || !knowledge) return placeholder;
+  return <StatusHeadline {...perspectiveHeadline(self, knowledge.others, clock)} />;
+}
