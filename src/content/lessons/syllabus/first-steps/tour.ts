@@ -31,7 +31,7 @@ export const tour: Lesson = {
     },
     {
       id: 'message',
-      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select the circled message to read its fields, such as the sender’s `term`.',
+      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select a message to read its fields, such as the sender’s `term`.',
       startMarker: 'no-op-in-flight',
       jumpsToMarker: true,
       pointsAt: 'message',
