@@ -4,6 +4,5 @@
  */
 export type * from './types.ts';
 export { readLink } from './reader.ts';
-export { writePageLink } from './page-paths.ts';
 export { writeRunLink } from './writer.ts';
 export { writeClusterLink, writeLessonLink, writeScenarioLink } from './readable/writer.ts';
