@@ -1,5 +1,5 @@
 /** The entry point of the narration: text for events, states and rules, and accessible names. */
-export { votersAmong } from '../raft/core/configuration.ts';
+export { isJoint, votersAmong } from '../raft/core/configuration.ts';
 export { pluralize, formatList, plural, serverNames } from '../sim/util/english.ts';
 export { configurationText } from '../sim/analysis/configuration.ts';
 export { serversText } from '../sim/util/english.ts';

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import Slugger from 'github-slugger';
 import { lexer, Marked, type Token, type Tokens, walkTokens } from 'marked';
+import { escapeHtml } from '../../formats/html.ts';
 
 const HOME = 'README.md';
 export const STYLE_SHEET = 'manual.css';
@@ -62,8 +63,6 @@ export function readManual(root: string): MarkdownPage[] {
 /** The name of a page or an image in the manual's folder. */
 export const fileNameOf = (path: string): string =>
   path === HOME ? 'index.html' : posix.basename(path).toLowerCase().replace(/\.md$/, '.html');
-
-const escapeHtml = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** Links to source files become plain text, because the site doesn't include the sources. */
 function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string {

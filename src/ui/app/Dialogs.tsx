@@ -1,3 +1,4 @@
+import { isMac } from '../hooks/use-copy.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../store/index.ts';
 import { SearchWithActions } from './search/SearchWithActions.tsx';
@@ -40,8 +41,7 @@ const dialogs = {
   qrCode: QrCodeDialog,
 };
 
-const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent);
-const shortcutRowsByLayout = { page: shortcutRows(isMac), presentation: projectorShortcutRows(isMac) };
+const shortcutRowsByLayout = { page: shortcutRows(isMac()), presentation: projectorShortcutRows(isMac()) };
 
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
   const presenting = useStore((state) => state.presenting);

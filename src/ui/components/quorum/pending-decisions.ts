@@ -2,7 +2,7 @@
  * Computes the next decision that needs a majority, and which servers have agreed to it. The side panel, the cluster
  * view and presentations all use this.
  */
-import { leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
+import { isJoint, leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
@@ -69,8 +69,6 @@ export function nextDecision(state: QuorumState): PendingDecision | null {
  */
 export function activeJointConfiguration(state: QuorumState): Configuration | undefined {
   const decision = nextDecision(state);
-  // `outgoing` holds the voters of C_old during joint consensus, and is otherwise empty.
-  const isJoint = ({ outgoing }: Configuration) => outgoing.length > 0;
   if (decision && isJoint(decision.configuration)) return decision.configuration;
   if (decision?.kind === 'commit') return undefined;
   const { current } = state.membership;

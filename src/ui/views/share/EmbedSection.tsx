@@ -1,4 +1,5 @@
 import { useId, useRef, useState } from 'react';
+import { escapeHtml } from '../../../formats/html.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { useCopy } from '../../hooks/use-copy.ts';
 import { CopyFeedback } from './LinkSection.tsx';
@@ -68,7 +69,7 @@ export function embedUrl(link: string): string {
 export function embedCode(link: string, title: string): string {
   return [
     `<iframe src="${escapeHtml(embedUrl(link))}"`,
-    `  width="${WIDTH}" height="${HEIGHT}" title="${escapeHtml(title)}"`,
+    `  width="${WIDTH}" height="${HEIGHT}" title="${escapeHtml(title.replaceAll(/\s+/g, ' '))}"`,
     `  loading="lazy"></iframe>`,
   ].join('\n');
 }
@@ -80,16 +81,4 @@ export function markdownLink(link: string, title: string): string {
     (character) => `%${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
   );
   return `[${label}](${target})`;
-}
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-
-function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => ENTITIES[character]!).replace(/\s+/g, ' ');
 }

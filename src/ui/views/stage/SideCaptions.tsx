@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { isJoint } from '../../../narration/index.ts';
 import { quorumStatusForCluster } from '../../../narration/state/cluster-view.ts';
 import { CAPTION_SIZE, sideLetter } from './layout/arrangement.ts';
 import type { StageContent } from './Scene.tsx';
@@ -21,12 +22,11 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
     // If no hatched band is drawn between the sides, they are identified by letter.
     const letter = stageLayout.partitionBand ? '' : sideLetter(i);
     // During joint consensus, no single count decides whether a side has a quorum.
-    const title =
-      membership.current.outgoing.length > 0
-        ? stageText.side.jointTitle(letter, hasQuorum)
-        : hasQuorum || running.length === side.length
-          ? stageText.side.title(letter, hasQuorum, agreedCount, voterCount)
-          : stageText.side.runningTitle(letter, agreedCount, voterCount);
+    const title = isJoint(membership.current)
+      ? stageText.side.jointTitle(letter, hasQuorum)
+      : hasQuorum || running.length === side.length
+        ? stageText.side.title(letter, hasQuorum, agreedCount, voterCount)
+        : stageText.side.runningTitle(letter, agreedCount, voterCount);
     const hasRoomForSentence = box && box.bottom - box.top > CAPTION_SIZE.height;
     return (
       <div

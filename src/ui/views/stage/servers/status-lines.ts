@@ -2,6 +2,7 @@
 import { pendingElection } from '../../../components/quorum/pending-decisions.ts';
 import {
   formatClock,
+  isJoint,
   leaderCommitProgress,
   quorumRows,
   serverReachability,
@@ -97,7 +98,7 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
   if (recentReplyCount === undefined) {
     const line = transferee === 0 ? leaderLine(server, cluster, context) : stageText.transferring(transferee);
     // The joint tallies already show the counts for C_old and C_new.
-    if (isJoint(cluster))
+    if (isJoint(cluster.membership.current))
       return [
         membershipText,
         !context.omitsRoutine && isCommitting(server, cluster) ? stageText.needsBothMajorities : [],
@@ -120,13 +121,11 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
 /** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
 function votesLine(server: ServerState, cluster: StageCluster): Line {
   const { configuration, agreeingServers } = pendingElection(cluster, server);
-  if (configuration.outgoing.length === 0)
+  if (!isJoint(configuration))
     return stageText.votes(agreeingServers.length, quorumKnownTo(cluster, server.id).quorumSize);
   const [oldVotes, newVotes] = quorumRows(configuration, agreeingServers).map((row) => row.agreeingServers.length);
   return stageText.jointVotes(oldVotes!, newVotes!);
 }
-
-const isJoint = ({ membership }: StageCluster): boolean => membership.current.outgoing.length > 0;
 
 /** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
 const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
