@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { actions, type Selection, type State } from '../../store/index.ts';
+import { actions, type Selection, type State, useStore } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { makeMessage, makeServer, sampleServers, sampleState } from '../../testing/scene.ts';
 import { SelectionActions } from './SelectionActions.tsx';
@@ -31,7 +31,7 @@ test('a server’s actions keep their order in every state, also during a partit
 test('a disabled action says why instead of running', async () => {
   show(server(1));
   await click(/^Time out/);
-  expect(screen.getByRole('status')).toHaveTextContent('A leader has no election timer.');
+  expect(screen.getByRole('status')).toHaveTextContent('A leader doesn’t start elections.');
   expect(actions.command).not.toHaveBeenCalled();
 });
 
@@ -64,6 +64,17 @@ test('clients, links and entries have rows too', () => {
   expect(labels()).toEqual(['(Cut)', 'Heal', '(Flaky)', '(Slow)', 'More']);
   show({ kind: 'entry', server: 1, index: 6, term: 3 });
   expect(labels()).toEqual(['(Snapshot to here)', 'Can it be lost?', 'Select S1']);
+});
+
+test('an embed has no action that opens the model checker', () => {
+  show({ kind: 'entry', server: 1, index: 6, term: 3 }, { embedded: true });
+  expect(labels()).toEqual(['(Snapshot to here)', 'Select S1']);
+});
+
+test('Write keeps the open tab', async () => {
+  show(server(2), { panelTab: 'events' });
+  await click(/^Write/);
+  expect(useStore.getState()).toMatchObject({ dialog: 'write', panelTab: 'events' });
 });
 
 test('an applied entry can be the end of a snapshot', async () => {

@@ -14,6 +14,12 @@ import { actionText } from './text.ts';
 
 export const allServers = (serverCount: number): number[] => range(1, serverCount + 1);
 
+/** Embeds and presentations have no side panel and can't open other pages. */
+export const isFullApp = ({ embedded, presenting }: ActionContext): boolean => !embedded && !presenting;
+
+/** Whether an action may open another page or the settings. In a lesson, that would take the student out of it. */
+export const canOpenPages = (context: ActionContext): boolean => isFullApp(context) && context.lesson === null;
+
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 export function commandAction(command: CatalogCommand, args: CommandArgs, serverCount: number): SelectionAction {
   const { id, label, help, shortcut } = command;
@@ -45,7 +51,7 @@ export const operationAction = (kind: 'write' | 'read', target: ActionTarget): S
   help: actionText[`${kind}Help`],
   shortcut: findCommand(kind)!.shortcut,
   effect: viewEffect(() => {
-    actions.select(target);
+    actions.selectWithinPanel(target);
     actions.openDialog(kind);
   }),
 });
@@ -64,18 +70,22 @@ export function isolationAction(server: number, { network, serverCount }: Action
     .filter((side) => side.length > 0);
   const isCutOff = (peer: number) =>
     isDirectionCut(network.cuts, server, peer) && isDirectionCut(network.cuts, peer, server);
+  // The `partition` command replaces all cuts. Separate commands would keep them, but would each need their own Undo.
+  const hasCutWithinSide = network.cuts.some((cut) => peerSides.some((side) => cut.every((id) => side.includes(id))));
+  const partitionHelp = (help: string) => (hasCutWithinSide ? actionText.alsoHealsCuts(help) : help);
   if (peers.length > 0 && peers.every(isCutOff)) {
     const effect = reconnectEffect(
       server,
       greatest(peerSides, (side) => side.length)!,
       network,
     );
-    return { id: 'reconnect', label: actionText.reconnect, help: actionText.reconnectHelp, effect };
+    const help = network.sides.length > 2 ? partitionHelp(actionText.reconnectHelp) : actionText.reconnectHelp;
+    return { id: 'reconnect', label: actionText.reconnect, help, effect };
   }
   return {
     id: 'isolate',
     label: actionText.isolate,
-    help: actionText.isolateHelp,
+    help: partitionHelp(actionText.isolateHelp),
     disabledReason: peers.length === 0 ? actionText.reasons.onlyServer : '',
     effect: commandEffect('partition', { sides: [[server], ...peerSides] }),
   };

@@ -48,6 +48,7 @@ describe('the menu of a server', () => {
   test('offers the pages and the perspective only in the full app', () => {
     expect(idsOf({ kind: 'server', server: 2 })).toEqual(expect.arrayContaining(['viewAs', 'canWin']));
     expect(idsOf({ kind: 'server', server: 2 }, { embedded: true })).not.toContain('canWin');
+    expect(idsOf({ kind: 'server', server: 2 }, { lesson: {} as never })).not.toContain('canWin');
   });
 });
 
@@ -122,6 +123,13 @@ describe('Isolate and Reconnect', () => {
     ];
     expect(effectFor(1, twoSides)).toEqual(commandEffect('partition', { sides: threeSides }));
     expect(effectFor(1, threeSides)).toEqual(commandEffect('partition', { sides: [[1, 3, 4, 5], [2]] }));
+  });
+
+  test('Isolate says when it would heal an unrelated cut', () => {
+    const helpWith = (cuts: ActionContext['network']['cuts']) =>
+      isolationAction(1, { ...context, network: { ...context.network, cuts } }).help;
+    expect(helpWith([[2, 3]])).toContain('Also heals');
+    expect(helpWith([[1, 3]])).not.toContain('Also heals');
   });
 
   test('Reconnect heals no other fault', () => {

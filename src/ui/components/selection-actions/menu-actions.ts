@@ -6,7 +6,9 @@ import { commandsForMessage, commandsForServer } from '../commands/available-com
 import {
   addClientAction,
   allServers,
+  canOpenPages,
   commandAction,
+  isFullApp,
   isolationAction,
   linkActions,
   operationAction,
@@ -49,9 +51,6 @@ export const endedMessageActions = ({ from, to, sentAt }: MessageRecord): Select
   ...[from, to].filter((server) => server !== 0).map(selectServerAction),
 ];
 
-/** Embeds and presentations have no side panel and can't open other pages. */
-const isFullApp = ({ embedded, presenting }: ActionContext): boolean => !embedded && !presenting;
-
 /** Includes the variants that break Raft's assumptions, such as a restart that loses disk state. */
 function serverActions(server: number, context: ActionContext): SelectionAction[] {
   const state = context.servers[server];
@@ -70,7 +69,8 @@ function serverActions(server: number, context: ActionContext): SelectionAction[
     { ...operationAction('write', target), label: actionText.writeHere },
     { ...operationAction('read', target), label: actionText.readHere },
     isolationAction(server, context),
-    ...(isFullApp(context) ? [viewAsAction(server, context), canWinAction(server)] : []),
+    ...(isFullApp(context) ? [viewAsAction(server, context)] : []),
+    ...(canOpenPages(context) ? [canWinAction(server)] : []),
   ];
 }
 
@@ -101,7 +101,7 @@ function clientActions(client: number, context: ActionContext): SelectionAction[
     operationAction('write', target),
     operationAction('read', target),
     addClientAction(context),
-    ...(isFullApp(context) && context.lesson === null ? [settings] : []),
+    ...(canOpenPages(context) ? [settings] : []),
     ...links,
   ];
 }

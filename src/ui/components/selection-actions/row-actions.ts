@@ -7,6 +7,7 @@ import { findCommand, isOfferedForMessage } from '../commands/available-commands
 import {
   addClientAction,
   allServers,
+  canOpenPages,
   commandAction,
   isolationAction,
   linkActions,
@@ -43,7 +44,7 @@ export function rowActionsFor(target: ActionTarget, context: ActionContext): Row
       return linkRow(target.from, target.to, context);
     case 'entry': {
       const server = context.servers[target.server];
-      return server ? entryRow(target, server) : [];
+      return server ? entryRow(target, server, context) : [];
     }
   }
 }
@@ -51,7 +52,7 @@ export function rowActionsFor(target: ActionTarget, context: ActionContext): Row
 function serverRow({ id: server, status, role }: ServerState, context: ActionContext): RowAction[] {
   const command = (name: CommandName) => commandAction(findCommand(name)!, { server }, context.serverCount);
   const whyNoTimeout =
-    status !== 'up' ? reasons.notRunning(server, status) : role === 'leader' ? reasons.leaderHasNoTimer : '';
+    status !== 'up' ? reasons.notRunning(server, status) : role === 'leader' ? reasons.leaderStartsNoElection : '';
   return [
     { ...command(status === 'down' ? 'restart' : 'crash'), Icon: icons.Power },
     { ...isolationAction(server, context), Icon: icons.Isolate },
@@ -118,7 +119,18 @@ function linkRow(from: number, to: number, context: ActionContext): RowAction[] 
   });
 }
 
-function entryRow({ server, index, term }: Extract<ActionTarget, { kind: 'entry' }>, state: ServerState): RowAction[] {
+function entryRow(
+  { server, index, term }: Extract<ActionTarget, { kind: 'entry' }>,
+  state: ServerState,
+  context: ActionContext,
+): RowAction[] {
+  const canBeLost = {
+    id: 'canBeLost',
+    label: actionText.canBeLost,
+    help: actionText.canBeLostHelp,
+    Icon: icons.Search,
+    effect: viewEffect(() => actions.openModelChecker({ question: { kind: 'entryLost', index, term } })),
+  };
   return [
     {
       id: 'compact',
@@ -129,13 +141,7 @@ function entryRow({ server, index, term }: Extract<ActionTarget, { kind: 'entry'
       disabledReason: whyCannotCompact(state, index),
       effect: commandEffect('compact', { server, upTo: index }),
     },
-    {
-      id: 'canBeLost',
-      label: actionText.canBeLost,
-      help: actionText.canBeLostHelp,
-      Icon: icons.Search,
-      effect: viewEffect(() => actions.openModelChecker({ question: { kind: 'entryLost', index, term } })),
-    },
+    ...(canOpenPages(context) ? [canBeLost] : []),
     { ...selectServerAction(server), Icon: icons.ArrowRight },
   ];
 }

@@ -26,6 +26,7 @@ export const actionText = {
   isolateHelp: 'Cuts the links between this server and all other servers.',
   reconnect: 'Reconnect',
   reconnectHelp: 'Heals the links between this server and the other servers.',
+  alsoHealsCuts: (help: string) => `${help} Also heals any other cut link that is not part of a partition.`,
   write: 'Write',
   writeHere: 'Write here',
   writeHelp: 'Sends a client write.',
@@ -61,7 +62,7 @@ export const actionText = {
   /** Why an action is unavailable. */
   reasons: {
     onlyServer: 'The cluster has no other servers.',
-    leaderHasNoTimer: 'A leader has no election timer.',
+    leaderStartsNoElection: 'A leader doesn’t start elections.',
     notRunning: (server: number, status: 'down' | 'paused') => `S${server} is ${status}.`,
     held: 'This message is held. Release it first.',
     notSent: 'This message hasn’t been sent yet.',
