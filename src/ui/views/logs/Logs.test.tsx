@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, screen } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import { actions, type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
@@ -129,10 +129,25 @@ describe('the logs', () => {
     expect(count('[role="grid"] [data-pointer="next"]')).toBe(4);
   });
 
-  test('point out the two last entries that a selected RequestVote compares', async () => {
-    const message = { kind: 'voteRequest', from: 4, to: 2 };
-    vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ message } as never);
+  /** Selects a RequestVote from S4 that S2 has handled, when both logs were as in the sample. */
+  function showVote() {
+    const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = sampleServers[4]!;
+    const fields = Object.entries({ lastLogIndex, lastLogTerm });
+    const request = { type: 'RequestVoteRequest', from: 4, to: 2, status: 'delivered', endEventId: 7, fields };
+    vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ request } as never);
+    vi.spyOn(actions, 'fetchEventDetail').mockResolvedValue({ before: sampleServers[2] } as never);
     show({ selection: { kind: 'message', message: 9 } });
+  }
+
+  test.each([2, 4])('stop explaining a vote once the log of S%i has changed', async (id) => {
+    showVote();
+    await screen.findAllByText(/Last entry/);
+    act(() => useStore.setState({ servers: sampleServers.with(id, { ...sampleServers[id]!, lastIndex: 7 }) }));
+    expect(screen.queryByText(/Last entry/)).toBeNull();
+  });
+
+  test('point out the two last entries that a selected RequestVote compares', async () => {
+    showVote();
     const notes = await screen.findAllByText(/Last entry/);
     expect(notes.map(({ textContent }) => textContent.replace('\n', ' ').replace(/^S\d: /, ''))).toEqual(
       [2, 4].map((id) => `Last entry: index ${sampleServers[id]!.lastIndex}, term ${sampleServers[id]!.lastTerm}`),
@@ -321,6 +336,8 @@ describe('the logs with branches, the manual clock or one server’s perspective
     show({ branch: 1, branches: [branch(1)] });
     expect(document.body.innerHTML).not.toContain('Branch 1');
     show({ branch: 2, branches: [branch(1), branch(2)] });
+    expect(shownText()).toContain('Branch 2');
+    show({ branch: 2, branches: [branch(1), branch(2)], logs: longLog(1234), playing: true });
     expect(shownText()).toContain('Branch 2');
   });
 

@@ -14,24 +14,30 @@ function committedAheadOfServers({ servers, logs }: State): number {
   return Math.max(0, ...logs.entries.map(({ index, committed }) => (committed && index > known ? index : 0)));
 }
 
-/** Selects the note in the header, which says how to read the logs. */
-function selectNote(state: State): string {
+/** Selects a note about the current moment or branch, or '' if there is none. */
+function selectStatusNote(state: State): string {
   // During playback this note would flash with every write, and during a lesson's question it could be the answer.
   const committedIndex = !state.playing && selectShowsVerdicts(state) ? committedAheadOfServers(state) : 0;
   if (committedIndex > 0) return logsText.committedAhead(committedIndex);
-  if (state.branches.length > 1) return logsText.branch(state.branch);
+  return state.branches.length > 1 ? logsText.branch(state.branch) : '';
+}
+
+/** Selects the note that says how to read the logs. */
+function selectReadingHint(state: State): string {
   if (!selectHasMembershipChanged(state)) return logsText.entryNote;
   // With `membersAtApply`, a configuration takes effect when it is applied instead of when it is appended.
   return state.network.options.membersAtApply ? logsText.usesApplied : logsText.usesLatest;
 }
 
-/** The title of the logs, with the controls for long logs if there are any, and otherwise a note. */
+/** The title of the logs, and a note. The controls for long logs replace the reading hint, but not a status note. */
 export function LogsHeader({ controls }: { readonly controls: ReactNode }) {
-  const note = useStore(selectNote);
+  const statusNote = useStore(selectStatusNote);
+  const readingHint = useStore(selectReadingHint);
   return (
     <div className={styles.header}>
       <h2>{logsText.logs}</h2>
-      {controls || <span className={styles.note}>{note}</span>}
+      {controls}
+      <span className={styles.note}>{statusNote || (controls ? '' : readingHint)}</span>
     </div>
   );
 }

@@ -21,14 +21,30 @@ export const selectShowsDiskStatus = (state: State): boolean =>
 export const diskStatusLines = ({ durable, lastIndex }: ServerState): readonly string[] =>
   durable.lastIndexMatchingMemory < lastIndex ? logsText.notes.inMemory : logsText.notes.onDisk;
 
-/** Matches the kinds of RequestVote, PreVote and their replies. */
-const VOTE_MESSAGE = /^(vote|preVote)/;
+type LogEnd = Pick<ServerState, 'lastIndex' | 'lastTerm'>;
 
-/** Returns the two servers whose logs the selected vote message compares (§5.4.1), or none. */
+const hasSameEnd = (server: ServerState | undefined, { lastIndex, lastTerm }: LogEnd): boolean =>
+  server?.lastIndex === lastIndex && server.lastTerm === lastTerm;
+
+/**
+ * Returns the two servers whose logs the selected vote message compares (§5.4.1). Returns none once either log has
+ * changed, because the current logs then no longer explain the vote.
+ */
 function useComparedServers(): readonly number[] {
   const messageId = useStore(({ selection }) => (selection.kind === 'message' ? selection.message : null));
-  const message = useWorkerQuery(actions.fetchMessage, messageId)?.message;
-  return message && VOTE_MESSAGE.test(message.kind) ? [message.from, message.to] : [];
+  const request = useWorkerQuery(actions.fetchMessage, messageId)?.request;
+  const isVote = request?.type === 'RequestVoteRequest' || request?.type === 'PreVoteRequest';
+  const isHandled = isVote && request.status === 'delivered';
+  const voterAtVote = useWorkerQuery(actions.fetchEventDetail, isHandled ? request.endEventId : null)?.before;
+  const areLogsUnchanged = useStore(({ servers }) => {
+    if (!isVote) return false;
+    const { lastLogIndex, lastLogTerm } = Object.fromEntries(request.fields);
+    return (
+      hasSameEnd(servers[request.from], { lastIndex: Number(lastLogIndex), lastTerm: Number(lastLogTerm) }) &&
+      (!isHandled || (!!voterAtVote && hasSameEnd(servers[request.to], voterAtVote)))
+    );
+  });
+  return isVote && areLogsUnchanged ? [request.from, request.to] : [];
 }
 
 function noteOf(state: State, server: ServerState, window: LogWindow, isCompared: boolean): RowNote | null {

@@ -3,7 +3,7 @@ import type { LegendGroup } from './types.ts';
 
 export const messageMarks: LegendGroup = {
   title: 'Messages',
-  summary: 'The color shows the term in the message.',
+  summary: 'The color shows the term in the message, except for PreVote.',
   marks: [
     {
       name: 'PreVote',
@@ -27,7 +27,7 @@ export const messageMarks: LegendGroup = {
       example: 'normal-election',
     },
     {
-      name: 'Vote rejected',
+      name: 'Vote denied',
       drawing: <MessageDrawing kind="voteRefused" isReply />,
       definition:
         'The sender denies its vote, because it is in a later term, has voted for another server in this term, or has a more up-to-date log than the candidate (§5.2, §5.4.1).',

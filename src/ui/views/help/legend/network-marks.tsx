@@ -61,7 +61,7 @@ export const networkMarks: LegendGroup = {
         </LinkDrawing>
       ),
       definition:
-        'No message crosses the partition. Only a side that has a majority of the servers can elect a leader and commit new entries.',
+        'No message crosses the partition. Only a side that has a majority of the voters can elect a leader and commit new entries.',
       example: 'minority-partition',
     },
     {
