@@ -1,11 +1,12 @@
 /** The text of the frame around the views. */
 import { pluralize, formatClock } from '../../narration/index.ts';
+import { LOADING_TEXT } from '../components/headline/text.ts';
 
 const server = (id: number) => `S${id}`;
 
 export const appText = {
   skip: 'Skip to playback controls',
-  loading: 'Preparing the run…',
+  loading: LOADING_TEXT,
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Your run has been saved.`,
   restart: 'Restart from here',
   continueRegion: 'Your last run',

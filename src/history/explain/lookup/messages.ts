@@ -4,13 +4,17 @@ import { endsMessage } from '../../../sim/network/message-end.ts';
 import { messageInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import { type EventId, EventMark, type LossReason, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
-import { nodeOf } from '../../../sim/state/world.ts';
+import { nodeOf, type World } from '../../../sim/state/world.ts';
+import { partitionPoint } from '../../../sim/util/binary-search.ts';
 import type { History } from '../../record/history.ts';
 import { eventsFrom, worldAt } from '../../record/replay.ts';
 import { lastEventAtServer } from './events.ts';
 
-/** `queued` means that the message has arrived at a paused server, which has not handled it yet. */
-export type MessageStatus = 'inFlight' | 'held' | 'willBeLost' | 'queued' | 'delivered' | LossReason;
+/**
+ * `queued` means that the message has arrived at a paused server, which has not handled it yet. `discarded` means that
+ * the paused server then crashed.
+ */
+export type MessageStatus = 'inFlight' | 'held' | 'willBeLost' | 'queued' | 'discarded' | 'delivered' | LossReason;
 
 export interface TrackedMessage {
   readonly envelope: Envelope;
@@ -32,42 +36,63 @@ const REPLY_TYPES: Readonly<Partial<Record<Body['type'], Body['type']>>> = {
 
 export const isReply = ({ body }: Envelope): boolean => Object.values(REPLY_TYPES).includes(body.type);
 
-/** The number of events that are searched for the end of a message, or for a reply. */
+/** The number of events that are searched for a reply, or for a message's end beyond the expected range. */
 const MAX_LOOKAHEAD = 20_000;
 /** The number of earlier requests that are tried as the request of a reply. Each one takes a replay. */
 const MAX_REQUEST_CANDIDATES = 8;
 
 const STATUS_BY_FATE = { arrive: 'inFlight', held: 'held', lose: 'willBeLost' } as const;
 
-/** Returns what has become of a message that was sent in `sendEventId`; null if its end is too far away to find. */
+/** Returns what has become of a message that was sent in `sendEventId`; null if the run has no trace of it. */
 export function trackMessage(history: History, id: MessageId, sendEventId: EventId): TrackedMessage | null {
   const { world } = history;
   const inFlight = messageInFlight(world, id);
   if (inFlight !== null) return { envelope: inFlight, status: STATUS_BY_FATE[inFlight.fate], endEvent: null };
-  let queuedEvent: SimEvent | null = null;
-  for (const event of eventsFrom(history, sendEventId + 1)) {
-    if (event.id >= world.events) break;
-    if (event.id > sendEventId + MAX_LOOKAHEAD) return queuedEvent && stillQueued(history, queuedEvent);
-    if (event.envelope?.id !== id || !endsMessage(event)) continue;
-    if (isQueued(event)) queuedEvent = event;
-    else return { envelope: event.envelope, status: event.lossReason ?? 'delivered', endEvent: event };
+  const isEnd = (event: SimEvent) => event.envelope?.id === id && endsMessage(event);
+  const arrival = findEndOfWait(history, sendEventId, (earlier) => messageInFlight(earlier, id) !== null, isEnd);
+  if (arrival === null) {
+    // The loss on a cut link is a separate event, which may be the next one.
+    const blocked = scheduledMessages(world).find((envelope) => envelope.id === id);
+    return blocked ? { envelope: blocked, status: 'cut', endEvent: null } : null;
   }
+  if (!isQueued(arrival)) return endedIn(arrival);
+  const envelope = arrival.envelope!;
+  const isInInbox = (at: World) => messagesWaiting(at, nodeOf(at, envelope.to)).some((other) => other.id === id);
+  if (isInInbox(world)) return { envelope, status: 'queued', endEvent: arrival };
+  const handling = findEndOfWait(history, arrival.id, isInInbox, (event) => isEnd(event) && !isQueued(event));
   // A crash empties the inbox of a paused server without an event for each message.
-  if (queuedEvent !== null)
-    return (
-      stillQueued(history, queuedEvent) ?? { envelope: queuedEvent.envelope!, status: 'down', endEvent: queuedEvent }
-    );
-  // The loss on a cut link is a separate event, which may be the next one.
-  const blocked = scheduledMessages(world).find((envelope) => envelope.id === id);
-  return blocked ? { envelope: blocked, status: 'cut', endEvent: null } : null;
+  return handling ? endedIn(handling) : { envelope, status: 'discarded', endEvent: arrival };
 }
 
 const isQueued = ({ marks }: SimEvent): boolean => (marks & EventMark.queuedWhilePaused) !== 0;
 
-function stillQueued({ world }: History, event: SimEvent): TrackedMessage | null {
-  const envelope = event.envelope!;
-  const isWaiting = messagesWaiting(world, nodeOf(world, envelope.to)).some(({ id }) => id === envelope.id);
-  return isWaiting ? { envelope, status: 'queued', endEvent: event } : null;
+const endedIn = (event: SimEvent): TrackedMessage => ({
+  envelope: event.envelope!,
+  status: event.lossReason ?? 'delivered',
+  endEvent: event,
+});
+
+/**
+ * Returns the first event after `start` that satisfies `isEnd`. A message can be held or queued for any number of
+ * events, so the search skips to the last checkpoint at which `isWaiting` is still true.
+ */
+function findEndOfWait(
+  history: History,
+  start: EventId,
+  isWaiting: (world: World) => boolean,
+  isEnd: (event: SimEvent) => boolean,
+): SimEvent | null {
+  const presentEvents = history.world.events;
+  const worlds = history.checkpoints
+    .map(({ world }) => world)
+    .filter(({ events }) => events > start && events <= presentEvents);
+  const waitingCount = partitionPoint(0, worlds.length, (i) => isWaiting(worlds[i]!));
+  const limit = Math.min(presentEvents, (worlds[waitingCount]?.events ?? Infinity) + MAX_LOOKAHEAD);
+  for (const event of eventsFrom(history, worlds[waitingCount - 1]?.events ?? start + 1)) {
+    if (event.id >= limit) break;
+    if (isEnd(event)) return event;
+  }
+  return null;
 }
 
 /** Whether `body` has the type of a reply to `request` and, if requests of that type have ids, the same id. */

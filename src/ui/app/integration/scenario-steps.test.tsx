@@ -25,6 +25,18 @@ test('playback pauses at a question and shows it, and an answer explains every o
   await waitUntil(() => expect(clock()).not.toBe(time));
 });
 
+test('nothing explains the run until the question is answered', async () => {
+  await playToQuestion();
+  const supportingSentence = () => screen.getByRole('heading', { level: 1 }).nextElementSibling;
+  expect(supportingSentence()).toBeEmptyDOMElement();
+  expect(screen.queryByRole('group', { name: 'Why?' })).toBeNull();
+  expect(screen.queryByText('Messages in flight')).toBeNull();
+  await user.click(button('Show answer'));
+  expect(supportingSentence()).not.toBeEmptyDOMElement();
+  expect(await screen.findByRole('group', { name: 'Why?' })).toBeVisible();
+  expect(screen.getByText('Messages in flight')).toBeVisible();
+});
+
 test('a teacher can show the answer without choosing one, and Escape hides it again', async () => {
   await playToQuestion();
   await user.click(button('Show answer'));

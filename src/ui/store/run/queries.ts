@@ -81,21 +81,21 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     return reply?.ok && getState().historyVersion === historyVersion ? reply.value : null;
   }
 
-  /** Caches the choices for one moment, because several views request them. */
-  let cachedChoices: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null =
-    null;
-  function fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null> {
-    const stateAtRequest = getState();
-    if (cachedChoices !== null && isSameMoment(cachedChoices.at, stateAtRequest)) return cachedChoices.choices;
-    const choices = query({ type: 'getNextEventChoices' });
-    const entry = { at: stateAtRequest, choices };
-    cachedChoices = entry;
-    // Don't cache a failed request, or a reply that arrived after the run had moved on.
-    void choices.then((reply) => {
-      if (cachedChoices === entry && (reply === null || !isSameMoment(stateAtRequest, getState())))
-        cachedChoices = null;
-    });
-    return choices;
+  /** Caches the latest result of a query for one moment, because several views request it. */
+  function cachePerMoment<Args extends readonly number[], Result>(fetch: (...args: Args) => Promise<Result | null>) {
+    let cached: { readonly at: RunState; readonly key: string; readonly result: Promise<Result | null> } | null = null;
+    return (...args: Args): Promise<Result | null> => {
+      const key = args.join(' ');
+      const stateAtRequest = getState();
+      if (cached !== null && cached.key === key && isSameMoment(cached.at, stateAtRequest)) return cached.result;
+      const entry = { at: stateAtRequest, key, result: fetch(...args) };
+      cached = entry;
+      // Don't cache a failed request, or a reply that arrived after the run had moved on.
+      void entry.result.then((reply) => {
+        if (cached === entry && (reply === null || !isSameMoment(stateAtRequest, getState()))) cached = null;
+      });
+      return entry.result;
+    };
   }
 
   return {
@@ -104,12 +104,12 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
       const latestKeyEventQuery = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
       return (await query({ type: 'getEvents', query: latestKeyEventQuery }))?.rows[0] ?? null;
     },
-    fetchMessage: (message) => query({ type: 'getMessageDetail', message }),
+    fetchMessage: cachePerMoment((message: MessageId) => query({ type: 'getMessageDetail', message })),
     fetchExplanation: (question) => query({ type: 'explain', question }),
     fetchEventDetail: (event) => query({ type: 'getEventDetail', event }),
     fetchRuleCounts: () => query({ type: 'getRuleCounts' }),
     fetchRuleFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
-    fetchNextEventChoices,
+    fetchNextEventChoices: cachePerMoment(() => query({ type: 'getNextEventChoices' })),
     fetchServerKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
     fetchOperationBars: (range, clients) => query({ type: 'getOperationBars', range, clients }),
     fetchLinearization: () => query({ type: 'getLinearizationTail' }),

@@ -54,6 +54,8 @@ export interface ViewState {
   readonly settingsSection: SettingsSection;
   /** Whether the Details tab shows the editor for the run's notes and questions. */
   readonly isNotesEditorOpen: boolean;
+  /** Whether a scenario's unanswered question is on screen, so that other views must not give the answer away. */
+  readonly isScenarioQuestionOpen: boolean;
   /** A part of the open tab that the side panel should scroll to. */
   readonly requestedPanelAnchor: PanelAnchor | null;
   /** The rule that is expanded in the list of rules; '' for none. */
@@ -142,6 +144,7 @@ export const initialViewState: ViewState = {
   selectedRule: '',
   settingsSection: 'network',
   isNotesEditorOpen: false,
+  isScenarioQuestionOpen: false,
   requestedPanelAnchor: null,
   requestedSetting: null,
   explanationQuery: null,

@@ -18,6 +18,7 @@ export interface ViewActions {
   openPanel(destination: PanelDestination): void;
   clearRequestedPanelAnchor(): void;
   closeNotesEditor(): void;
+  setScenarioQuestionOpen(isOpen: boolean): void;
   setPanelOpen(open: boolean): void;
   setHistoryView(view: ViewState['historyView']): void;
   setTimelineExpanded(isExpanded: boolean | null): void;
@@ -96,6 +97,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
     openPanel,
     clearRequestedPanelAnchor: () => setState({ requestedPanelAnchor: null }),
     closeNotesEditor: () => setState({ isNotesEditorOpen: false }),
+    setScenarioQuestionOpen: (isScenarioQuestionOpen) => setState({ isScenarioQuestionOpen }),
     setPanelOpen: (panelOpen) => setState({ panelOpen }),
     setHistoryView: (historyView) => setState({ historyView }),
     setTimelineExpanded: (isTimelineExpanded) => setState({ isTimelineExpanded }),

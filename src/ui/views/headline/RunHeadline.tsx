@@ -1,8 +1,7 @@
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore, type State } from '../../store/index.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
-
-const LOADING_TEXT = 'Preparing the run';
+import { LOADING_TEXT } from '../../components/headline/text.ts';
 
 /** Loaded lazily, because it imports the narration of every event and the first paint doesn't need that. */
 const EventHeadline = lazyComponent(async () => (await import('../spacetime/EventHeadline.tsx')).EventHeadline);
@@ -22,7 +21,9 @@ export function RunHeadline() {
   const event = useStore(selectHeadlineEvent);
   // The server whose perspective is shown, or 0 for the global view. A safety violation overrides it.
   const viewAs = useStore((state) => (state.headline.isViolation ? 0 : state.viewAsServer));
-  const clusterHeadline = <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} />;
+  // The supporting sentence often says what happens next, which is what a scenario's question asks.
+  const detail = useStore((state) => (state.isScenarioQuestionOpen ? '' : state.headline.detail));
+  const clusterHeadline = <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} detail={detail} />;
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.
   if (viewAs !== 0)
     return <PerspectiveHeadline viewAs={viewAs} placeholder={clusterHeadline} fallback={clusterHeadline} />;

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { questionText } from '../../components/question/text.ts';
@@ -19,6 +19,11 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
     root.current?.scrollIntoView({ block: 'nearest' });
     // The option that had the focus is gone once it is chosen.
     verdict.current?.focus();
+  }, [reveal]);
+  // A layout effect hides the explanations before they are painted next to the question.
+  useLayoutEffect(() => {
+    actions.setScenarioQuestionOpen(reveal === null);
+    return () => actions.setScenarioQuestionOpen(false);
   }, [reveal]);
   // A question that is still being written can have empty options.
   const options = question.answers.filter(({ text }) => text.trim() !== '');

@@ -54,7 +54,17 @@ describe('what has become of a message', () => {
     expect(statusAfter(() => [['crash', { server: 3 }], 50])).toBe('down');
     expect(statusAfter(() => [['pause', { server: 3 }], 50])).toBe('queued');
     expect(statusAfter(() => [['pause', { server: 3 }], 50, ['resume', { server: 3 }], 1])).toBe('delivered');
-    expect(statusAfter(() => [['pause', { server: 3 }], 50, ['crash', { server: 3 }]])).toBe('down');
+    expect(statusAfter(() => [['pause', { server: 3 }], 50, ['crash', { server: 3 }]])).toBe('discarded');
+  });
+
+  test('finds the end of a message that waited for more than 20,000 events', () => {
+    const { history, message } = startElection();
+    playScript(history, [['hold', { message }], 180_000]);
+    expect(history.world.events).toBeGreaterThan(20_000);
+    playScript(history, [['pause', { server: 3 }], ['deliver', { message }], 2_000]);
+    expect(messageDetail(history, message)!.message.status).toBe('queued');
+    playScript(history, [20_000, ['resume', { server: 3 }], 1]);
+    expect(messageDetail(history, message)!.message.status).toBe('delivered');
   });
 
   test('has no reply while the disk write is pending, or after a crash has discarded it', () => {

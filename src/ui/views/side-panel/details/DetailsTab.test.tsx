@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/react';
-import { describe, expect, test } from 'vitest';
-import type { State } from '../../../store/index.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { actions, type State } from '../../../store/index.ts';
 import { renderView, textOf } from '../../../testing/render-view.ts';
 import { makeServer, sampleServers, sampleState } from '../../../testing/scene.ts';
 import { DetailsTab } from './DetailsTab.tsx';
@@ -47,6 +47,16 @@ describe('a server', () => {
     expect(screen.getAllByRole('columnheader', { name: 'Leader state' })).toHaveLength(2);
     expect(screen.getByRole('columnheader', { name: 'S12' })).toBeVisible();
   });
+  test('omits a server that is not a member from the leader state', () => {
+    const leader = makeServer(1, { role: 'leader', nextIndex: [0, 8, 8, 0, 8, 0], matchIndex: [0, 7, 7, 0, 7, 0] });
+    expect(inspect({ kind: 'server', server: 1 }, { servers: sampleServers.with(1, leader) })).toContain(
+      'Leader state S2 S4 nextIndex[] 8 8 matchIndex[] 7 7',
+    );
+  });
+  test('does not call a fully compacted log empty', () => {
+    const servers = sampleServers.with(2, makeServer(2, { snapshotIndex: 5, lastIndex: 5 }));
+    expect(inspect({ kind: 'server', server: 2 }, { servers })).toContain('log[] 0 entries after entry 5');
+  });
   test('shows a candidate’s vote count, and what a crash has erased', () => {
     expect(inspect({ kind: 'server', server: 4 })).toContain('Candidate state Votes has 1, needs 3');
     const servers = sampleServers.with(2, makeServer(2, { status: 'down', statusChangedAt: 1_104_000 }));
@@ -80,7 +90,7 @@ describe('a server', () => {
     ]);
     const snapshotState = { servers: sampleServers.map((item, id) => changedServers.get(id) ?? item) };
     const panelText = inspect({ kind: 'server', server: 1 }, snapshotState);
-    expect(panelText).toContain('log[] 2 entries');
+    expect(panelText).toContain('log[] 2 entries after entry 5');
     expect(panelText).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 Configuration S1–5 Contents 1 key-value pair/);
     expect(panelText).toContain('Sending to S5 snapshot 1–5, chunk 3 of 4');
     expect(inspect({ kind: 'server', server: 5 }, snapshotState)).toContain(
@@ -111,7 +121,53 @@ describe('a server', () => {
   });
 });
 
+/** Selects a RequestVote from S4 to S3 that has the given status, and resolves to the line with its times. */
+async function inspectMessage(status: string, changes: Partial<State> = {}): Promise<HTMLElement> {
+  const route = { id: 9, type: 'RequestVoteRequest', kind: 'voteRequest', from: 4, to: 3, term: 4, fields: [] };
+  const message = { ...route, status, sentAt: 1_000_000, endAt: 1_020_000, endEventId: -1 };
+  vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ message, request: message, reply: null } as never);
+  inspect({ kind: 'message', message: 9 }, changes);
+  return screen.findByText(/^Sent at/);
+}
+
+describe('during a lesson’s question', () => {
+  const lesson = { lesson: { steps: [{}] }, position: { step: 0, phase: 'asking' } } as never;
+  test('does not reveal what a crash erases', () => {
+    const servers = sampleServers.with(2, makeServer(2, { status: 'down' }));
+    const panelText = inspect({ kind: 'server', server: 2 }, { servers, lesson });
+    expect(panelText).toContain('currentTerm');
+    expect(panelText).not.toMatch(/crash|commitIndex|Disk/);
+  });
+  test('does not reveal the state machine', () => {
+    const panelText = inspect({ kind: 'server', server: 1 }, { lesson });
+    expect(panelText).toContain('commitIndex 5');
+    expect(panelText).not.toMatch(/State machine|Other state/);
+  });
+  test('does not reveal that a commitIndex covers an uncommitted entry', () => {
+    const logs = {
+      ...sampleState.logs,
+      entries: sampleState.logs.entries.map((item) => ({ ...item, committed: false })),
+    };
+    expect(inspect({ kind: 'entry', server: 1, index: 1, term: 1 }, { logs, lesson })).not.toMatch(/committed/);
+  });
+  test('does not reveal that a message will be lost', async () => {
+    expect(await inspectMessage('willBeLost')).toHaveTextContent('will be lost at 1.020 s');
+    expect(await inspectMessage('willBeLost', { lesson })).toHaveTextContent(/^Sent at 1\.000 s$/);
+  });
+});
+
 describe('other selections', () => {
+  test('says that a crash discarded a message that was queued at a paused server', async () =>
+    expect(await inspectMessage('discarded')).toHaveTextContent('discarded when S3 crashed'));
+  test('counts only the voters among the servers that store an entry', () => {
+    const storedOn = (voters: number[], outgoing: number[]) =>
+      inspect(
+        { kind: 'entry', server: 1, index: 6, term: 3 },
+        { membership: { ...sampleState.membership, current: { voters, outgoing, learners: [] } } },
+      );
+    expect(storedOn([1, 3, 4], [])).toContain('Stored on S1 and S2 (1 of 3 voters)');
+    expect(storedOn([3, 4, 5], [1, 2, 3])).toContain('Stored on S1 and S2 Within');
+  });
   test('shows the status of a link in both directions', () => {
     expect(inspect({ kind: 'link', from: 3, to: 1 })).toMatch(/^Link between S1 and S3 .*S1 to S3 cut S3 to S1 cut/);
     expect(inspect({ kind: 'link', from: 1, to: 2 })).toContain('S1 to S2 working');

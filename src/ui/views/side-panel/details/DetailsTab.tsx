@@ -20,10 +20,12 @@ import { MessageDetails } from './MessageDetails.tsx';
 import { MoreServerDetails } from './MoreServerDetails.tsx';
 import { ServerDetails } from './ServerDetails.tsx';
 
+const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the question or show its answer.';
+
 /**
  * The Details tab: the selection's data, then Why?, then everything else about the selection. `children` go above the
- * data, in the same scroll area. In a lesson, the tab has no links to the model checker, and explains nothing during a
- * question.
+ * data, in the same scroll area. In a lesson, the tab has no links to the model checker. It explains nothing while a
+ * question of a lesson or a scenario is open.
  */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   // `comparedBranch` is 0 if no comparison is open.
@@ -31,9 +33,11 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const isInLesson = useStore((state) => state.lesson !== null);
   const showsVerdicts = useStore(selectShowsVerdicts);
   const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
-  const why = useWhy(showsVerdicts, messageDetail ? questionAboutMessage(messageDetail) : null);
+  const isScenarioQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
+  const showsWhy = showsVerdicts && !isScenarioQuestionOpen;
+  const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
   // While the user steps through an explanation, the data of each step would keep moving the explanation.
-  const showsData = why.pinnedStep === null;
+  const showsData = why.pinnedStep === null || !showsWhy;
   const data = useScrollToSelection(selection, messageDetail !== undefined);
   return (
     <TabScrollArea className={styles.scroll} tabIndex={0}>
@@ -44,8 +48,9 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
           <SelectionData selection={selection} messageDetail={messageDetail} />
         </div>
       )}
-      {showsVerdicts && <WhySection why={why} />}
-      {showsData && (
+      {showsWhy && <WhySection why={why} />}
+      {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
+      {showsData && showsVerdicts && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>
           {!isInLesson && <ModelCheckerSection explanation={why.explanation ?? null} />}
           {(!isInLesson || selection.kind === 'server') && (

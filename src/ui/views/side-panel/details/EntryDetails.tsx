@@ -1,10 +1,14 @@
 import { useMemo } from 'react';
-import { pendingCommit, nextPendingCommit } from '../../../components/quorum/pending-decisions.ts';
+import {
+  activeJointConfiguration,
+  pendingCommit,
+  nextPendingCommit,
+} from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
-import { serversStoringEntry, leaderOf } from '../../../../narration/index.ts';
+import { serversStoringEntry, leaderOf, pluralize } from '../../../../narration/index.ts';
 import { type Explanation, useStore, type State } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { FieldRow, FieldList, MissingSelection, PanelNote } from '../shared/parts.tsx';
@@ -21,7 +25,8 @@ const labels = {
   duplicateEffect: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
   registrationEffect: (index: number) => `opens a session with clientId ${index}`,
   readEffect: 'none, because it only reads the state left by earlier entries',
-  count: (ids: string, holderCount: number, total: number) => `${ids} (${holderCount} of ${total})`,
+  count: (holderCount: number, total: number) => `(${holderCount} of ${total})`,
+  voterCount: (holderCount: number, total: number) => `(${holderCount} of ${pluralize(total, 'voter', 'voters')})`,
   stored: 'Stored on',
   compacted: 'In a snapshot on',
   withinCommitIndex: 'Within commitIndex on',
@@ -63,6 +68,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   // The servers whose commitIndex covers the entry.
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
   const informedServers = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  const isWronglyCommitted = !entry.committed && informedServers.length > 0;
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   const commitStatus = entry.committed
     ? 'committed'
@@ -86,20 +92,29 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
         <FieldRow name={entry.kind === 'configuration' ? 'configuration' : 'command'} isVariable>
           {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
-        {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
-        <FieldRow name={labels.stored}>
-          {labels.count(sidePanelText.servers(holders), holders.length, serverCount)}
-        </FieldRow>
+        {showsVerdicts && effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
+        <StoredOnField holders={holders} />
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
-        <FieldRow
-          name={entry.committed || informedServers.length === 0 ? labels.withinCommitIndex : labels.treatedAsCommitted}
-        >
+        <FieldRow name={showsVerdicts && isWronglyCommitted ? labels.treatedAsCommitted : labels.withinCommitIndex}>
           {sidePanelText.servers(informedServers)}
         </FieldRow>
       </FieldList>
       {showsVerdicts && !entry.committed && <CommitQuorum index={index} term={term} />}
     </>
   );
+}
+
+/** Lists the servers that store an entry, and counts the voters among them. Joint consensus has no single count. */
+function StoredOnField({ holders }: { readonly holders: readonly number[] }) {
+  const { voters } = useStore((state) => state.membership.current);
+  const isEveryServerVoter = useStore((state) => state.serverCount === voters.length);
+  const hasSingleMajority = useStore((state) => activeJointConfiguration(state) === undefined);
+  const ids = sidePanelText.servers(holders);
+  const count = labels[isEveryServerVoter ? 'count' : 'voterCount'](
+    holders.filter((id) => voters.includes(id)).length,
+    voters.length,
+  );
+  return <FieldRow name={labels.stored}>{hasSingleMajority ? `${ids} ${count}` : ids}</FieldRow>;
 }
 
 /** Describes the effect of a duplicate, a session registration or a read. Returns '' for any other entry. */

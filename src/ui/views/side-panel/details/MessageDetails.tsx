@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
-import type { MessageDetail, MessageField, MessageRecord } from '../../../store/index.ts';
+import { type MessageDetail, type MessageField, type MessageRecord, useStore } from '../../../store/index.ts';
 import { FieldRow, PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
@@ -22,6 +23,7 @@ const labels = {
 export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   const { message, request, reply } = detail;
   const { id, kind, term, entryCount, type } = message;
+  const showsVerdicts = useStore(selectShowsVerdicts);
   return (
     <>
       <DetailsHeading
@@ -30,7 +32,7 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
         description={routeText(message)}
       />
       <p className={styles.status}>
-        <b>{statusLabel(detail)}</b> <span>{timesText(message)}</span>
+        <b>{statusLabel(detail)}</b> <span>{timesText(message, showsVerdicts)}</span>
       </p>
       {message.isDuplicate && <PanelNote>{labels.copy}</PanelNote>}
       {reply?.id === id ? (

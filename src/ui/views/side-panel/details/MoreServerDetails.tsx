@@ -1,5 +1,4 @@
 import { nextPendingCommit, pendingElection } from '../../../components/quorum/pending-decisions.ts';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { formatDuration, pluralize } from '../../../../narration/index.ts';
 import { preventsDisruptiveServers, type ServerState, useStore } from '../../../store/index.ts';
@@ -73,9 +72,7 @@ export function MoreServerDetails({ server }: Props) {
 /** Shows the quorum that a leader needs for its next commit, or that a candidate needs to win. */
 function PendingQuorum({ server }: Props) {
   const state = useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
-  const showsVerdicts = useStore(selectShowsVerdicts);
-  if (!showsVerdicts || server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate'))
-    return null;
+  if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
   const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
   return <QuorumSection decision={decision} isSubsection />;
 }

@@ -1,3 +1,4 @@
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../narration/index.ts';
@@ -25,8 +26,11 @@ const labels = {
   volatile: 'Volatile state',
   volatileHelp: 'This state is lost in a crash.',
   volatileLost: 'Lost in the crash',
-  logLength: ({ lastIndex, snapshotIndex }: ServerState) =>
-    lastIndex === snapshotIndex ? 'empty' : pluralize(lastIndex - snapshotIndex, 'entry', 'entries'),
+  logLength: ({ lastIndex, snapshotIndex }: ServerState) => {
+    const entries = pluralize(lastIndex - snapshotIndex, 'entry', 'entries');
+    if (snapshotIndex > 0) return `${entries} after entry ${snapshotIndex}`;
+    return lastIndex === 0 ? 'empty' : entries;
+  },
   stateMachine: 'State machine',
   emptyStateMachine: 'empty',
   keyCount: (count: number) => pluralize(count, 'key', 'keys'),
@@ -45,6 +49,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
   const states = { server, previousServer: usePreviousServerState(server) };
   const { id, role, status, currentTerm } = server;
   const isDown = status === 'down';
+  const showsVerdicts = useStore(selectShowsVerdicts);
   return (
     <>
       <DetailsHeading
@@ -61,30 +66,41 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
           <Variable name="votedFor" getValue={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...states} />
           <Variable name="log[]" getValue={labels.logLength} className={styles.shownInLogs} {...states} />
         </FieldGroup>
-        <FieldGroup
-          title={isDown ? labels.volatileLost : labels.volatile}
-          help={labels.volatileHelp}
-          className={isDown ? styles.lost : undefined}
-          isTitleOptional
-        >
-          <Variable name="commitIndex" getValue={({ commitIndex }) => commitIndex} {...states} />
-          <Variable name="lastApplied" getValue={({ lastApplied }) => lastApplied} {...states} />
-          <FieldRow
-            name={labels.stateMachine}
-            className={styles.shownInLogs}
-            changed={String(server.store) !== String(states.previousServer.store)}
-          >
-            {summarizeStateMachine(server)}
-          </FieldRow>
-        </FieldGroup>
+        {/* A lesson may ask what a crash erases. */}
+        {(showsVerdicts || !isDown) && <VolatileState {...states} showsStateMachine={showsVerdicts} />}
       </FieldColumns>
       {!isDown && role === 'leader' && <LeaderStateTable {...states} />}
       {!isDown && role === 'follower' && <FollowerState {...states} />}
       {!isDown && (role === 'candidate' || role === 'preCandidate') && <CandidateState role={role} {...states} />}
       <ViewAsKnowledge id={id} />
-      <RemovedServerNotice server={id} />
+      {showsVerdicts && <RemovedServerNotice server={id} />}
       <ReplacementGuide server={id} />
     </>
+  );
+}
+
+function VolatileState({ showsStateMachine, ...states }: ServerWithPrevious & { readonly showsStateMachine: boolean }) {
+  const { server, previousServer } = states;
+  const isDown = server.status === 'down';
+  return (
+    <FieldGroup
+      title={isDown ? labels.volatileLost : labels.volatile}
+      help={labels.volatileHelp}
+      className={isDown ? styles.lost : undefined}
+      isTitleOptional
+    >
+      <Variable name="commitIndex" getValue={({ commitIndex }) => commitIndex} {...states} />
+      <Variable name="lastApplied" getValue={({ lastApplied }) => lastApplied} {...states} />
+      {showsStateMachine && (
+        <FieldRow
+          name={labels.stateMachine}
+          className={styles.shownInLogs}
+          changed={String(server.store) !== String(previousServer.store)}
+        >
+          {summarizeStateMachine(server)}
+        </FieldRow>
+      )}
+    </FieldGroup>
   );
 }
 

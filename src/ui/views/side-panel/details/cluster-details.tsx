@@ -1,15 +1,12 @@
 /** What the Details tab shows when nothing is selected. */
-import {
-  activeJointConfiguration,
-  nextDecision,
-  type PendingDecision,
-} from '../../../components/quorum/pending-decisions.ts';
+import { activeJointConfiguration, nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
 import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
-import { quorumOf } from '../../../../narration/index.ts';
+import { isJoint, quorumOf } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { OperationList } from '../clients/OperationList.tsx';
 import { MembershipActions, MembershipProgress } from '../membership/MembershipSection.tsx';
@@ -32,9 +29,6 @@ const labels = {
 
 const useQuorumState = () => useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
 
-/** The two tallies of joint consensus take the place of the majority. */
-const isJoint = ({ configuration }: PendingDecision): boolean => configuration.outgoing.length > 0;
-
 /** The run's seed and majority, any rules and options that differ from the paper, and any membership change. */
 export function ClusterDetails() {
   const seed = useStore((state) => state.run?.seed ?? 0);
@@ -42,6 +36,7 @@ export function ClusterDetails() {
   const { voters } = useStore((state) => state.membership.current);
   const hasSingleMajority = useStore((state) => activeJointConfiguration(state) === undefined);
   const decision = nextDecision(useQuorumState());
+  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectShowsVerdicts(state));
   return (
     <>
       <PanelNote size="small">{labels.hint}</PanelNote>
@@ -61,7 +56,10 @@ export function ClusterDetails() {
         <DisabledRuleChip />
         <OptionsChip />
       </div>
-      {decision && isJoint(decision) && <QuorumSection decision={decision} isSubsection />}
+      {/* The two tallies of joint consensus take the place of the majority. */}
+      {!isQuestionOpen && decision && isJoint(decision.configuration) && (
+        <QuorumSection decision={decision} isSubsection />
+      )}
       <MembershipProgress />
     </>
   );
@@ -84,7 +82,7 @@ export function MoreClusterDetails() {
         </div>
       </PanelSection>
       <MembershipActions />
-      {decision && !isJoint(decision) && <QuorumSection decision={decision} isSubsection />}
+      {decision && !isJoint(decision.configuration) && <QuorumSection decision={decision} isSubsection />}
       <MessagesInFlightList />
       <OperationList />
     </>

@@ -43,9 +43,10 @@ const STATUS_LABELS: Readonly<Record<MessageRecord['status'], string>> = {
   loss: 'Lost',
   cut: 'Lost',
   down: 'Lost',
+  discarded: 'Lost',
 };
 
-const isLost = ({ status }: MessageRecord): boolean => ['loss', 'cut', 'down', 'dropped'].includes(status);
+const isLost = ({ status }: MessageRecord): boolean => ['loss', 'cut', 'down', 'discarded', 'dropped'].includes(status);
 
 /** The id 0 stands for the message's client. */
 const endpointName = (id: number, { client = 1 }: MessageRecord): string =>
@@ -60,8 +61,10 @@ export function statusLabel({ message, reply }: MessageDetail): string {
   return verdict?.label ?? STATUS_LABELS[message.status];
 }
 
-/** Returns text such as "Sent at 0.610 s, delivered at 0.628 s". */
-export function timesText(message: MessageRecord): string {
+/** Returns text such as "Sent at 0.610 s, delivered at 0.628 s". A lesson's question turns `showsFuture` off. */
+export function timesText(message: MessageRecord, showsFuture: boolean): string {
+  const sent = `Sent at ${formatClock(message.sentAt)} s`;
+  if (!showsFuture && (message.status === 'inFlight' || message.status === 'willBeLost')) return sent;
   const end = `${formatClock(Number.isFinite(message.endAt) ? message.endAt : 0)} s`;
   const receiver = endpointName(message.to, message);
   const endTexts: Record<MessageRecord['status'], string> = {
@@ -74,8 +77,9 @@ export function timesText(message: MessageRecord): string {
     loss: `lost in the network at ${end}`,
     cut: `lost on a cut link at ${end}`,
     down: `lost because ${receiver} was down`,
+    discarded: `discarded when ${receiver} crashed`,
   };
-  return `Sent at ${formatClock(message.sentAt)} s, ${endTexts[message.status]}`;
+  return `${sent}, ${endTexts[message.status]}`;
 }
 
 /** Says where the reply to a request is, or why there is none. */

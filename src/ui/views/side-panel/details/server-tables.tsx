@@ -26,9 +26,10 @@ export interface ServerWithPrevious {
 const COLUMNS_PER_TABLE = { shortIndexes: 8, longIndexes: 4 } as const;
 const MAX_SHORT_INDEX = 99;
 
-/** The leader's nextIndex and matchIndex, with a column for each other server. A large cluster takes several tables. */
+/** The leader's nextIndex and matchIndex, with a column for each other member. A large cluster takes several tables. */
 export function LeaderStateTable({ server, previousServer }: ServerWithPrevious) {
-  const peers = range(1, server.nextIndex.length).filter((id) => id !== server.id);
+  // A leader keeps no progress for a server that is not a member, which shows as a nextIndex of 0.
+  const peers = range(1, server.nextIndex.length).filter((id) => id !== server.id && server.nextIndex[id] !== 0);
   const columnCount = COLUMNS_PER_TABLE[server.lastIndex < MAX_SHORT_INDEX ? 'shortIndexes' : 'longIndexes'];
   const wasLeader = previousServer.nextIndex.length > 0;
   if (peers.length === 0) return null;

@@ -2,13 +2,15 @@ import type { PendingDecision } from '../../../components/quorum/pending-decisio
 import { QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
 import { quorumGridRows } from '../../../components/quorum/rows.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
-import { pluralize, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { isJoint, pluralize, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
-  entry: (index: number) => `Quorum needed to commit entry ${index}`,
+  /** The leader may not know of every stored copy yet, so this count can be lower than the one in the cluster view. */
+  entry: (index: number, leader: number) =>
+    `Acknowledgments that ${sidePanelText.server(leader)} has received for entry ${index}`,
   election: (server: number, term: number) => `Quorum needed to elect ${sidePanelText.server(server)} in term ${term}`,
   agreed: {
     entry: (index: number) => `Servers that acknowledged entry ${index}`,
@@ -51,14 +53,12 @@ interface Props {
 export function QuorumSection({ decision, isSubsection = false, isReached = false }: Props) {
   const { kind, server, term, index, configuration, agreeingServers } = decision;
   const titles = isReached ? labels.agreed : labels;
-  const title = kind === 'commit' ? titles.entry(index) : titles.election(server, term);
-  // `outgoing` holds the voters of C_old during joint consensus, and is empty otherwise.
-  const isJoint = configuration.outgoing.length > 0;
-  const lead = isJoint ? labels.jointMajorities : labels.majority;
+  const title = kind === 'commit' ? titles.entry(index, server) : titles.election(server, term);
+  const lead = isJoint(configuration) ? labels.jointMajorities : labels.majority;
   const grid = (
     <>
       <QuorumGrid label={title} rows={quorumGridRows(configuration, agreeingServers, term)} />
-      {isJoint && <JointQuorumNote {...decision} />}
+      {isJoint(configuration) && <JointQuorumNote {...decision} />}
     </>
   );
   if (isSubsection) {

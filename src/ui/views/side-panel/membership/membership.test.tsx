@@ -45,7 +45,7 @@ describe('the quorum section', () => {
       <QuorumSection decision={pendingCommit({ membership: jointMembership, serverCount: 5 }, leader, 5)} />,
     );
     expect(sectionText).toMatch(
-      /^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./,
+      /^Acknowledgments that S1 has received for entry 5 A quorum needs separate majorities of C old and C new \./,
     );
     expect(sectionText).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
     expect(sectionText).toContain(

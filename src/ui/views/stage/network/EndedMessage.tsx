@@ -43,7 +43,7 @@ function placeBesideReceiver(route: MessageRoute, { frame, occupiedBoxes }: Stag
 export function placeEndedMessage(message: MessageRecord, stageLayout: StageLayout): EndedMessagePlacement | null {
   const { positions, ring, occupiedBoxes, frame } = stageLayout;
   // A message to a crashed server travels the whole way.
-  const isLostOnTheWay = !wasDelivered(message) && message.status !== 'down';
+  const isLostOnTheWay = !wasDelivered(message) && message.status !== 'down' && message.status !== 'discarded';
   const fate = isLostOnTheWay ? 'lose' : 'arrive';
   const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, stageLayout);
   if (!wholeRoute) return null;
