@@ -161,12 +161,22 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
 
   // Links, sharing and presentation
   // The code that reads links loads on first use, because a URL without a hash doesn't need it.
-  const resolveLink: LinkResolver = async (hash, isFirstLink) => {
+  const resolveLink: LinkResolver = async (hash) => {
     const { createLinkResolver } = await import('./links/link-target.ts');
-    return createLinkResolver({ store, environment, previousRun, scenarios, lessons })(hash, isFirstLink);
+    return createLinkResolver({ store, environment, previousRun, scenarios, lessons })(hash);
   };
   const writeRunHash = createRunHashWriter({ queries, scenarios });
-  const urlSync = createUrlSync({ store, environment, notices, pages, capture, runs, resolveLink, writeRunHash });
+  const urlSync = createUrlSync({
+    store,
+    environment,
+    notices,
+    pages,
+    capture,
+    previousRun,
+    runs,
+    resolveLink,
+    writeRunHash,
+  });
   const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });
   const presentation = createPresentation({
     store,

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { fill, press } from '../../testing/input.ts';
 import { button, dialog, headline, openCluster, panel, server } from '../../testing/playground.ts';
@@ -101,4 +101,22 @@ test('opens a page', async () => {
   await fill(field(), 'saved scenarios');
   await press('Enter');
   expect(headline()).toBe('Saved scenarios');
+});
+
+test('shares the open page, and opens the model checker without its previous query', async () => {
+  await renderApp('#practice');
+  // Each page load has its own store.
+  const { actions, useStore } = await import('../../store/index.ts');
+  await press('/');
+  await fill(field(), 'share this run');
+  await user.click(group('Actions').getByRole('option', { name: /^Share this run or page/ }));
+  expect(useStore.getState()).toMatchObject({ page: 'practice', dialog: 'share' });
+  act(() => {
+    actions.openDialog('search');
+    useStore.setState({ modelCheckPreset: { question: 'next' } });
+  });
+  await fill(field(), 'model checker');
+  await user.click(group('Pages').getByRole('option', { name: /^Model\s*checker/ }));
+  expect(useStore.getState().page).toBe('modelChecker');
+  expect(useStore.getState().modelCheckPreset).toEqual({});
 });

@@ -46,6 +46,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
       help: shortcutText.groups[group],
       shortcutKey: formatChord(chords[0]!, isMac),
     };
+    if (actionName === 'share') return [{ id: actionName, ...details, staysOnPage: true, run: openDialog('share') }];
     return [{ id: actionName, ...details, run: () => triggerShortcut(key) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {

@@ -11,6 +11,8 @@ import type { LifecycleState } from './state.ts';
 export interface PreviousRun {
   /** Call once, at startup. */
   load(): void;
+  /** Offers to continue the run if it contains the user's work. `load` does this for a URL without a link. */
+  offer(): void;
   /** The run that `load` found; null if there was none or it has been discarded. */
   get(): StoredRun | null;
   /** Withdraws the offer to continue. The stored copy stays until it is overwritten. */
@@ -31,8 +33,12 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
 
   function load(): void {
     savedRun = storage.load(KEY, readStoredRun);
-    // A user who follows a link wants the link's run, so there is no offer.
-    if (savedRun === null || !isEmptyHash(environment.getHash())) return;
+    // A user who follows a link to a run wants that run, so there is no offer.
+    if (isEmptyHash(environment.getHash())) offer();
+  }
+
+  function offer(): void {
+    if (savedRun === null) return;
     const { scenario, run, at } = savedRun;
     // If the user wrote the scenario, all of its notes and commands count as the user's work.
     // A scenario that the user wrote has no library name and no source text. Its `story` is its notes and questions.
@@ -56,5 +62,5 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     storage.save(KEY, storedRun);
   }
 
-  return { load, get: () => savedRun, discard, overwrite };
+  return { load, offer, get: () => savedRun, discard, overwrite };
 }

@@ -32,7 +32,7 @@ export type LinkTarget =
       readonly contents: Partial<ViewState> | null;
       readonly warning: string;
     }
-  /** A lesson opens itself. `open` resolves with '', or with an error message. */
+  /** A lesson opens itself. `isFirstLink` is true on page load. `open` resolves with '', or with an error message. */
   | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
@@ -53,8 +53,7 @@ interface Dependencies {
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedQuestion'>;
 }
 
-/** `isFirstLink` is true for the link that the page was loaded with. */
-export type LinkResolver = (hash: string, isFirstLink: boolean) => Promise<LinkTarget>;
+export type LinkResolver = (hash: string) => Promise<LinkTarget>;
 
 export function createLinkResolver({
   store,
@@ -94,7 +93,7 @@ export function createLinkResolver({
     return { kind: 'run', storedRun, viewState, getNotice, warning };
   }
 
-  return async (hash, isFirstLink) => {
+  return async (hash) => {
     const link = await readLink(hash);
     switch (link.kind) {
       case 'none':
@@ -115,21 +114,18 @@ export function createLinkResolver({
           open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
         };
       }
-      case 'run': {
-        const target = await readRun(link);
-        return isFirstLink ? withSavedExtras(target, previousRun) : target;
-      }
-      case 'scenario': {
-        const target = await readScenario(link, scenarios);
-        return isFirstLink ? withSavedExtras(target, previousRun) : target;
-      }
+      case 'run':
+        return withSavedExtras(await readRun(link), previousRun);
+      case 'scenario':
+        return withSavedExtras(await readScenario(link, scenarios), previousRun);
     }
   };
 }
 
 async function readPage({ page, section, logPuzzle, modelCheck }: PageLinkTarget): Promise<LinkTarget> {
   const target = { kind: 'page', page, section, warning: '' } as const;
-  if (page !== 'modelChecker') return { ...target, contents: logPuzzle ? { logPuzzle } : null };
+  if (logPuzzle) return { ...target, contents: { logPuzzle, logEditorSize: logPuzzle.servers.length } };
+  if (page !== 'modelChecker') return { ...target, contents: null };
   if (!modelCheck) return { ...target, contents: { modelCheckPreset: {}, shownModelCheck: null } };
   const result = (await import('./model-check-link.ts')).readPreset(modelCheck);
   if (!result.ok) return { kind: 'problem', problem: linkText.cannotOpen(result.problem) };

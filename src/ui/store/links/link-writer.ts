@@ -15,6 +15,29 @@ import { toViewParams } from './view-params.ts';
 
 type State = ViewState & RunState & LessonState;
 
+/** The state fields that affect the URL. */
+export const LINKED_FIELDS = [
+  'run',
+  'scenario',
+  'eventCount',
+  'clock',
+  'branch',
+  'branches',
+  'historyView',
+  'singleView',
+  'panelTab',
+  'settingsSection',
+  'selection',
+  'viewAsServer',
+  'selectedRule',
+  'playing',
+  'page',
+  'pageSection',
+  'logPuzzle',
+  'shownModelCheck',
+  'lesson',
+] as const satisfies readonly (keyof State)[];
+
 /**
  * Where a link opens. `question` is the scenario's current question, without its answer or any later events.
  * `moment` is the current position in the run. `page` is the open page instead of the run.
@@ -136,9 +159,11 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   };
 }
 
+export const loadRunEncoder = (): Promise<{ writeRunLink(sharedRun: SharedRun): Promise<string> }> =>
+  import('../../../formats/link/writer.ts');
+
 /** Encodes a whole run. The encoder is loaded on first use. */
-const writeRun = async (sharedRun: SharedRun): Promise<string> =>
-  (await import('../../../formats/link/writer.ts')).writeRunLink(sharedRun);
+const writeRun = async (sharedRun: SharedRun): Promise<string> => (await loadRunEncoder()).writeRunLink(sharedRun);
 
 /** Returns the hash of the same cluster without commands or starting logs. */
 function hashWithoutCommands({ initial: _, ...rest }: Run): Promise<string> {

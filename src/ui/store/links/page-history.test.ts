@@ -45,7 +45,7 @@ test.each([
   await open(testStore);
   await eventually(() => expect(environment.hash).toContain(prefix));
   await environment.advance(600);
-  expect(environment.historyEntries).toEqual([CLUSTER, 'learn']);
+  expect(environment.historyEntries).toEqual([expect.not.stringContaining(CLUSTER), 'learn']);
   environment.goBack();
   await eventually(() => expect(state().page).toBe('learn'));
   environment.goBack();
@@ -111,4 +111,87 @@ test('a log puzzle and a model checker query are kept in the URL, are shared, an
   await eventually(() => expect(environment.hash).toBe(hash.slice(1)));
   const { state } = await openLink(environment.hash);
   await eventually(() => expect(state()).toMatchObject({ page: 'modelChecker', modelCheckPreset: query }));
+});
+
+const reload = ({ environment: previous }: TestStore) => {
+  previous.closePage();
+  return startTestStore((environment) => {
+    environment.localStorage = previous.localStorage;
+    environment.hash = previous.hash;
+    environment.historyEntries.push(...previous.historyEntries);
+  });
+};
+
+async function crashWhilePlaying(): Promise<TestStore> {
+  const testStore = await openLink(CLUSTER);
+  testStore.actions.play();
+  await testStore.actions.command('crash', { server: 1 });
+  await testStore.environment.advance(600);
+  expect(testStore.state().playing).toBe(true);
+  return testStore;
+}
+
+async function reloadOnHelp(testStore: TestStore): Promise<TestStore> {
+  testStore.actions.setPage('help');
+  await eventually(() => expect(testStore.environment.hash).toBe('help'));
+  return reload(testStore);
+}
+
+test('after a reload on a page, the Playground offers to continue the run', async () => {
+  const { actions, state, environment } = await reloadOnHelp(await crashWhilePlaying());
+  actions.setPage('run');
+  await environment.advance(3000);
+  expect(state().previousRun).toMatchObject({ commandCount: 1 });
+  actions.continuePreviousRun();
+  await eventually(() => expect(state().servers[1]).toMatchObject({ status: 'down' }));
+});
+
+test('after a reload on a page, a run with only the demo’s writes is not offered', async () => {
+  const firstVisit = await startTestStore((environment) => (environment.hasVisited = false));
+  expect(firstVisit.state().run!.commands).not.toEqual([]);
+  expect((await reloadOnHelp(firstVisit)).state().previousRun).toBeNull();
+});
+
+test('after a reload on a page, Back opens the run with the commands that were given while it played', async () => {
+  const firstVisit = await crashWhilePlaying();
+  firstVisit.actions.addBookmark('Crash');
+  const { state, environment } = await reloadOnHelp(firstVisit);
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'run', run: { seed: 3 } }));
+  expect(state().servers[1]).toMatchObject({ status: 'down' });
+  expect(state().bookmarks).toHaveLength(1);
+});
+
+test('pages that open while the run’s entry is being updated keep their order', async () => {
+  const testStore = await crashWhilePlaying();
+  for (const page of ['learn', 'help', 'run'] as const) testStore.actions.setPage(page);
+  await eventually(() => expect(entriesOf(testStore)).toHaveLength(4));
+  const { hash } = testStore.environment;
+  expect(hash).not.toBe(CLUSTER);
+  expect(entriesOf(testStore)).toEqual([hash, 'learn', 'help', hash]);
+});
+
+test('Back works immediately after leaving a playing run that has no new commands', async () => {
+  const { actions, state, environment } = await openLink(CLUSTER);
+  actions.play();
+  actions.setPage('help');
+  expect(environment.hash).toBe('help');
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'run', playing: true }));
+});
+
+test('Back to a log puzzle restores its number of servers', async () => {
+  const { actions, state, environment } = await openLink('log-puzzles?logs=1.2');
+  actions.setPage('run');
+  actions.setLogEditorSize(3);
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'logEditor', logEditorSize: 1 }));
+});
+
+test('Back to a page ends a presentation', async () => {
+  const { store, state, environment } = await openLink('teach');
+  store.setState({ presenting: true });
+  expect(state()).toMatchObject({ page: 'run', presenting: true });
+  environment.goBack();
+  await eventually(() => expect(state()).toMatchObject({ page: 'teach', presenting: false }));
 });

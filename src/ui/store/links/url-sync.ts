@@ -5,16 +5,17 @@
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
-import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredBranches } from '../../../history/index.ts';
-import { defaultRun } from '../../../sim/index.ts';
+import { defaultRun, type RunCommand } from '../../../sim/index.ts';
+import { deepEqual } from '../deep-equal.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
+import type { PreviousRun } from '../lifecycle/previous-run.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { NoticeState } from '../notices/state.ts';
-import { createDemoRun, DEFAULT_SEED } from '../run/demo-run.ts';
+import { createDemoRun, DEFAULT_SEED, withoutDemoWrites } from '../run/demo-run.ts';
 import type { PageActions } from '../playback/pages.ts';
 import type { RunState } from '../run/state.ts';
 import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
@@ -24,9 +25,10 @@ import type { ViewState } from '../view/state.ts';
 import type { WelcomeState } from '../welcome/state.ts';
 import { createBrokenLinkNotice, LINK_NOTICE_TOPIC, type BrokenLink } from './broken-link.ts';
 import type { LinkResolver, LinkTarget } from './link-target.ts';
-import { type RunHashWriter, writeLessonHash } from './link-writer.ts';
+import { LINKED_FIELDS, loadRunEncoder, type RunHashWriter, writeLessonHash } from './link-writer.ts';
 import { linkText } from './text.ts';
 import { fromViewParams, toViewParams } from './view-params.ts';
+import { createVisitedRuns } from './visited-runs.ts';
 
 type State = NoticeState & ViewState & RunState & WelcomeState & LessonState;
 
@@ -37,35 +39,6 @@ export interface UrlSync {
 
 /** The real time from the last change until the URL is updated. */
 const DEBOUNCE_MS = 500;
-/** The state fields that affect the URL. */
-const LINKED_FIELDS = [
-  'run',
-  'scenario',
-  'eventCount',
-  'clock',
-  'branch',
-  'branches',
-  'historyView',
-  'singleView',
-  'panelTab',
-  'settingsSection',
-  'selection',
-  'viewAsServer',
-  'selectedRule',
-  'playing',
-  'page',
-  'pageSection',
-  'logPuzzle',
-  'shownModelCheck',
-  'lesson',
-] as const satisfies readonly (keyof State)[];
-
-/** A run and its view state at the time when the user left it, for Back and Forward. */
-interface VisitedRun {
-  readonly storedRun: StoredRun;
-  /** The view state: the open view and tab, and the selection. */
-  readonly viewState: LinkViewState;
-}
 
 /** What an entry in the browser's history leads to. */
 type EntryKind = 'page' | 'lesson' | 'run';
@@ -73,7 +46,8 @@ type EntryKind = 'page' | 'lesson' | 'run';
 const entryKindOf = (state: State): EntryKind =>
   state.page !== 'run' ? 'page' : writeLessonHash(state) === null ? 'run' : 'lesson';
 
-const MAX_VISITED_RUNS = 20;
+const userCommandsOf = ({ run }: State): readonly RunCommand[] => withoutDemoWrites(run?.commands ?? []);
+
 /** The hash of the run that a URL without a hash opens. */
 const DEFAULT_HASH = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
 
@@ -83,6 +57,7 @@ interface Dependencies {
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
   readonly capture: RunCapture;
+  readonly previousRun: Pick<PreviousRun, 'offer'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeaveRun'>;
   readonly resolveLink: LinkResolver;
   readonly writeRunHash: RunHashWriter;
@@ -94,18 +69,23 @@ export function createUrlSync({
   notices,
   pages,
   capture,
+  previousRun,
   runs,
   resolveLink,
   writeRunHash,
 }: Dependencies): UrlSync {
   const { getState, setState, subscribe } = store;
-  const visitedRuns = new Map<string, VisitedRun>();
+  const visitedRuns = createVisitedRuns();
   /** The hash that this slice last read or wrote. */
   let currentHash = '';
   /** That hash as the browser reports it, which differs if the browser escaped it or rejected the change. */
   let browserHash = '';
   /** The hash of the current run. It differs from `currentHash` on a page, or if that link couldn't be opened. */
   let shownHash: string | null = null;
+  /** The commands that `shownHash` contains, or null if they are unknown. */
+  let linkedCommands: readonly RunCommand[] | null = [];
+  /** The number of history changes that wait in the queue. Later ones must wait too, to keep their order. */
+  let queuedNavigationCount = 0;
   let entryKind: EntryKind = 'run';
   /** Whether the page is changing because the URL did, in which case the history entry already exists. */
   let isFollowingUrl = false;
@@ -140,11 +120,13 @@ export function createUrlSync({
     if (LINKED_FIELDS.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
     if (!isFollowingUrl && !state.embedded) recordNavigation(state, previousState);
+    // The encoder is loaded early, so that leaving for a page doesn't wait for the network.
+    if (state.playing && state.run !== previousState.run && isRunEntryStale(state)) loadRunEncoder().catch(() => {});
     if (state.phase === 'ready' && !state.playing)
       cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void write());
   });
 
-  /** Adds a history entry for a change of page. This happens immediately, because the user may go back at any time. */
+  /** Adds a history entry for a change of page. */
   function recordNavigation(state: State, previousState: State): void {
     const { page, pageSection } = state;
     const hasLeftLesson = writeLessonHash(previousState) !== null && state.lesson === null;
@@ -152,18 +134,58 @@ export function createUrlSync({
       if (hasLeftLesson) shownHash = null;
       if (page === previousState.page && pageSection === previousState.pageSection) return;
       if (previousState.page === 'run') rememberCurrentRun();
-      updateHash(writePageLink(page, pageSection).slice(1), 'page', state.isDefaultSection ? 'replace' : 'push');
+      if (previousState.page === 'run' && isRunEntryStale(previousState)) refreshRunEntry(previousState);
+      const hash = writePageLink(page, pageSection).slice(1);
+      navigate(() => setEntry(hash, 'page', state.isDefaultSection ? 'replace' : 'push'));
     } else if (!isOpeningLink()) {
       const hasClosedPage = previousState.page !== 'run';
-      if (hasClosedPage && shownHash !== null) updateHash(shownHash, entryKindOf(state), 'push');
+      if (hasClosedPage && shownHash !== null)
+        navigate(() => void (shownHash !== null && setEntry(shownHash, entryKindOf(state), 'push')));
       else if (hasClosedPage || (hasLeftLesson && state.playing)) void write();
     }
   }
 
+  /** Changes the history immediately if possible, because the user may go back at any time. */
+  function navigate(change: () => void): void {
+    if (queuedNavigationCount === 0) change();
+    else queueNavigation(async (isCurrent) => void (isCurrent() && change()));
+  }
+
+  function queueNavigation(change: (isCurrent: () => boolean) => Promise<void>): void {
+    queuedNavigationCount++;
+    void enqueue((isCurrent) => change(isCurrent).finally(() => queuedNavigationCount--));
+  }
+
+  /** Whether the run's entry lacks some commands, as it does when they were given during playback. */
+  const isRunEntryStale = (state: State): boolean =>
+    entryKind === 'run' && shownHash !== null && !deepEqual(userCommandsOf(state), linkedCommands);
+
+  /** Updates the entry of a run that is left for a page. After a reload, that link is all that Back can open. */
+  function refreshRunEntry(runState: State): void {
+    const storedRun = capture.getCurrent();
+    const fetchedBranches = capture.fetchBranches();
+    queueNavigation(async (isCurrent) => {
+      const branches = await fetchedBranches;
+      const hash = await hashToWrite(runState, branches);
+      if (!isCurrent() || entryKind !== 'run') return;
+      const isRunStillOpen = shownHash !== null;
+      setEntry(hash, 'run', 'replace');
+      visitedRuns.remember(hash, storedRun && { ...storedRun, branches }, toViewParams(runState));
+      if (isRunStillOpen) linkedCommands = userCommandsOf(runState);
+      else shownHash = null;
+    });
+  }
+
+  /** Writes the hash of `state`, unless the user has since switched between the run and a page. */
+  function updateHash(hash: string, state: State, entry: 'replace' | 'push'): void {
+    if ((state.page === 'run') !== (getState().page === 'run')) return;
+    if (state.page === 'run') linkedCommands = userCommandsOf(state);
+    setEntry(hash, entryKindOf(state), entry);
+  }
+
   /** A run never replaces the entry of a page or a lesson, so that Back returns there. */
-  function updateHash(hash: string, kind: EntryKind, entry: 'replace' | 'push'): void {
-    const isOutdated = (kind === 'page') !== (getState().page !== 'run');
-    if (isOutdated || isHashChangePending()) return;
+  function setEntry(hash: string, kind: EntryKind, entry: 'replace' | 'push'): void {
+    if (isHashChangePending()) return;
     brokenLinkNotice.stopKeepingUrl();
     if (kind !== 'page') shownHash = hash;
     const needsNewEntry = kind !== entryKind && entryKind !== 'run';
@@ -188,15 +210,7 @@ export function createUrlSync({
   function rememberCurrentRun(): void {
     const state = getState();
     if (capture.hasAllBranches() && writeLessonHash(state) === null)
-      remember(capture.getCurrent(), toViewParams(state));
-  }
-
-  function remember(storedRun: StoredRun | null, viewState: LinkViewState): void {
-    if (storedRun === null || shownHash === null) return;
-    visitedRuns.delete(shownHash);
-    visitedRuns.set(shownHash, { storedRun, viewState });
-    for (const oldestHash of [...visitedRuns.keys()].slice(0, visitedRuns.size - MAX_VISITED_RUNS))
-      visitedRuns.delete(oldestHash);
+      visitedRuns.remember(shownHash, capture.getCurrent(), toViewParams(state));
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
@@ -224,7 +238,7 @@ export function createUrlSync({
       if (isOpeningLink()) return;
       const hash = await hashToWrite(state, await capture.fetchBranches());
       const keepsBrokenLink = await brokenLinkNotice.shouldKeepUrl(hash);
-      if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, entryKindOf(state), 'replace');
+      if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, state, 'replace');
     });
   }
 
@@ -232,7 +246,8 @@ export function createUrlSync({
     const previousState = getState();
     if (previousState.page === 'run') return onOpened(() => pushHistoryEntry(previousState, storedRun));
     // The old run's entry precedes the page's entry. The new run gets its entry when the page closes.
-    if (writeLessonHash(previousState) === null) remember(storedRun, toViewParams(previousState));
+    if (writeLessonHash(previousState) === null)
+      visitedRuns.remember(shownHash, storedRun, toViewParams(previousState));
     shownHash = null;
     onOpened(() => void write());
   });
@@ -246,12 +261,13 @@ export function createUrlSync({
         previousState.run && (await hashToWrite(previousState, (storedRun?.branches ?? null) as StoredBranches | null));
       const newHash = await hashOf(stateAfterOpening, null);
       if (!isCurrent()) return;
-      if (oldHash !== null) updateHash(oldHash, entryKindOf(previousState), 'replace');
-      if (writeLessonHash(previousState) === null) remember(storedRun, toViewParams(previousState));
+      if (oldHash !== null) updateHash(oldHash, previousState, 'replace');
+      if (writeLessonHash(previousState) === null)
+        visitedRuns.remember(shownHash, storedRun, toViewParams(previousState));
       // Set this even if a pending hash change blocks the push, so that the new run isn't remembered under the old
       // hash.
       shownHash = newHash;
-      updateHash(newHash, entryKindOf(stateAfterOpening), 'push');
+      updateHash(newHash, stateAfterOpening, 'push');
     });
   }
 
@@ -291,6 +307,7 @@ export function createUrlSync({
     if (warning !== '') notices.show('info', warning, LINK_NOTICE_TOPIC);
     if (!isFirstLink) return;
     shownHash = '';
+    previousRun.offer();
     await openDefault();
     // The default run starts playing, so pause it until the user opens the Playground.
     pages.setPage(getState().page, getState().pageSection);
@@ -300,7 +317,7 @@ export function createUrlSync({
     const url = environment.getFullUrl();
     if (!isFirstLink) rememberCurrentRun();
     const visitedRun = visitedRuns.get(hash);
-    const target = visitedRun ? toLinkTarget(visitedRun) : await resolveLink(hash, isFirstLink);
+    const target = visitedRun ?? (await resolveLink(hash));
     if (!isCurrent()) return;
     if (target.kind === 'nothing') {
       followUrl(() => setState({ page: 'run' }));
@@ -308,6 +325,7 @@ export function createUrlSync({
         ? openDefault()
         : runs.switchTo(createDefaultRun(), { playing: true, addHistoryEntry: false }));
       shownHash = hash;
+      linkedCommands = [];
       entryKind = 'run';
       return;
     }
@@ -327,7 +345,10 @@ export function createUrlSync({
     const problem = isFirstLink
       ? await runs.load(storedRun, false)
       : await runs.switchTo(storedRun, { playing: false, addHistoryEntry: false });
-    if (problem === '') shownHash = hash;
+    if (problem === '') {
+      shownHash = hash;
+      linkedCommands = visitedRun ? null : userCommandsOf(getState());
+    }
     if (!isCurrent()) return;
     if (problem !== '') return reportBrokenLink(linkText.cannotOpen(problem), { hash, url }, isFirstLink);
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
@@ -359,11 +380,3 @@ export function createUrlSync({
 }
 
 const createDefaultRun = (): StoredRun => toStoredRun(defaultRun(DEFAULT_SEED));
-
-const toLinkTarget = ({ storedRun, viewState }: VisitedRun): LinkTarget => ({
-  kind: 'run',
-  storedRun,
-  viewState,
-  getNotice: () => '',
-  warning: '',
-});

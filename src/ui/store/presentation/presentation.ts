@@ -196,5 +196,10 @@ export function createPresentation(
     },
   };
 
+  // A presentation would hide a page that opens, for example after Back.
+  store.subscribe(({ presenting, page }, previousState) => {
+    if (presenting && page !== 'run' && page !== previousState.page) actions.leavePresentation();
+  });
+
   return { actions, restore: reload.restore };
 }

@@ -59,7 +59,7 @@ export function PuzzleQuestions({ electability, logs, firstIndex, onReveal }: Pu
         >
           {[0, ...indexes].map((index) => (
             <option key={index} value={index}>
-              {labels.safetyOption(index)}
+              {labels.safetyOption(index, firstIndex)}
             </option>
           ))}
         </select>

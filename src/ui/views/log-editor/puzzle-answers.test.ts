@@ -18,5 +18,8 @@ test('names each server and the index that an attempt got wrong', () => {
 
 test('ignores the safe entries before the first index on the page', () => {
   const { result } = analyzeDraft(['2', '', ''].map(createDraftRow), 5);
-  expect(gradeAttempt({ winners: [], lastSafeIndex: 0 }, result!, 5)[1]!.isCorrect).toBe(true);
+  expect(gradeAttempt({ winners: [], lastSafeIndex: 0 }, result!, 5)[1]).toEqual({
+    isCorrect: true,
+    text: 'No entry after index 4 is safe.',
+  });
 });

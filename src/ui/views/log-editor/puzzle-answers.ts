@@ -32,7 +32,7 @@ export function gradeAttempt(
     },
     {
       isCorrect: attempt.lastSafeIndex === lastSafeIndex,
-      text: logEditorText.puzzle.safetyFeedback(attempt.lastSafeIndex, lastSafeIndex),
+      text: logEditorText.puzzle.safetyFeedback(attempt.lastSafeIndex, lastSafeIndex, firstIndex),
     },
   ];
 }

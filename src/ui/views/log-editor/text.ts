@@ -18,6 +18,10 @@ const describeEntries = ({
   return `entries ${firstIndex} ${lastIndex === firstIndex + 1 ? 'and' : 'to'} ${lastIndex}`;
 };
 
+/** The words after "no". The entries before the first index on the page may be safe, so the claim excludes them. */
+const noSafeEntry = (firstIndex: number): string =>
+  firstIndex === 1 ? 'entry is safe' : `entry after index ${firstIndex - 1} is safe`;
+
 export const logEditorText = {
   title: 'Log puzzles',
   form: 'Logs of the servers',
@@ -136,7 +140,8 @@ export const logEditorText = {
       `Select all that can. The election is in term ${term}, in which no server has voted yet.`,
     safetyQuestion: 'Up to which index are the entries safe?',
     safetyHint: 'An index counts if every future leader must have the same entry there.',
-    safetyOption: (index: number) => (index === 0 ? 'No entry is safe' : `Up to index ${index}`),
+    safetyOption: (index: number, firstIndex: number) =>
+      index === 0 ? `No ${noSafeEntry(firstIndex)}` : `Up to index ${index}`,
     check: 'Check answers',
     showAnswers: 'Show answers',
     hideAnswers: 'Hide answers',
@@ -145,10 +150,11 @@ export const logEditorText = {
         ...(missedWinners.length > 0 ? [`You missed ${serverNames(missedWinners)}, which can win.`] : []),
         ...(falseWinners.length > 0 ? [`${serverNames(falseWinners)} cannot win.`] : []),
       ].join(' ') || 'You chose exactly the servers that can win.',
-    safetyFeedback: (answeredIndex: number, lastSafeIndex: number) => {
-      const fact = lastSafeIndex === 0 ? 'No entry is safe.' : `The last safe entry is at index ${lastSafeIndex}.`;
+    safetyFeedback: (answeredIndex: number, lastSafeIndex: number, firstIndex: number) => {
+      const fact =
+        lastSafeIndex === 0 ? `No ${noSafeEntry(firstIndex)}.` : `The last safe entry is at index ${lastSafeIndex}.`;
       if (answeredIndex === lastSafeIndex) return fact;
-      return `${fact} You answered ${answeredIndex === 0 ? 'that no entry is safe' : answeredIndex}.`;
+      return `${fact} You answered ${answeredIndex === 0 ? `that no ${noSafeEntry(firstIndex)}` : answeredIndex}.`;
     },
   },
 

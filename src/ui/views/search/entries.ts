@@ -33,6 +33,8 @@ export interface SearchableAction {
   readonly help: string;
   /** The shortcut key as displayed, or '' if there is none. */
   readonly shortcutKey: string;
+  /** Whether the action applies to the open page. Other actions open the Playground first. */
+  readonly staysOnPage?: boolean;
   readonly run: () => void;
 }
 
@@ -71,9 +73,9 @@ export const buildSearchEntries = ({
       };
     }),
   ),
-  ...searchableActions.map(({ id, title, help, shortcutKey, run }): SearchEntry => {
+  ...searchableActions.map(({ id, title, help, shortcutKey, staysOnPage, run }): SearchEntry => {
     const open = () => {
-      actions.setPage('run');
+      if (!staysOnPage) actions.setPage('run');
       run();
     };
     return {

@@ -113,6 +113,6 @@ export const pageEntries = (topics: readonly SyllabusTopic[]): readonly SearchEn
       secondaryText: parent,
       texts: [description],
       parentId: id,
-      open: () => actions.setPage(page, section),
+      open: () => (page === 'modelChecker' ? actions.openModelChecker() : actions.setPage(page, section)),
     };
   });

@@ -1,4 +1,4 @@
-import { type CSSProperties, useCallback, useLayoutEffect, useMemo, useState } from 'react';
+import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, type LinkStart, useStore } from '../../store/index.ts';
@@ -54,6 +54,8 @@ function showLarge(opensAt: LinkStart): void {
 /** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
+  // The requested target applies only once, so that opening this dialog with its shortcut shows the default link.
+  useEffect(() => setQrCodeTarget(null), []);
   const [editsBaseUrl, setEditsBaseUrl] = useState(false);
   const hasQuestionTarget = useStore((state) =>
     linkTargetsIn(state).some((target) => target === 'lessonStep' || target === 'question'),
@@ -64,17 +66,12 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const text = link?.url ?? '';
   const isFileUrl = text.startsWith('file:');
   const code = useMemo(() => (text === '' || isFileUrl ? null : encodeQrCode(text)), [text, isFileUrl]);
-  const close = useCallback(() => {
-    // Reset the target, so that opening this dialog with its shortcut shows the default link.
-    setQrCodeTarget(null);
-    onClose();
-  }, [onClose]);
-  useCloseOnClicker(close);
+  useCloseOnClicker(onClose);
   return (
     <Dialog
       title={title || shareText.qrCodeTitle}
       closeLabel={shareText.close}
-      onClose={close}
+      onClose={onClose}
       className={styles.codeDialog}
     >
       <div className={styles.large} aria-busy={isLoading}>

@@ -4,10 +4,10 @@ import type { OpenLesson, ShareLink } from '../../store/index.ts';
 import { startTestStore } from '../../store/testing/test-store.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { renderView } from '../../testing/render-view.ts';
-import { QrCodeSection } from './QrCodeDialog.tsx';
+import { QrCodeDialog, QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { LinkSection } from './LinkSection.tsx';
-import { linkTargetsIn, qrCodeTarget } from './link-targets.ts';
+import { linkTargetsIn, qrCodeTarget, setQrCodeTarget } from './link-targets.ts';
 import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 
@@ -91,4 +91,10 @@ test("a run's title is its scenario's title, or otherwise its cluster size", () 
   const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
   expect(runTitle({ scenario: null, serverCount: 5 })).toBe('Raft: 5 servers');
   expect(runTitle({ scenario, serverCount: 5 })).toBe('Figure 8');
+});
+
+test('the target of one QR code doesn’t carry over to the next, however its dialog closes', () => {
+  setQrCodeTarget('page');
+  renderView(<QrCodeDialog onClose={noop} />);
+  expect(qrCodeTarget(sampleState)).toBe('moment');
 });

@@ -1,0 +1,25 @@
+/** The runs that the user has left, by hash, so that Back and Forward restore what a link doesn't contain. */
+import type { LinkViewState } from '../../../formats/link/types.ts';
+import type { StoredRun } from '../run/stored-run.ts';
+import type { LinkTarget } from './link-target.ts';
+
+export interface VisitedRuns {
+  /** `viewState` is the open view and tab, and the selection. Does nothing if there is no hash or no run. */
+  remember(hash: string | null, storedRun: StoredRun | null, viewState: LinkViewState): void;
+  get(hash: string): LinkTarget | undefined;
+}
+
+const MAX_VISITED_RUNS = 20;
+
+export function createVisitedRuns(): VisitedRuns {
+  const targets = new Map<string, LinkTarget>();
+  return {
+    remember(hash, storedRun, viewState) {
+      if (hash === null || storedRun === null) return;
+      targets.delete(hash);
+      targets.set(hash, { kind: 'run', storedRun, viewState, getNotice: () => '', warning: '' });
+      if (targets.size > MAX_VISITED_RUNS) targets.delete(targets.keys().next().value!);
+    },
+    get: (hash) => targets.get(hash),
+  };
+}
