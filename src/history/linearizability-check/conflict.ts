@@ -38,7 +38,8 @@ export function toLinearizabilityConflict(
       previousOperation.returnEventId < lastOperation.invokeEventId
         ? toOperationBar(previousOperation)
         : null,
-    // `checkLinearizability` fills this in, because it depends on the key's value at the present.
+    // `missedValue` is the value of the write that the read missed. It is shown only while the key still has that value
+    // at the moment being viewed, so `checkLinearizability` fills it in.
     missedValue: null,
     cause: staleRead?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
   };
