@@ -45,9 +45,10 @@ export function serverAccessibleName(
   return `${facts.filter(Boolean).join(', ')}.`;
 }
 
+/** `now` is null during playback, when the remaining time would be out of date before it is read. */
 export function messageAccessibleName(
   message: MessageView,
-  now: Micros,
+  now: Micros | null,
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
   // The id 0 stands for a client.
@@ -65,7 +66,9 @@ export function messageAccessibleName(
       ? nameParts.held
       : message.fate === 'lose'
         ? nameParts.willBeLost
-        : nameParts.arrives(Math.max(0, message.deliverAt - now)),
+        : now === null
+          ? ''
+          : nameParts.arrives(Math.max(0, message.deliverAt - now)),
   ];
   return `${facts.filter(Boolean).join(', ')}.`;
 }

@@ -11,3 +11,9 @@ test.each([
   expect(messageLabel(kind, 0)).toBe(label);
   expect(messageAccessibleName(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(accessibleName);
 });
+
+test('a message’s name says when it arrives only while the run is paused', () => {
+  const message = makeMessage(1, { deliverAt: 450_000 });
+  expect(messageAccessibleName(message, 440_000)).toContain('arrives in 10 milliseconds');
+  expect(messageAccessibleName(message, null)).not.toContain('arrives');
+});

@@ -8,7 +8,7 @@ import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
 import { EndedMessage, placeEndedMessage } from './network/EndedMessage.tsx';
 import { LinkFaults } from './network/LinkFaults.tsx';
 import { MessagesInFlight } from './network/MessagesInFlight.tsx';
-import { GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
+import { GroupAreas, GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
 import { DisjointMajorityLabels, type DisjointLabelPlacements } from './membership/DisjointMajorityLabels.tsx';
 import type { ServerGroup } from './membership/groups.ts';
 import { LeaseBar } from './servers/LeaseBar.tsx';
@@ -119,7 +119,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
   return (
     <>
       <svg className={styles.layer} aria-hidden="true">
-        <GroupOutlines outlines={groupOutlines} />
+        <GroupAreas outlines={groupOutlines} />
         <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
           <NetworkLinks
             stageLayout={stageLayout}
@@ -143,6 +143,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
             animator={animator}
           />
         ))}
+        <GroupOutlines outlines={groupOutlines} />
       </svg>
       <svg className={styles.layer} aria-hidden="true">
         {servers.map((server) => (

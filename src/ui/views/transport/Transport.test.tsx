@@ -19,6 +19,13 @@ describe('the playback controls', () => {
     expect(buttonNames()).toEqual([play, stepBack, step, 'Next key event', timeline, menu]);
   });
 
+  test('offer the next key event while a run with the manual clock is replayed, but not at its end', () => {
+    const replay = renderView(<Transport />, { isManualClock: true, eventCount: 0 });
+    expect(within(replay).getByRole('button', { name: 'Next key event' })).toBeInTheDocument();
+    const end = renderView(<Transport />, { isManualClock: true, eventCount: Infinity });
+    expect(within(end).queryByRole('button', { name: 'Next key event' })).toBeNull();
+  });
+
   test('leave out the advanced controls next to the welcome', () => {
     // A selection, a command or a change of view closes the welcome, so it opens after the sample state has loaded.
     loadSampleState();
@@ -51,7 +58,6 @@ describe('the menu', () => {
       isPhone: width < 600,
       isWelcomeOpen: false,
       isGuided: false,
-      isManualClock: state.isManualClock,
       isWaitingForChoice: selectIsWaitingForChoice(state),
       isTimelineOpen: false,
       showsSpaceTime: state.historyView === 'spaceTime',

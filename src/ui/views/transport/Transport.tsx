@@ -35,7 +35,6 @@ export function Transport() {
     isWelcomeOpen: useStore((state) => state.isWelcomeOpen),
     showsSpaceTime: useStore((state) => state.historyView === 'spaceTime'),
     isTimelineOpen,
-    isManualClock,
     isWaitingForChoice,
     isGuided,
   });

@@ -16,7 +16,6 @@ export interface TransportSituation {
   readonly isPhone: boolean;
   readonly isWelcomeOpen: boolean;
   readonly isGuided: boolean;
-  readonly isManualClock: boolean;
   readonly isWaitingForChoice: boolean;
   readonly isTimelineOpen: boolean;
   readonly showsSpaceTime: boolean;
@@ -40,13 +39,13 @@ const MEDIUM_WIDTH = 680;
 const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
 
 export function visibleControls(situation: TransportSituation): VisibleControls {
-  const { width, isPhone, isWelcomeOpen, isGuided, isManualClock, isWaitingForChoice, showsSpaceTime } = situation;
+  const { width, isPhone, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
   const density = width >= FULL_WIDTH ? 'full' : width >= MEDIUM_WIDTH ? 'medium' : 'compact';
   const isCompact = density === 'compact';
   const hasTimelineButton = width >= MIN_WIDTH_FOR_TIMELINE_BUTTON && !showsSpaceTime;
   return {
     density,
-    nextKeyEvent: !isCompact && !isManualClock && !isWelcomeOpen && !isGuided,
+    nextKeyEvent: !isCompact && !isWaitingForChoice && !isWelcomeOpen && !isGuided,
     randomEvent: isWaitingForChoice && density === 'full',
     speed: !isCompact && !isWaitingForChoice,
     clockSwitch: isWaitingForChoice && width >= MIN_WIDTH_FOR_CLOCK_SWITCH,

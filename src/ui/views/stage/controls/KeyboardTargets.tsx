@@ -146,7 +146,12 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
     for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
       const target: StageTarget = { kind: 'message', message: message.id };
       if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
-        targets.push({ target, name: messageAccessibleName(message, pausedTime || 0), at: ORIGIN, ...MESSAGE_BUTTON });
+        targets.push({
+          target,
+          name: messageAccessibleName(message, Number.isNaN(pausedTime) ? null : pausedTime),
+          at: ORIGIN,
+          ...MESSAGE_BUTTON,
+        });
     }
     // A selected link has a button too, so that its menu can be reached.
     const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];

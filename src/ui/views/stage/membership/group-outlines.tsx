@@ -5,7 +5,10 @@ import { type StageLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
 import type { ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 
-/** The distance of each outline, in server radii. The two differ so that both are visible around a shared server. */
+/**
+ * The distance of each outline from its servers, in server radii. C_old and C_new differ, so that both are visible around
+ * a shared server. `first` and `second` are two disjoint majorities, which share no server.
+ */
 const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
 /** The minimum distance from an outline to a server outside its group, in server radii. */
 const CLEARANCE = 1.2;
@@ -32,15 +35,16 @@ export function groupOutlinesOf(
   });
 }
 
-export const GroupOutlines = memo(function GroupOutlines({ outlines }: { readonly outlines: readonly GroupOutline[] }) {
-  return (
-    <>
-      {outlines.map(({ kind, path }) => (
-        <path key={kind} className={styles.ground} d={path} />
-      ))}
-      {outlines.map(({ kind, path }) => (
-        <path key={kind} className={styles[kind]} d={path} />
-      ))}
-    </>
-  );
+interface Props {
+  readonly outlines: readonly GroupOutline[];
+}
+
+/** The area inside the outlines, which is drawn below the links. */
+export const GroupAreas = memo(function GroupAreas({ outlines }: Props) {
+  return outlines.map(({ kind, path }) => <path key={kind} className={styles.area} d={path} />);
+});
+
+/** Draw these above the servers' backdrops, which would otherwise hide the arcs around the servers. */
+export const GroupOutlines = memo(function GroupOutlines({ outlines }: Props) {
+  return outlines.map(({ kind, path }) => <path key={kind} className={styles[kind]} d={path} />);
 });
