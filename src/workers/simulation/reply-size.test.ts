@@ -15,7 +15,7 @@ const cases = [
   { servers: 5, bytes: 32_000, frames: 100 },
   { servers: 9, bytes: 32_000, frames: 100 },
   { servers: 25, bytes: 40_000, frames: 60 },
-  { servers: 51, bytes: 50_000, frames: 30 },
+  { servers: 51, bytes: 54_000, frames: 30 },
 ];
 
 /** Returns the even server ids. Changing to only those replaces as much of the configuration as possible. */
