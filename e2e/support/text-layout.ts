@@ -53,9 +53,9 @@ export async function inspectText(): Promise<string[]> {
       const { top, bottom } = clipsY ? intersect(box, limit) : box;
       box = { left, right, top, bottom };
     };
-    if (element.closest('[data-scrolls]')) [scrollsX, scrollsY] = [true, true];
     for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement) {
       const { overflowX, overflowY, position, display } = getComputedStyle(ancestor);
+      if (ancestor.matches('[data-scrolls]')) [scrollsX, scrollsY] = [true, true];
       if (position === 'sticky' || ancestor.matches(OVERLAYS)) layer ??= ancestor;
       if (display !== 'contents' && display !== 'inline')
         clipTo(ancestor.getBoundingClientRect(), overflowX, overflowY);

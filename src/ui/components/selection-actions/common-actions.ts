@@ -68,12 +68,12 @@ export function isolationAction(server: number, { network, serverCount }: Action
   const peerSides = (network.sides.length > 0 ? network.sides : [peers])
     .map((side) => side.filter((id) => id !== server))
     .filter((side) => side.length > 0);
-  const isCutOff = (peer: number) =>
+  const isFullyCut = (peer: number) =>
     isDirectionCut(network.cuts, server, peer) && isDirectionCut(network.cuts, peer, server);
   // The `partition` command replaces all cuts. Separate commands would keep them, but would each need their own Undo.
   const hasCutWithinSide = network.cuts.some((cut) => peerSides.some((side) => cut.every((id) => side.includes(id))));
   const partitionHelp = (help: string) => (hasCutWithinSide ? actionText.alsoHealsCuts(help) : help);
-  if (peers.length > 0 && peers.every(isCutOff)) {
+  if (peers.length > 0 && peers.every(isFullyCut)) {
     const effect = reconnectEffect(
       server,
       greatest(peerSides, (side) => side.length)!,

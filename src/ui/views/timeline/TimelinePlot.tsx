@@ -179,7 +179,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       aria-hidden="true"
       data-scrolls=""
     >
-      <div className={styles.part} ref={strips.recordedClip} style={layerStyle}>
+      <div className={styles.part} data-scrolls="" ref={strips.recordedClip} style={layerStyle}>
         <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
           {ruler}
           <ForkLine originTime={originTime} scale={scale} height={bottom} />
@@ -214,7 +214,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         data-veil=""
         style={{ ...layerStyle, top: headerHeight, height: rowsHeight }}
       />
-      <div className={styles.part} ref={strips.pendingClip} style={layerStyle} data-beyond="">
+      <div className={styles.part} data-scrolls="" ref={strips.pendingClip} style={layerStyle} data-beyond="">
         <FutureRows layout={layout} width={width} />
         <SlidingStrip stripRef={strips.pendingStrip}>
           {ruler}
@@ -239,6 +239,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       <Playhead layout={layout} elementRef={strips.playhead} flagMovesAside={flagMovesAside} />
       <div
         className={styles.part}
+        data-scrolls=""
         ref={strips.latestMarksClip}
         data-just=""
         data-opaque=""
