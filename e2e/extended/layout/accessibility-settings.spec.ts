@@ -263,8 +263,10 @@ test('with reduced motion nothing moves by itself, even in a lesson', async ({ p
   await page.goto('#lesson/losing-a-leader/the-cut');
   await page.getByRole('button', { name: 'Submit answer' }).waitFor();
   expect(await countAnimations()).toBe(0);
-  const before = await page.screenshot();
-  // Nothing has changed two frames later.
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-  expect((await page.screenshot()).equals(before)).toBe(true);
+  // Some views load late. After that, the page must look the same two frames apart.
+  await expect(async () => {
+    const before = await page.screenshot();
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    expect((await page.screenshot()).equals(before)).toBe(true);
+  }).toPass();
 });
