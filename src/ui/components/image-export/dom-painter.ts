@@ -95,16 +95,13 @@ interface Line {
 /** Writes a text node as one SVG `text` element per rendered line, each at its position on the page. */
 function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGElement, context: ExportContext): void {
   if (node.data.trim() === '') return;
-  const truncationX = style.textOverflow === 'ellipsis' ? truncationEdge(node) : Infinity;
   for (const line of linesOf(node)) {
-    const text = truncateLine(line, truncationX, node);
-    if (text.trim() === '') continue;
     const element = createSvgElement('text', { x: line.left - context.left, y: baseline(line, style) - context.top });
     applyTextStyle(element, style);
     element.removeAttribute('text-anchor');
     element.setAttribute('fill', toHexColor(style.color));
-    element.textContent = text.trimEnd();
-    fixTextWidth(element, text === line.text ? line.right - line.left : (measureText(text, fontOf(style))?.width ?? 0));
+    element.textContent = line.text.trimEnd();
+    fixTextWidth(element, line.right - line.left);
     parent.append(element);
   }
 }
@@ -144,16 +141,3 @@ function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
 }
 
 const fontOf = ({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration) => `${fontWeight} ${fontSize} ${fontFamily}`;
-
-/** Returns the x coordinate at which the browser truncates the text, or Infinity if the text fits. */
-function truncationEdge(node: Text): number {
-  const box = node.parentElement!;
-  return box.scrollWidth > box.clientWidth ? box.getBoundingClientRect().right : Infinity;
-}
-
-/** Truncates a line at the x coordinate `truncationX`. The ellipsis is assumed to be 1.5 characters wide. */
-function truncateLine({ text, left, right }: Line, truncationX: number, node: Text): string {
-  if (right <= truncationX + 0.5 || node.parentElement === null) return text;
-  const characterWidth = (right - left) / text.length;
-  return `${text.slice(0, Math.max(0, Math.floor((truncationX - left) / characterWidth - 1.5)))}…`;
-}
