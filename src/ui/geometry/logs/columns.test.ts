@@ -79,20 +79,20 @@ test('finds the first index at which terms differ, ignoring missing entries', ()
 
 const PREFERRED = { commands: 'preferred' } as const;
 
-test('drops preferred commands if that brings an old conflict into view', () => {
+test('hides the entries’ commands, even if they are preferred, when that brings an old conflict into view', () => {
   const layout = logColumns(WIDTH, figure7, PREFERRED);
   expect(layout.termsOnly).toBe(true);
   expect(visibleIndexRange(figure7, layout.columnCount).first).toBeLessThanOrEqual(4);
 });
 
-test('drops preferred commands if that brings all of a snapshot into view', () => {
+test('hides the entries’ commands, even if they are preferred, when that brings a whole snapshot into view', () => {
   const tenEntries = logs(ones(10), '1 1');
   expect(logColumns(WIDTH, tenEntries, PREFERRED).termsOnly).toBe(false);
   expect(logColumns(WIDTH, tenEntries, { ...PREFERRED, hasSnapshot: true }).termsOnly).toBe(true);
   expect(logColumns(WIDTH, logs(ones(30)), { ...PREFERRED, hasSnapshot: true }).termsOnly).toBe(false);
 });
 
-test('keeps preferred commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
+test('shows the entries’ commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
   expect(logColumns(WIDTH, logs(ones(30), ones(30)), PREFERRED).termsOnly).toBe(false);
   expect(logColumns(WIDTH, logs(ones(30), '1 2'), PREFERRED).termsOnly).toBe(false);
 });
