@@ -1,5 +1,7 @@
 import { serialize } from 'node:v8';
-import { describe, expect, test } from 'vitest';
+import { createContext } from 'node:vm';
+import { MessageChannel, moveMessagePortToContext, receiveMessageOnPort } from 'node:worker_threads';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { type CommandArgs, defaultRun } from '../../sim/index.ts';
 import type { SimulationReply } from './protocol.ts';
 import { createSimulationService } from './service.ts';
@@ -8,8 +10,19 @@ import { TEST_VIEWPORT } from './testing/test-client.ts';
 // Checks the maximum size of replies after structured cloning, under heavy load and many faults. In commands and runs,
 // a `dial` is a setting.
 
-/** Measures a copy, because V8's representation of integers in the original depends on which code it has optimized. */
-const sizeOf = (value: unknown): number => serialize(structuredClone(value)).byteLength;
+/**
+ * Returns a function that measures a value's clone in a separate context. Once a field has held a fraction, V8 stores it
+ * as an 8-byte float in every object of that shape, so a size in this context depends on which tests ran earlier.
+ */
+function createSizeMeter(): (value: unknown) => number {
+  const { port1: sender, port2 } = new MessageChannel();
+  const receiver = moveMessagePortToContext(port2, createContext());
+  onTestFinished(() => sender.close());
+  return (value) => {
+    sender.postMessage(value);
+    return serialize(receiveMessageOnPort(receiver)!.message).byteLength;
+  };
+}
 
 const cases = [
   { servers: 5, bytes: 32_000, frames: 100 },
@@ -31,6 +44,7 @@ describe.each(cases)(
       [3, 20],
     ])('at %dx with %d clients, under writes and faults', async (speed, clients) => {
       const handle = createSimulationService(() => 0);
+      const sizeOf = createSizeMeter();
       let largestReply = { bytes: 0, what: '' };
       const measure = (requestName: string, reply: SimulationReply<object>) => {
         const size = sizeOf(reply);
@@ -88,6 +102,7 @@ describe.each(cases)(
 
 test('the data for the space-time diagram is at most 220 kB, however much is requested', async () => {
   const handle = createSimulationService(() => 0);
+  const sizeOf = createSizeMeter();
   const run = defaultRun(7, 9);
   const settings = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
   // Start late in the run, where message and event ids take more bytes.
