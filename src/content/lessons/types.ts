@@ -3,6 +3,7 @@
  * student predicts the outcome, watches it, and only then gets the explanation. A lesson refers to points in a run by
  * the labels of scenario steps, never by times.
  */
+import type { Focus } from '../../formats/focus.ts';
 import type { MultipleChoiceQuestion, WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
@@ -70,6 +71,8 @@ export interface LessonStep {
   readonly id: string;
   /** Mentions of servers (S3), terms (term 4) and rules (RV-3) get special formatting. */
   readonly text: string;
+  /** The step's slide. Self-study shows its picture next to `text`. */
+  readonly slide?: SlideContent;
   /** A key of the lesson's `runs`. The default is the run of the previous step. */
   readonly run?: string;
   /** The run plays to this marker and pauses. By default, the run stays where it is. */
@@ -100,6 +103,19 @@ export interface LessonStep {
    * only to this run.
    */
   readonly claims?: readonly ClaimId[];
+}
+
+export interface SlideContent {
+  /** The step's point in one line. If the step has a question, it describes the situation without the answer. */
+  readonly headline: string;
+  /** One or two short sentences below the picture. If the step has a question, they lead up to it and may be empty. */
+  readonly caption: string;
+  readonly focus: Focus;
+  /**
+   * The picture shows the messages and the timeline from this marker on. The default is the start of the previous step,
+   * or of the run. On an answer slide, it is the moment of the question.
+   */
+  readonly since?: RunMarker;
 }
 
 export type LessonView = 'timeline' | 'spaceTime' | 'logs';
@@ -138,6 +154,8 @@ export interface LessonQuestion {
   readonly isUngraded?: true;
   /** The explanation of the correct answer. */
   readonly because: string;
+  /** The slide that reveals the answer. By default, it keeps the focus of the question's slide. */
+  readonly answerSlide?: Omit<SlideContent, 'focus'> & Partial<SlideContent>;
   /** The marker of the event that proves the answer. The default is `decidingMarker`. */
   readonly proof?: RunMarker;
 }

@@ -36,8 +36,9 @@ import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
+import type { Scene, SceneQuery } from './scene/types.ts';
 
-export interface SimulationApi extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi {}
+export interface SimulationApi extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi, SceneApi {}
 
 /** The failures that the page expects. It has its own text for the kinds that come without a message. */
 export type SimulationErrorKind =
@@ -184,6 +185,11 @@ export interface ScenarioApi {
   }): ScenarioPreview | InvalidScenario;
   /** A run with random faults, drawn from the seed. */
   createSurpriseRun(params: { readonly seed: number }): ScenarioResult;
+}
+
+/** Supplies the data for the pictures of slides. */
+export interface SceneApi {
+  getScene(params: { readonly query: SceneQuery }): Scene;
 }
 
 export interface WithViewport {

@@ -19,6 +19,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
   const loadClientHistory = async () =>
     (await import('./methods/client-history.ts')).createClientHistoryMethods(context);
   const loadScenarios = async () => (await import('./methods/scenarios.ts')).createScenarioMethods(context);
+  const loadScenes = async () => (await import('./methods/scenes.ts')).createSceneMethods(context);
 
   // The page replaces a worker that reports `crashed`. A failed query leaves the run intact, so it reports `badRequest`.
   const handle = createRpcHandler<SimulationApi, SimulationErrorKind>({
@@ -67,6 +68,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       ['validateScenario', 'playScenario', 'previewScenario', 'createSurpriseRun'],
       'badRequest',
     ),
+    ...lazyMethods(loadScenes, ['getScene'], 'badRequest'),
   });
 
   // `restoreRun` waits for code to load. Requests that arrive meanwhile are about the restored run, so they wait too.

@@ -27,6 +27,7 @@ import type {
   SimulationApi,
   SimulationParams,
 } from '../../../workers/simulation/protocol.ts';
+import type { Scene, SceneQuery } from '../../../workers/simulation/scene/types.ts';
 import type { SliceStore } from '../slice.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
@@ -57,6 +58,8 @@ export interface QueryActions {
   fetchReadModeComparison(): Promise<{ readonly comparison: ReadModeComparison | null } | null>;
   /** Returns the client history in the format that `raftarium history` reads. */
   fetchHistoryFile(): Promise<string | null>;
+  /** Returns the data for a picture. A query with its own `source` doesn't depend on the open run. */
+  fetchScene(query: SceneQuery): Promise<Scene | null>;
   /** Returns the timeline for a time range, or an empty timeline if the request fails. */
   fetchTimeline(from: Micros, to: Micros, maxMessages: number, maxEvents?: number): Promise<TimelineData>;
 }
@@ -116,6 +119,10 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     fetchLinearizabilityResult: (range) => query({ type: 'getLinearizabilityResult', range }),
     fetchReadModeComparison: () => query({ type: 'compareReadModes' }),
     fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
+    async fetchScene(sceneQuery) {
+      const request = { type: 'getScene', query: sceneQuery } as const;
+      return sceneQuery.source === undefined ? query(request) : ((await session.request(request))?.value ?? null);
+    },
     fetchTimeline: createTimelineCache({ store, session }),
     fetchBranchComparison: (branch) => query({ type: 'compareBranches', otherBranch: branch }),
   };

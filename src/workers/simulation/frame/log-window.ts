@@ -12,7 +12,7 @@ import type { LogWindow, FrameViewport } from './types.ts';
 export function logWindow(
   logs: readonly (Log | undefined)[],
   world: World,
-  viewport: FrameViewport,
+  viewport: Pick<FrameViewport, 'logEnd' | 'logColumns'>,
   revision: number,
 ): LogWindow {
   const longestLogLength = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));

@@ -1,0 +1,60 @@
+/** Lists the slides of a lesson. A step has one slide, and a step with a question has a second one for the answer. */
+import type { Focus } from '../../formats/focus.ts';
+import { type LessonPosition, markerOfStep, runNameOfStep } from './player.ts';
+import type { Lesson, LessonQuestion, RunMarker } from './types.ts';
+
+export interface Slide {
+  /** The index in the lesson's `steps`. */
+  readonly step: number;
+  readonly kind: 'statement' | 'question' | 'answer';
+  readonly headline: string;
+  readonly caption: string;
+  /** Null on a statement slide. */
+  readonly question: LessonQuestion | null;
+  readonly focus: Focus;
+  readonly runName: string;
+  /** The moment that the picture shows. */
+  readonly marker: RunMarker;
+  /** The picture shows the messages and the timeline from this moment on. */
+  readonly since: RunMarker;
+}
+
+const DEFAULT_FOCUS: Focus = { views: ['cluster', 'logs'] };
+
+const slidesByLesson = new WeakMap<Lesson, readonly Slide[]>();
+
+/** Returns the same objects for the same lesson, so components can compare slides by identity. */
+export function slidesOf(lesson: Lesson): readonly Slide[] {
+  const slides = slidesByLesson.get(lesson) ?? lesson.steps.flatMap((_, step) => slidesOfStep(lesson, step));
+  slidesByLesson.set(lesson, slides);
+  return slides;
+}
+
+/** Returns the slide that belongs to a position. The answer slide appears once the deciding event has happened. */
+export function slideAt(lesson: Lesson, { step, phase }: Pick<LessonPosition, 'step' | 'phase'>): Slide {
+  const slides = slidesOf(lesson).filter((slide) => slide.step === step);
+  return phase === 'explaining' || phase === 'ended' ? slides.at(-1)! : slides[0]!;
+}
+
+function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
+  const { text, slide: content, question = null } = lesson.steps[step]!;
+  const runName = runNameOfStep(lesson, step);
+  const marker = markerOfStep(lesson, step);
+  const continuesRun = step > 0 && runNameOfStep(lesson, step - 1) === runName;
+  const slide: Slide = {
+    step,
+    kind: question === null ? 'statement' : 'question',
+    headline: lesson.title,
+    caption: text,
+    question,
+    focus: DEFAULT_FOCUS,
+    runName,
+    marker,
+    since: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
+    ...content,
+  };
+  if (question === null || question.isUngraded) return [slide];
+  const { decidingMarker, because, answerSlide } = question;
+  const since = content?.since ?? marker;
+  return [slide, { ...slide, kind: 'answer', caption: because, marker: decidingMarker, since, ...answerSlide }];
+}

@@ -1,0 +1,84 @@
+/**
+ * The focus of a step in a lesson or a scenario: the part of the simulator's state that the step's picture shows.
+ * Everything else is dimmed or hidden.
+ */
+import type { Index, ServerId } from '../raft/core/types.ts';
+
+export const FOCUS_VIEWS = [
+  /** The servers and their links, with the chosen messages as labeled arrows. */
+  'cluster',
+  /** One row of entries for each server. */
+  'logs',
+  /** A table with one column for each server and one row for each of `fields`. */
+  'state',
+  /** A quorum tally of the votes in an election. */
+  'votes',
+  /** A quorum tally of the replicas of an entry. */
+  'replicas',
+  /** Roles, terms, leases and client operations over time. */
+  'timeline',
+] as const;
+export type FocusView = (typeof FOCUS_VIEWS)[number];
+
+/** The server variables that a picture can show. A server's role and currentTerm are always shown. */
+export const FOCUS_FIELDS = [
+  'votedFor',
+  'electionTimer',
+  'commitIndex',
+  'lastApplied',
+  'nextIndex',
+  'matchIndex',
+  'stateMachine',
+  'configuration',
+  'disk',
+  'snapshot',
+  'sessions',
+  'pendingReads',
+] as const;
+export type FocusField = (typeof FOCUS_FIELDS)[number];
+
+export interface Focus {
+  /** One view, or two views side by side. */
+  readonly views: readonly FocusView[];
+  /** The servers that matter. By default, all of them do. */
+  readonly servers?: readonly ServerId[];
+  /** The clients to draw, where 1 is C1. By default, none is drawn. */
+  readonly clients?: readonly number[];
+  /** The messages to draw. By default, none is drawn. */
+  readonly messages?: readonly MessagePattern[];
+  /** The log entries to point out. */
+  readonly entries?: readonly EntryPattern[];
+  readonly fields?: readonly FocusField[];
+}
+
+/** Selects messages. An omitted property matches every message, and server 0 stands for a client. */
+export interface MessagePattern {
+  readonly type?: FocusMessageType;
+  readonly from?: ServerId;
+  readonly to?: ServerId;
+  /** The fields to print next to the message, by their names in Figure 2 of the paper. */
+  readonly fields?: readonly string[];
+}
+
+export const FOCUS_MESSAGE_TYPES = [
+  'RequestVote',
+  'RequestVoteResponse',
+  'AppendEntries',
+  'AppendEntriesResponse',
+  'InstallSnapshot',
+  'InstallSnapshotResponse',
+  'PreVote',
+  'PreVoteResponse',
+  'TimeoutNow',
+  'ReadIndex',
+  'ReadIndexResponse',
+  'ClientRequest',
+  'ClientResponse',
+] as const;
+export type FocusMessageType = (typeof FOCUS_MESSAGE_TYPES)[number];
+
+/** Selects the entry at an index, in one server's log or in all logs. */
+export interface EntryPattern {
+  readonly index: Index;
+  readonly server?: ServerId;
+}

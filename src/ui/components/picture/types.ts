@@ -1,0 +1,18 @@
+import type { Index, ServerId } from '../../../raft/core/types.ts';
+import type { MessageId } from '../../../sim/state/types.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+
+/** Something in a picture that the user can click, to inspect it or to answer a question. */
+export type PictureTarget =
+  | { readonly kind: 'server'; readonly server: ServerId }
+  | { readonly kind: 'entry'; readonly server: ServerId; readonly index: Index }
+  | { readonly kind: 'message'; readonly message: MessageId };
+
+/** A view draws SVG shapes in the box from (0, 0) to (`width`, `height`). The units are the pixels of a 1280x720 slide. */
+export interface PictureViewProps {
+  readonly scene: Scene;
+  readonly width: number;
+  readonly height: number;
+  /** Set while a question is open. The view then omits conclusions, such as "no majority" or "stale". */
+  readonly hidesVerdicts: boolean;
+}

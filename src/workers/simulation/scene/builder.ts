@@ -1,0 +1,50 @@
+/** Builds the scene for the current moment of a history. */
+import type { History } from '../../../history/record/history.ts';
+import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
+import { toArray, type World } from '../../../sim/index.ts';
+import { clientOperation, newestOperations } from '../frame/client-operations.ts';
+import { createKeyValueSampler } from '../frame/key-value-stores.ts';
+import { logWindow } from '../frame/log-window.ts';
+import { displayedConfiguration, membershipState } from '../frame/membership-state.ts';
+import { networkState } from '../frame/network-state.ts';
+import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
+import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
+import type { LogWindow, ServerState } from '../frame/types.ts';
+import type { Scene, SceneQuery } from './types.ts';
+
+/** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
+const REVISION = 0;
+const MAX_LOG_COLUMNS = 16;
+const MAX_VIOLATIONS = 8;
+
+export function buildScene(history: History, { focus }: SceneQuery): Scene {
+  const { world } = history;
+  return {
+    focus,
+    now: world.now,
+    servers: serverStates(world),
+    logs: logsOf(world),
+    network: networkState(world, REVISION),
+    membership: membershipState(world),
+    clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),
+    linearizability: world.clients.all.length > 0 ? checkLinearizability(history) : null,
+    violations: toArray(world.violations).slice(0, MAX_VIOLATIONS),
+    disabledRules: world.disabledRules,
+  };
+}
+
+function serverStates(world: World): readonly ServerState[] {
+  const configuration = displayedConfiguration(world);
+  const sampleStore = createKeyValueSampler(world.nodes, 0);
+  return world.nodes.map((node) => ({
+    ...serverState(node, world.options, configuration, REVISION, sampleStore(node)),
+    ...readsAndSessionsState(world, node),
+    ...inspectedSnapshot(node),
+    ...sessionsAt(world, node),
+  }));
+}
+
+function logsOf(world: World): LogWindow {
+  const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
+  return logWindow(logs, world, { logEnd: 0, logColumns: MAX_LOG_COLUMNS }, REVISION);
+}

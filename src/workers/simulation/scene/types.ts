@@ -1,0 +1,31 @@
+/** A scene: the data behind one picture. Unlike a frame, it is complete by itself, so it can show any moment of any run. */
+import type { Focus } from '../../../formats/focus.ts';
+import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
+import type { Moment } from '../../../history/index.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
+import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
+
+export interface SceneQuery {
+  readonly focus: Focus;
+  /** The picture shows the messages and the timeline from this moment on. */
+  readonly since: Moment;
+  /** The run and the moment to show. The default is the current moment of the open run. */
+  readonly source?: { readonly run: Run; readonly moment: Moment };
+}
+
+export interface Scene {
+  /** The focus that the scene was built for. */
+  readonly focus: Focus;
+  readonly now: Micros;
+  /** In order of their ids, so S1 comes first. */
+  readonly servers: readonly ServerState[];
+  readonly logs: LogWindow;
+  readonly network: NetworkState;
+  readonly membership: MembershipState;
+  readonly clientOperations: readonly ClientOperationState[];
+  /** Null if there are no clients, or if the check gave no verdict. */
+  readonly linearizability: LinearizabilityResult | null;
+  readonly violations: readonly Violation[];
+  readonly disabledRules: readonly MutantId[];
+}
