@@ -32,7 +32,7 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { type AnswerActions, createAnswerActions, createEmptyHandCounts } from './answers.ts';
 import { createLessonDriver } from './driver.ts';
-import { type LoadedLessonRun, createLessonRunLoader } from './lesson-runs.ts';
+import { type LoadedLessonRun, type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
@@ -50,6 +50,8 @@ export interface LessonActions extends AnswerActions {
   openLesson(id: string, step?: string, plan?: string): Promise<void>;
   /** Opens the current scenario as a lesson that consists of its notes and questions. */
   openScenarioAsLesson(): Promise<void>;
+  /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
+  fetchLessonRuns(lesson: Lesson): Promise<LoadedLessonRuns | null>;
   /** Closes the lesson, and leaves its run open for the user to explore. */
   leaveLesson(): void;
   continueLesson(): void;
@@ -105,7 +107,6 @@ export function createLessonPlayer({
 }: Dependencies): LessonPlayer {
   const { getState, setState, subscribe } = store;
   const control = createRunControl({ store, player });
-  let loadRunByName: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
   /** The votes of each show of hands, by "lesson/step index", so that stepping back by mistake doesn't lose them. */
   const handCountsByStep = new Map<string, readonly number[]>();
   const stepView = createStepView(store, branchActions);
@@ -140,7 +141,7 @@ export function createLessonPlayer({
   }
 
   function setPosition(
-    { lesson, isFromScenario, sourceScenario, sharedLinkHash, handCounts }: OpenLesson,
+    { lesson, runs: lessonRuns, isFromScenario, sourceScenario, sharedLinkHash, handCounts }: OpenLesson,
     position: LessonPosition,
   ): void {
     const step = lesson.steps[position.step]!;
@@ -157,6 +158,7 @@ export function createLessonPlayer({
     setState({
       lesson: {
         lesson,
+        runs: lessonRuns,
         isFromScenario,
         ...(sharedLinkHash !== undefined && { sharedLinkHash }),
         ...(sourceScenario && { sourceScenario }),
@@ -208,17 +210,16 @@ export function createLessonPlayer({
     open?: (lessonRun: LoadedLessonRun) => Promise<string>,
   ): Promise<string> {
     const { lesson } = getState();
-    if (lesson === null || loadRunByName === null) return '';
+    if (lesson === null) return '';
     const target = playbackTargetFor(lesson.lesson, lesson.position);
-    const lessonRun = await loadRunByName(target.runName);
-    // If the position changed while the run was loading, that change has already moved the run.
+    // If the position changes again in the same tick, only the last change moves the run.
+    await Promise.resolve();
     if (getState().lesson?.position !== lesson.position) return '';
-    return lessonRun === null ? lessonText.simulationStopped : driver.driveTo(adjustTarget(target), lessonRun, open);
+    return driver.driveTo(adjustTarget(target), lesson.runs[target.runName]!, open);
   }
 
   function close(): void {
     driver.stop();
-    loadRunByName = null;
     savedRun = null;
     handCountsByStep.clear();
     setState({ lesson: null });
@@ -232,23 +233,24 @@ export function createLessonPlayer({
   }
 
   async function start(lesson: Lesson, step: number, origin: Origin, openMode: LessonOpenMode): Promise<string> {
-    const loader = createLessonRunLoader(lesson, scenarios);
     const position = startLesson(lesson, step);
     const target = playbackTargetFor(lesson, position);
-    const lessonRun = await loader(target.runName);
+    const lessonRuns = await loadLessonRuns(lesson, scenarios);
     // Leave the state unchanged if the lesson's run can't be loaded.
-    if (lessonRun === null) return lessonText.simulationStopped;
+    if (lessonRuns === null) return lessonText.simulationStopped;
     driver.stop();
     savedRun = null;
-    loadRunByName = loader;
-    const problem = await driver.driveTo(target, lessonRun, ({ storedRun }) => {
+    const problem = await driver.driveTo(target, lessonRuns[target.runName]!, ({ storedRun }) => {
       const openResult =
         openMode === 'initialLoad'
           ? runs.load(storedRun, false)
           : runs.switchTo(storedRun, { playing: false, addHistoryEntry: openMode === 'pushHistoryEntry' });
       // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
       // URL.
-      setPosition({ lesson, ...origin, position, answerDraft: null, grade: null, handCounts: [] }, position);
+      setPosition(
+        { lesson, runs: lessonRuns, ...origin, position, answerDraft: null, grade: null, handCounts: [] },
+        position,
+      );
       setState({ page: 'run' });
       return openResult;
     });
@@ -359,6 +361,7 @@ export function createLessonPlayer({
       else progress.setPlan(plan);
     },
     openScenarioAsLesson,
+    fetchLessonRuns: (lesson) => loadLessonRuns(lesson, scenarios),
     leaveLesson() {
       const { lesson } = getState();
       if (lesson === null) return;

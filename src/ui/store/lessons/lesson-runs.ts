@@ -17,6 +17,9 @@ export interface LoadedLessonRun {
   momentOf(marker: RunMarker): Moment | undefined;
 }
 
+/** The runs of a lesson, by their names in the lesson. */
+export type LoadedLessonRuns = Readonly<Record<string, LoadedLessonRun>>;
+
 export async function loadLessonRun(
   source: LessonRunSource | InlineLessonRun,
   scenarios: Pick<Scenarios, 'load'>,
@@ -48,17 +51,15 @@ function fromInlineRun({ title, run, markers }: InlineLessonRun): LoadedLessonRu
   };
 }
 
-/** Returns a loader that simulates each run on first use and caches it. */
-export function createLessonRunLoader(
+/** Simulates all runs of a lesson. Resolves with null if the simulation has stopped. */
+export async function loadLessonRuns(
   { runs }: Lesson,
   scenarios: Pick<Scenarios, 'load'>,
-): (run: string) => Promise<LoadedLessonRun | null> {
-  const cache = new Map<string, Promise<LoadedLessonRun | null>>();
-  return (run) => {
-    const lessonRun = cache.get(run) ?? loadLessonRun(runs[run]!, scenarios);
-    cache.set(run, lessonRun);
-    return lessonRun;
-  };
+): Promise<LoadedLessonRuns | null> {
+  const entries = await Promise.all(
+    Object.entries(runs).map(async ([name, source]) => [name, await loadLessonRun(source, scenarios)] as const),
+  );
+  return entries.every(([, run]) => run !== null) ? (Object.fromEntries(entries) as LoadedLessonRuns) : null;
 }
 
 /** Whether the current branch starts with all of the commands of the lesson's run. */

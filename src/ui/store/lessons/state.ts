@@ -4,6 +4,7 @@ import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { OpenScenario } from '../run/state.ts';
+import type { LoadedLessonRuns } from './lesson-runs.ts';
 
 export interface LessonState {
   readonly lesson: OpenLesson | null;
@@ -17,6 +18,7 @@ export const initialLessonState: LessonState = {
 
 export interface OpenLesson {
   readonly lesson: Lesson;
+  readonly runs: LoadedLessonRuns;
   /** Whether the lesson was built from a scenario's notes and questions. No progress is saved for such a lesson. */
   readonly isFromScenario: boolean;
   /** The scenario that the lesson was built from, if any. It is restored when the lesson closes. */

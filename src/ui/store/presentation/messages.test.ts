@@ -53,6 +53,7 @@ const stateWithLesson = (handCounts: readonly number[] = [0, 0]): State => ({
   isScreenBlank: false,
   lesson: {
     lesson,
+    runs: {},
     isFromScenario: false,
     position: { step: 0, phase: 'asking', enteredByJump: false, answer: null, observationAnswers: [] },
     answerDraft: null,

@@ -60,7 +60,7 @@ function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choic
   }
   expect(position.phase).toBe(phase);
   const grade = gradeAnswer(lesson.steps[0]!, position.answer);
-  return { lesson, isFromScenario: false, position, answerDraft: null, grade, handCounts: [0, 0] };
+  return { lesson, runs: {}, isFromScenario: false, position, answerDraft: null, grade, handCounts: [0, 0] };
 }
 
 const renderPanel = (openLesson: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: openLesson });

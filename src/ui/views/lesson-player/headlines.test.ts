@@ -53,7 +53,7 @@ function stateAt(step: number, phase: LessonPhase | null, hasViolation = false):
     lesson:
       phase === null
         ? null
-        : { lesson, isFromScenario: false, position, answerDraft: null, grade: null, handCounts: [] },
+        : { lesson, runs: {}, isFromScenario: false, position, answerDraft: null, grade: null, handCounts: [] },
   } as unknown as State;
 }
 

@@ -42,6 +42,7 @@ test("finds a lesson's first question only until it is answered", () => {
     playbackLimit: questionMoment,
     lesson: {
       lesson,
+      runs: {},
       isFromScenario: false,
       position: { ...startLesson(lesson, step), phase },
       answerDraft: null,

@@ -1,0 +1,15 @@
+/** Builds the queries for the picture of a slide. */
+import type { Slide } from '../../../content/lessons/slides.ts';
+import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
+import type { LoadedLessonRuns } from './lesson-runs.ts';
+
+/** Returns a query that follows the open run, so the picture moves while the run plays toward the slide. */
+export function liveSceneQuery({ focus, runName, since }: Slide, runs: LoadedLessonRuns): SceneQuery {
+  return { focus, since: runs[runName]!.momentOf(since)! };
+}
+
+/** Returns a query for the slide's own moment, whichever run is open. */
+export function stillSceneQuery(slide: Slide, runs: LoadedLessonRuns): SceneQuery {
+  const { storedRun, momentOf } = runs[slide.runName]!;
+  return { ...liveSceneQuery(slide, runs), source: { run: storedRun.run, moment: momentOf(slide.marker)! } };
+}
