@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { FocusView } from '../../../formats/focus.ts';
+import { stacksViews } from '../../geometry/picture/picture-size.ts';
 import { ClusterPicture } from './cluster/ClusterPicture.tsx';
 import { LogsPicture } from './logs/LogsPicture.tsx';
 import styles from './Picture.module.css';
@@ -17,13 +18,10 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   timeline: TimelinePicture,
 };
 
-/** A narrower picture stacks its views. */
-const MIN_WIDTH_FOR_TWO_VIEWS = 1000;
-
 /** Draws a scene as one SVG that scales to fit its parent. It reads no state, so it can show any moment of any run. */
 export function Picture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
   const { views } = scene.focus;
-  const isStacked = width < MIN_WIDTH_FOR_TWO_VIEWS;
+  const isStacked = stacksViews(width);
   const box = isStacked ? { width, height: height / views.length } : { width: width / views.length, height };
   return (
     <svg className={styles.picture} viewBox={`0 0 ${width} ${height}`} data-picture="">

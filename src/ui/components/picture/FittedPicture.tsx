@@ -1,0 +1,34 @@
+import { useRef } from 'react';
+import { fitPicture } from '../../geometry/picture/picture-size.ts';
+import type { FetchedScene } from '../../hooks/use-scene.ts';
+import { useSize } from '../../hooks/use-size.ts';
+import { Picture } from './Picture.tsx';
+import styles from './Picture.module.css';
+import type { PictureViewProps } from './types.ts';
+
+const INITIAL_BOX = { width: 1280, height: 440 };
+
+type Props = FetchedScene & Pick<PictureViewProps, 'hidesVerdicts'>;
+
+/** Fills its parent with a picture whose text stays readable. If the parent is too small for that, the picture scrolls. */
+export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
+  const root = useRef<HTMLDivElement>(null);
+  const box = useSize(root, INITIAL_BOX);
+  const { width, height, scale } = fitPicture(box, scene?.focus.views.length ?? 1);
+  const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
+  const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
+  return (
+    <div
+      ref={root}
+      className={styles.fitted}
+      role="group"
+      aria-label="Picture"
+      aria-busy={isOutdated}
+      tabIndex={scrolls ? 0 : undefined}
+    >
+      <div style={sizeOnScreen}>
+        {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} />}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+/** The size of a picture in its own units, which are the pixels of a 1280x720 slide. */
+
+export interface PictureSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface FittedPictureSize extends PictureSize {
+  /** Screen pixels per unit. */
+  readonly scale: number;
+}
+
+const MIN_WIDTH = 600;
+const MAX_WIDTH = 1280;
+const MIN_VIEW_HEIGHT = 440;
+const MAX_VIEW_HEIGHT = 560;
+const MIN_WIDTH_FOR_TWO_VIEWS = 1000;
+/** The smallest text has 22 units, and it must have 13 pixels on the screen. */
+const MIN_SCALE = 0.6;
+
+/** Whether a picture of this width draws its views above each other instead of side by side. */
+export const stacksViews = (width: number): boolean => width < MIN_WIDTH_FOR_TWO_VIEWS;
+
+/**
+ * Chooses the size of a picture for a box that is measured in screen pixels. A narrow box gets a narrower picture instead
+ * of smaller text. If the box is too small even for that, the picture is larger than the box.
+ */
+export function fitPicture(box: PictureSize, viewCount: number): FittedPictureSize {
+  const scale = Math.max(MIN_SCALE, Math.min(box.width / MAX_WIDTH, box.height / MIN_VIEW_HEIGHT));
+  const width = clamp(box.width / scale, MIN_WIDTH, MAX_WIDTH);
+  const rowCount = stacksViews(width) ? viewCount : 1;
+  return { width, height: rowCount * clamp(box.height / scale / rowCount, MIN_VIEW_HEIGHT, MAX_VIEW_HEIGHT), scale };
+}
+
+const clamp = (value: number, min: number, max: number): number => Math.floor(Math.max(min, Math.min(max, value)));

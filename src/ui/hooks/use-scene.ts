@@ -1,0 +1,74 @@
+/** A hook that fetches the scene for a picture, and keeps it up to date while the run moves. */
+import { useEffect, useState } from 'react';
+import type { Scene, SceneQuery } from '../../workers/simulation/scene/types.ts';
+import { actions, type State, useStore } from '../store/index.ts';
+
+/** During playback, requests are at least this many milliseconds apart. */
+const PLAYBACK_INTERVAL_MS = 80;
+
+export interface FetchedScene {
+  /** Null until the first scene arrives. A scene stays until the next one arrives, so that the picture doesn't flicker. */
+  readonly scene: Scene | null;
+  /** Whether `scene` belongs to an earlier query or position, or the run is still playing. */
+  readonly isOutdated: boolean;
+}
+
+interface Reply {
+  readonly query: SceneQuery;
+  readonly positionKey: string;
+  readonly scene: Scene | null;
+}
+
+/** A query with its own source doesn't depend on the position, but it is repeated if the worker restarts. */
+function positionKeyOf(query: SceneQuery, { phase, historyVersion, eventCount, clock, playing }: State): string {
+  return query.source === undefined ? `${phase} ${historyVersion} ${eventCount} ${clock} ${playing}` : phase;
+}
+
+/** @param query Keep its identity stable while it is unchanged. Null keeps the previous scene. */
+export function useScene(query: SceneQuery | null): FetchedScene {
+  const [reply, setReply] = useState<Reply | null>(null);
+  useEffect(() => (query === null ? undefined : followScene(query, setReply)), [query]);
+  const isUpToDate = useStore(
+    (state) =>
+      reply?.query === query &&
+      reply.positionKey === positionKeyOf(query, state) &&
+      (query.source !== undefined || !state.playing),
+  );
+  return { scene: reply?.scene ?? null, isOutdated: !isUpToDate };
+}
+
+/** Fetches the scene whenever the position changes, with one request at a time. Returns a function that stops. */
+function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => void {
+  let isStopped = false;
+  let isFetching = false;
+  let fetchedKey = '';
+  let timer = 0;
+
+  async function refresh(): Promise<void> {
+    const state = useStore.getState();
+    const positionKey = positionKeyOf(query, state);
+    if (isStopped || isFetching || positionKey === fetchedKey || (state.playing && timer !== 0)) return;
+    clearTimeout(timer);
+    timer = state.playing ? window.setTimeout(endInterval, PLAYBACK_INTERVAL_MS) : 0;
+    isFetching = true;
+    const scene = await actions.fetchScene(query);
+    isFetching = false;
+    fetchedKey = positionKey;
+    // A request fails if another run opens meanwhile. The next request then replaces it.
+    const isSuperseded = scene === null && positionKeyOf(query, useStore.getState()) !== positionKey;
+    if (!isStopped && !isSuperseded) onReply({ query, positionKey, scene });
+    void refresh();
+  }
+  function endInterval(): void {
+    timer = 0;
+    void refresh();
+  }
+
+  void refresh();
+  const unsubscribe = useStore.subscribe(() => void refresh());
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+    unsubscribe();
+  };
+}
