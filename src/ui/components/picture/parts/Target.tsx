@@ -1,0 +1,55 @@
+import { createContext, type KeyboardEvent, type ReactNode, useContext } from 'react';
+import type { Box } from '../../../geometry/plane.ts';
+import { cx } from '../../../kit/controls/cx.ts';
+import type { PictureTarget } from '../types.ts';
+import styles from './parts.module.css';
+
+export interface TargetHandler {
+  canPick(target: PictureTarget): boolean;
+  isPicked(target: PictureTarget): boolean;
+  pick(target: PictureTarget): void;
+}
+
+/** Without a handler, nothing in a picture is interactive. */
+export const TargetContext = createContext<TargetHandler | null>(null);
+
+interface TargetProps {
+  readonly target: PictureTarget;
+  /** The button's accessible name. */
+  readonly label: string;
+  /** The clickable area. It is drawn behind the children, so it should be a little larger than they are. */
+  readonly box: Box;
+  readonly children: ReactNode;
+}
+
+/** Makes a server, an entry or a message a button, if the `TargetContext` accepts it. */
+export function Target({ target, label, box, children }: TargetProps) {
+  const handler = useContext(TargetContext);
+  if (handler === null) return children;
+  const isPicked = handler.isPicked(target);
+  const canPick = handler.canPick(target);
+  if (!canPick && !isPicked) return children;
+
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    // The page has its own shortcuts for these keys.
+    event.preventDefault();
+    event.stopPropagation();
+    handler.pick(target);
+  };
+  const buttonProps = canPick && {
+    role: 'button',
+    tabIndex: 0,
+    'aria-label': label,
+    'aria-pressed': isPicked,
+    onClick: () => handler.pick(target),
+    onKeyDown: handleKeyDown,
+  };
+  const { left, top, right, bottom } = box;
+  return (
+    <g className={cx(canPick && styles.target, isPicked && styles.picked)} {...buttonProps}>
+      <rect className={styles.targetArea} x={left} y={top} width={right - left} height={bottom - top} rx={10} />
+      {children}
+    </g>
+  );
+}

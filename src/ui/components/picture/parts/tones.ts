@@ -1,0 +1,17 @@
+import styles from './parts.module.css';
+
+/**
+ * The color of a text or a mark. Inside a `TermColor`, `term` is the term's color and `onTerm` is legible on the term's
+ * fill. `inverse` is legible on a fill of ink, danger or safe.
+ */
+export type Tone = 'ink' | 'muted' | 'danger' | 'safe' | 'term' | 'onTerm' | 'inverse';
+
+export const TONE_CLASSES: Readonly<Record<Tone, string | undefined>> = {
+  ink: styles.ink,
+  muted: styles.muted,
+  danger: styles.danger,
+  safe: styles.safe,
+  term: styles.term,
+  onTerm: styles.onTerm,
+  inverse: styles.inverse,
+};

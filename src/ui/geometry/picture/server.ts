@@ -1,0 +1,22 @@
+/** The size of a server's symbol in a picture. */
+import type { Box, Point } from '../plane.ts';
+
+/** The smallest radius of a term's bullet at which its number has the minimum text size. */
+export const TERM_BULLET_RADIUS = 18.1;
+
+/** Returns the center of the term's bullet relative to the server's center. The bullet never covers the name. */
+export const termBulletOffset = (radius: number): Point => ({
+  x: Math.max(29, 0.92 * radius),
+  y: Math.max(radius < 26 ? 8 : 26, 0.85 * radius),
+});
+
+/** Returns a box that contains the symbol in every role, including the bullet of a term with up to two digits. */
+export function serverBox({ x, y }: Point, radius: number): Box {
+  const bullet = termBulletOffset(radius);
+  return {
+    left: x - 1.3 * radius,
+    top: y - 1.3 * radius,
+    right: x + Math.max(1.3 * radius, bullet.x + TERM_BULLET_RADIUS + 1),
+    bottom: y + Math.max(1.3 * radius, bullet.y + TERM_BULLET_RADIUS + 1),
+  };
+}
