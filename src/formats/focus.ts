@@ -56,9 +56,23 @@ export interface MessagePattern {
   readonly type?: FocusMessageType;
   readonly from?: ServerId;
   readonly to?: ServerId;
+  /** A picture shows the latest matching message on each link. This narrows the choice. */
+  readonly only?: MessageCondition;
   /** The fields to print next to the message, by their names in Figure 2 of the paper. */
   readonly fields?: readonly string[];
 }
+
+/** An AppendEntries is a `heartbeat` or has `entries`, and a reply is `accepted` or `rejected`. */
+export const MESSAGE_CONDITIONS = [
+  'heartbeat',
+  'entries',
+  'accepted',
+  'rejected',
+  'inFlight',
+  'delivered',
+  'lost',
+] as const;
+export type MessageCondition = (typeof MESSAGE_CONDITIONS)[number];
 
 export const FOCUS_MESSAGE_TYPES = [
   'RequestVote',

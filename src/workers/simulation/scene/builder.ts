@@ -10,6 +10,7 @@ import { networkState } from '../frame/network-state.ts';
 import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
 import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
 import type { LogWindow, ServerState } from '../frame/types.ts';
+import { sceneMessages } from './messages.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
@@ -17,13 +18,14 @@ const REVISION = 0;
 const MAX_LOG_COLUMNS = 16;
 const MAX_VIOLATIONS = 8;
 
-export function buildScene(history: History, { focus }: SceneQuery): Scene {
+export function buildScene(history: History, { focus, since }: SceneQuery): Scene {
   const { world } = history;
   return {
     focus,
     now: world.now,
     servers: serverStates(world),
     logs: logsOf(world),
+    messages: sceneMessages(history, focus, since),
     network: networkState(world, REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),

@@ -5,6 +5,7 @@ import type { Moment } from '../../../history/index.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
+import type { SceneMessage } from './messages.ts';
 
 export interface SceneQuery {
   readonly focus: Focus;
@@ -21,6 +22,8 @@ export interface Scene {
   /** In order of their ids, so S1 comes first. */
   readonly servers: readonly ServerState[];
   readonly logs: LogWindow;
+  /** The messages that the focus selects. */
+  readonly messages: readonly SceneMessage[];
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly clientOperations: readonly ClientOperationState[];

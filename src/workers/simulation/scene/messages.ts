@@ -1,0 +1,158 @@
+/** Selects the messages of a scene: for each pattern of the focus, the latest message on each link. */
+import type { Focus, FocusMessageType, MessageCondition, MessagePattern } from '../../../formats/focus.ts';
+import { describeRecordedEvent, type EventOutcome, type History, type Moment } from '../../../history/index.ts';
+import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import { entryText } from '../../../sim/index.ts';
+import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
+import { endsMessage } from '../../../sim/network/message-end.ts';
+import { messagesInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
+import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
+import {
+  CLIENT,
+  EventMark,
+  type LossReason,
+  type MessageId,
+  type MessageKind,
+  type MessageSummary,
+  type SimEvent,
+} from '../../../sim/state/types.ts';
+import type { MessageField } from '../protocol.ts';
+import { messageFields } from '../queries/message-fields.ts';
+import { recentEvents } from './recent-events.ts';
+
+export interface SceneMessage extends MessageSummary {
+  readonly id: MessageId;
+  readonly type: FocusMessageType;
+  readonly term: Term;
+  /** A `queued` message has arrived at a paused server, which has not handled it yet. */
+  readonly status: 'inFlight' | 'queued' | 'delivered' | 'lost';
+  readonly lossReason: LossReason | null;
+  /** The share of its way that a message in flight has covered. Null if it is held or no longer in flight. */
+  readonly progress: number | null;
+  readonly fields: readonly MessageField[];
+  /** The fields that the focus asks for, in the focus's order. */
+  readonly chosenFields: readonly MessageField[];
+  /** The first entries of an AppendEntries request. `entryCount` counts all of them. */
+  readonly entries: readonly { readonly index: Index; readonly term: Term; readonly text: string }[];
+  readonly entryCount: number;
+  /** What the recipient did with a delivered message. */
+  readonly outcomes: readonly EventOutcome[];
+}
+
+interface Sighting {
+  readonly envelope: Envelope;
+  readonly status: SceneMessage['status'];
+  /** The event in which the message was delivered or lost. */
+  readonly endEvent?: SimEvent;
+}
+
+const MAX_MESSAGES = 24;
+const MAX_ENTRIES = 12;
+
+const FOCUS_TYPES: Readonly<Record<Envelope['body']['type'], FocusMessageType>> = {
+  RequestVoteRequest: 'RequestVote',
+  RequestVoteResponse: 'RequestVoteResponse',
+  AppendEntriesRequest: 'AppendEntries',
+  AppendEntriesResponse: 'AppendEntriesResponse',
+  InstallSnapshotRequest: 'InstallSnapshot',
+  InstallSnapshotResponse: 'InstallSnapshotResponse',
+  PreVoteRequest: 'PreVote',
+  PreVoteResponse: 'PreVoteResponse',
+  TimeoutNowRequest: 'TimeoutNow',
+  ReadIndexRequest: 'ReadIndex',
+  ReadIndexResponse: 'ReadIndexResponse',
+  ClientRequest: 'ClientRequest',
+  ClientAnswer: 'ClientResponse',
+};
+
+const KINDS: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>> = {
+  heartbeat: ['heartbeat'],
+  entries: ['append'],
+  accepted: ['voteGranted', 'preVoteGranted', 'stored', 'snapshotPart', 'readIndexGranted'],
+  rejected: ['voteRefused', 'preVoteRefused', 'mismatch', 'oldTerm', 'readIndexRefused'],
+};
+
+/** Returns the selected messages in the order in which they were sent. */
+export function sceneMessages(history: History, focus: Focus, since: Moment): readonly SceneMessage[] {
+  if (!focus.messages?.length) return [];
+  const sightings = [...pendingSightings(history), ...endedSightings(history, since)];
+  sightings.sort((a, b) => lastActivity(b) - lastActivity(a) || b.envelope.id - a.envelope.id);
+  const selected = new Map<Sighting, MessagePattern>();
+  for (const pattern of focus.messages) {
+    const takenLinks = new Set<string>();
+    for (const sighting of sightings) {
+      const { envelope } = sighting;
+      if (!matchesPattern(envelope, pattern, focus) || !meetsCondition(sighting, pattern.only)) continue;
+      const link = [envelope.body.type, envelope.from, envelope.to, clientOfEnvelope(envelope)].join();
+      if (!takenLinks.has(link) && !selected.has(sighting)) selected.set(sighting, pattern);
+      takenLinks.add(link);
+    }
+  }
+  return [...selected]
+    .slice(0, MAX_MESSAGES)
+    .map(([sighting, pattern]) => toSceneMessage(history, sighting, pattern))
+    .sort((a, b) => a.id - b.id);
+}
+
+const lastActivity = ({ envelope, endEvent }: Sighting): number => endEvent?.id ?? envelope.sendEventId;
+
+function pendingSightings({ world }: History): readonly Sighting[] {
+  const inFlight = new Set(messagesInFlight(world));
+  const queued = new Set(world.nodes.flatMap((node) => messagesWaiting(world, node)));
+  // A message that is scheduled, but neither in flight nor queued, was sent on a cut link.
+  return [...new Set([...scheduledMessages(world), ...queued])].map((envelope) => ({
+    envelope,
+    status: inFlight.has(envelope) ? 'inFlight' : queued.has(envelope) ? 'queued' : 'lost',
+  }));
+}
+
+function endedSightings(history: History, since: Moment): readonly Sighting[] {
+  return recentEvents(history, since)
+    .filter((event) => event.envelope !== null && endsMessage(event) && !(event.marks & EventMark.queuedWhilePaused))
+    .map((event) => ({ envelope: event.envelope!, status: event.lossReason ? 'lost' : 'delivered', endEvent: event }));
+}
+
+/** An end that the pattern leaves open matches only the servers and clients in the focus. */
+function matchesPattern(envelope: Envelope, pattern: MessagePattern, { servers, clients }: Focus): boolean {
+  const matchesEnd = (end: ServerId, wanted: ServerId | undefined): boolean => {
+    if (wanted !== undefined && end !== wanted) return false;
+    if (end === CLIENT) return clients?.includes(clientOfEnvelope(envelope)) ?? true;
+    return wanted !== undefined || (servers?.includes(end) ?? true);
+  };
+  return (
+    (pattern.type === undefined || pattern.type === FOCUS_TYPES[envelope.body.type]) &&
+    matchesEnd(envelope.from, pattern.from) &&
+    matchesEnd(envelope.to, pattern.to)
+  );
+}
+
+function meetsCondition({ envelope, status }: Sighting, condition: MessageCondition | undefined): boolean {
+  return condition === undefined || (KINDS[condition]?.includes(messageKind(envelope)) ?? condition === status);
+}
+
+function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePattern): SceneMessage {
+  const { envelope, status, endEvent } = sighting;
+  const { id, body, sentAt, deliverAt } = envelope;
+  const fields = messageFields(envelope);
+  const entries = body.type === 'AppendEntriesRequest' ? body.entries : [];
+  const isMoving = status === 'inFlight' && deliverAt !== Infinity;
+  return {
+    ...summarizeMessage(envelope),
+    id,
+    type: FOCUS_TYPES[body.type],
+    term: messageTerm(envelope),
+    status,
+    lossReason: status === 'lost' ? (endEvent?.lossReason ?? 'cut') : null,
+    progress: isMoving ? (history.world.now - sentAt) / Math.max(1, deliverAt - sentAt) : null,
+    fields,
+    // Figure 2 writes `entries[]`, and a focus may leave out the brackets.
+    chosenFields: (pattern.fields ?? []).flatMap((wanted) =>
+      fields.filter(([name]) => name === wanted || name === `${wanted}[]`),
+    ),
+    entries: entries
+      .slice(0, MAX_ENTRIES)
+      .map((entry) => ({ index: entry.index, term: entry.term, text: entryText(entry) })),
+    entryCount: entries.length,
+    outcomes: status === 'delivered' ? describeRecordedEvent(history, endEvent!).outcomes : [],
+  };
+}
