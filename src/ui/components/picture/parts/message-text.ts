@@ -1,0 +1,72 @@
+/** The labels of messages in pictures. */
+import { formatEntryRange } from '../../../../narration/index.ts';
+import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
+import type { MessageField } from '../../../../workers/simulation/protocol.ts';
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+
+export const MESSAGE_STATUS_LABELS = {
+  inFlight: 'in flight',
+  queued: 'waiting to be handled',
+  delivered: 'delivered',
+  lost: 'lost',
+} as const;
+
+/** The value of `data-draws` for a message. */
+export const messageToken = ({ type, from, to }: SceneMessage): string => `message:${type}:${from}:${to}`;
+
+/** Returns a message's name, followed by the fields that the focus asks for. */
+export const messageLines = (message: SceneMessage): readonly string[] => [
+  messageName(message),
+  ...message.chosenFields.map((field) => fieldText(field, message)),
+];
+
+/** Describes a message for screen readers: "RequestVote from S1 to S3, term 2, in flight". */
+export function describeMessage(message: SceneMessage): string {
+  const [name, ...fields] = messageLines(message);
+  // The id 0 stands for a client.
+  const [from, to] = [message.from, message.to].map((id) => (id === 0 ? `C${message.client}` : `S${id}`));
+  return [`${name} from ${from} to ${to}`, ...fields, MESSAGE_STATUS_LABELS[message.status]].join(', ');
+}
+
+const fieldOf = ({ fields }: SceneMessage, wanted: string): MessageField[1] | undefined =>
+  fields.find(([name]) => name === wanted)?.[1];
+
+function messageName(message: SceneMessage): string {
+  switch (message.kind) {
+    case 'clientRequest': {
+      const command = String(fieldOf(message, 'command'));
+      if (command === 'register') return 'RegisterClient';
+      return command.startsWith('get ') ? command.replace('get', 'Read') : `Write ${command}`;
+    }
+    case 'clientAnswer':
+      return `Response: ${responseText(message)}`;
+    case 'stored':
+      return 'Reply: success';
+    case 'snapshot':
+      return `InstallSnapshot ${formatEntryRange(Number(fieldOf(message, 'lastIncludedIndex')))}`;
+    default:
+      return STATE_TEXT.nameParts.message[message.kind];
+  }
+}
+
+function responseText(message: SceneMessage): string {
+  const [status, leaderId, result] = ['status', 'leaderId', 'result'].map((name) => fieldOf(message, name));
+  if (status === 'notLeader') return leaderId && leaderId !== message.from ? `try S${String(leaderId)}` : 'rejected';
+  if (status === 'unknown') return 'outcome unknown';
+  if (result !== undefined) return String(result);
+  if (status === 'read') return 'no value';
+  // An applied command without a result has a remark if it was not executed or found no value.
+  return String(fieldOf(message, 'remark') ?? 'success');
+}
+
+function fieldText([name, value]: MessageField, message: SceneMessage): string {
+  if (typeof value === 'object') return entriesText(message);
+  if (name === 'leaderId' || name === 'candidateId') return `${name} S${value}`;
+  return typeof value === 'number' ? `${name} ${value}` : `${name}: ${value}`;
+}
+
+function entriesText({ entries: [first], entryCount }: SceneMessage): string {
+  if (first === undefined) return 'no entries';
+  if (entryCount === 1) return `entry ${first.index}: ${first.text || 'no-op'}`;
+  return `entries ${first.index}–${first.index + entryCount - 1}`;
+}

@@ -1,0 +1,63 @@
+/** Short labels for what a server did. They are in the past tense, because the picture may show a later moment. */
+import type { EventOutcome } from '../../../../history/index.ts';
+import type { Facts } from '../../../../raft/core/reports.ts';
+
+const entries = (first: number, last: number): string =>
+  first === last ? `entry ${first}` : `entries ${first}–${last}`;
+
+/** Returns '' for an outcome that a picture doesn't label. */
+export function outcomeLabel(outcome: EventOutcome): string {
+  switch (outcome.what) {
+    case 'startsElection':
+      return outcome.timeoutNowSender || outcome.followsPreVote ? 'Started an election' : 'Timed out';
+    case 'startsPreVote':
+      return 'Timed out';
+    case 'becomesLeader':
+      return 'Won the election';
+    case 'adoptsTerm':
+      return outcome.previousRole === 'leader' ? 'Stepped down' : `Moved to term ${outcome.term}`;
+    case 'stepsDownWithoutQuorum':
+      return 'Stepped down: no majority';
+    case 'stepsDownAfterRemoval':
+      return 'Stepped down';
+    case 'followsLeader':
+      return `Accepted S${outcome.leader} as leader`;
+    case 'votes':
+      return `Voted for S${outcome.candidate}`;
+    case 'grantsPreVote':
+      return `Granted S${outcome.candidate} a pre-vote`;
+    case 'deniesVote':
+    case 'deniesPreVote':
+      return `Rejected S${outcome.candidate}: ${denialReason(outcome.facts)}`;
+    case 'ignoresCandidate':
+      return `Ignored S${outcome.candidate}`;
+    case 'receivesHeartbeat':
+      return outcome.hasNoElectionTimer ? '' : 'Reset its timer';
+    case 'storesEntries':
+    case 'appendsCommand':
+      return `Appended ${'index' in outcome ? entries(outcome.index, outcome.index) : entries(outcome.firstIndex, outcome.lastIndex)}`;
+    case 'deletesEntries':
+      return `Deleted ${entries(outcome.firstIndex, outcome.lastIndex)}`;
+    case 'alreadyHasEntries':
+      return 'Left its log unchanged';
+    case 'rejectsEntries':
+      return `Rejected S${outcome.leader}: ${'prevLogIndex' in outcome.facts ? 'log mismatch' : 'stale term'}`;
+    case 'commits':
+    case 'learnsCommit':
+      return `Advanced commitIndex to ${outcome.lastIndex}`;
+    case 'installsSnapshot':
+      return 'Installed the snapshot';
+    case 'ignores':
+      return `Ignored S${outcome.from}’s message`;
+    default:
+      return '';
+  }
+}
+
+/** A rule reports the values that it looked at, so they tell which condition failed. */
+function denialReason({ votedFor, lastLogTerm, leaderId, currentTerm }: Facts): string {
+  if (lastLogTerm !== undefined) return 'outdated log';
+  if (leaderId) return `has heard from S${leaderId}`;
+  if (votedFor !== undefined) return 'already voted';
+  return currentTerm === undefined ? 'a leader may be active' : 'stale term';
+}
