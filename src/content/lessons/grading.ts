@@ -30,7 +30,7 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
 }
 
 /** Returns null for a correct answer, and undefined for an answer that doesn't fit the prompt. */
-function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
+export function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
   switch (prompt.kind) {
     case 'choice': {
       const chosenOption = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;

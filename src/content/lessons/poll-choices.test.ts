@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { pollChoicesFor } from './poll-choices.ts';
+import { pollChoicesFor, pollQuestionText } from './poll-choices.ts';
 import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
 const defaultFeedback: WrongAnswerFeedback = { misconception: 'Something else.', because: 'It is not so.' };
 const specificFeedback: WrongAnswerFeedback = { misconception: 'One is enough.', because: 'It is not.' };
 
-test('a number question lists 1 to the cluster size, plus any anticipated wrong answers', () => {
+test('a number question lists the anticipated answers, and fills up to four options', () => {
   const choices = pollChoicesFor(
     {
       kind: 'number',
@@ -16,7 +16,7 @@ test('a number question lists 1 to the cluster size, plus any anticipated wrong 
     },
     5,
   );
-  expect(choices.map(({ text }) => text)).toEqual(['0', '1', '2', '3', '4', '5']);
+  expect(choices.map(({ text }) => text)).toEqual(['0', '1', '2', '3']);
   expect(choices.filter(({ right }) => right).map(({ text }) => text)).toEqual(['3']);
   expect(choices[0]?.misconception).toBe(specificFeedback.misconception);
   expect(choices[1]).toMatchObject(defaultFeedback);
@@ -61,6 +61,33 @@ test('a message question lists all possible senders, but only if there is a sing
   ).toEqual([]);
 });
 
-test('an entry question has no poll choices', () => {
+test.each([
+  [[3], [[1, 3], 1], ['Only S1', 'Only S3 ✓', 'S1, S3']],
+  [[2, 3], [3], ['None', 'Only S3', 'S2, S3 ✓']],
+  [
+    [1, 2],
+    [1, 2, 3, 4, 5],
+    ['Only S1', 'Only S2', 'Only S3', 'Only S4', 'S1, S2 ✓'],
+  ],
+  [[7], [9], ['S1', 'S2', 'S3', 'S7 ✓', 'S9']],
+])('the answer %j among nine servers is exactly one of at most five options', (correctAnswer, wrongAnswers, texts) => {
+  const wrongAnswerFeedback = wrongAnswers.map((answer) => ({ answer, ...specificFeedback }));
+  const choices = pollChoicesFor({ kind: 'server', correctAnswer, wrongAnswerFeedback, defaultFeedback }, 9);
+  expect(choices.map(({ text, right }) => (right ? `${text} ✓` : text))).toEqual(texts);
+});
+
+test('the question for a class has no instruction to click', () => {
+  const prompt = { kind: 'server', correctAnswer: [1], defaultFeedback } as const;
+  const question = { prompt, decidingMarker: 'end', observationQuestion: null, because: '' };
+  expect(pollQuestionText({ ...question, text: 'Which servers vote? Select all that apply.' })).toBe(
+    'Which servers vote?',
+  );
+});
+
+test('an entry question has choices only if it lists wrong options', () => {
+  const wrongOptions = [{ server: 1, index: 2 }];
+  expect(
+    pollChoicesFor({ kind: 'entry', correctAnswer: [{ server: 1, index: 3 }], wrongOptions, defaultFeedback }, 5),
+  ).toMatchObject([{ text: 'Entry 2' }, { text: 'Entry 3', right: true }]);
   expect(pollChoicesFor({ kind: 'entry', correctAnswer: [{ server: 1, index: 1 }], defaultFeedback }, 5)).toEqual([]);
 });

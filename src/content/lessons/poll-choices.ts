@@ -1,6 +1,14 @@
-/** Turns a lesson question into a list of choices that a class can vote on. */
-import type { AnswerPrompt } from './types.ts';
+/** Turns a lesson question into one that a class can answer by choosing among a few options. */
 import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
+import { feedbackFor } from './grading.ts';
+import type { AnswerPrompt, LessonAnswer, LessonQuestion } from './types.ts';
+
+type PromptOf<Kind extends AnswerPrompt['kind']> = Extract<AnswerPrompt, { kind: Kind }>;
+
+/** The options have the letters A to E. */
+const MAX_OPTIONS = 5;
+const MIN_NUMBER_OPTIONS = 4;
+const MIN_SERVER_SET_OPTIONS = 3;
 
 /** The full text of the chosen option; empty if the prompt has no such option. */
 export function chosenOptionText(prompt: AnswerPrompt, option: number): string {
@@ -8,74 +16,94 @@ export function chosenOptionText(prompt: AnswerPrompt, option: number): string {
   return chosenOption === undefined ? '' : optionText(chosenOption);
 }
 
-/** Returns no choices if listing them would reveal the correct answer, as it would for log entries. */
+/** Drops a closing instruction such as "Select all that apply.", because a class only chooses an option. */
+export const pollQuestionText = ({ text, prompt }: LessonQuestion): string =>
+  prompt.kind === 'choice' ? text : text.replace(/(?<=\?) (?:Click|Select|Enter) [^?]*$/, '');
+
+/**
+ * Lists the correct answer among the anticipated wrong ones. Generated options are sorted, so that their order reveals
+ * nothing. The list is empty if the prompt suggests no wrong options.
+ */
 export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): readonly AnswerOption[] {
+  const option = (text: string, answer: LessonAnswer) => toOption(text, feedbackFor(prompt, answer)!);
   switch (prompt.kind) {
     case 'choice':
       return prompt.answers;
     case 'server':
-      return serverIds(clusterSize).map((id) =>
-        toOption(`S${id}`, prompt.correctAnswer.includes(id), feedbackFor(prompt, id)),
+      return serverChoices(prompt, clusterSize).map((servers) =>
+        option(allowsSeveralServers(prompt) ? serverSetText(servers) : `S${servers[0]}`, { kind: 'server', servers }),
       );
     case 'number':
-      return numberChoices(prompt, clusterSize).map((n) =>
-        toOption(String(n), n === prompt.correctAnswer, feedbackFor(prompt, n)),
+      return fillUp(listedAnswers(prompt), countUpTo(MIN_NUMBER_OPTIONS), MIN_NUMBER_OPTIONS).map((number) =>
+        option(String(number), { kind: 'number', number }),
       );
     case 'log':
-      return [prompt.correctAnswer, ...(prompt.wrongAnswerFeedback ?? []).map(({ answer }) => answer)]
-        .sort()
-        .map((log) => toOption(log, log === prompt.correctAnswer, feedbackFor(prompt, log)));
+      return listedAnswers(prompt)
+        .toSorted()
+        .map((log) => option(log, { kind: 'log', log }));
     case 'message':
-      return possibleSenders(prompt.correctAnswer, clusterSize).map((id) =>
-        toOption(
-          `S${id}`,
-          prompt.correctAnswer.some(({ from }) => from === id),
-          prompt.defaultFeedback,
-        ),
+      return messageChoices(prompt, clusterSize).map((message) =>
+        option(`S${message.from}`, { kind: 'message', message }),
       );
     case 'entry':
-      return [];
+      return entryChoices(prompt).map(({ server, index }, _, entries) => {
+        const namesServer = entries.some((entry) => entry.server !== server);
+        return option(`Entry ${index}${namesServer ? ` on S${server}` : ''}`, { kind: 'entry', server, index });
+      });
   }
 }
 
-const toOption = (text: string, right: boolean, feedback: WrongAnswerFeedback): AnswerOption =>
-  right ? { text, right } : { text, misconception: feedback.misconception, because: feedback.because };
-
-const serverIds = (clusterSize: number): readonly number[] => Array.from({ length: clusterSize }, (_, i) => i + 1);
-
-const feedbackFor = <Answer>(
-  {
-    wrongAnswerFeedback = [],
-    defaultFeedback,
-  }: {
-    readonly wrongAnswerFeedback?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
-    readonly defaultFeedback: WrongAnswerFeedback;
-  },
-  givenAnswer: Answer,
-): WrongAnswerFeedback => wrongAnswerFeedback.find(({ answer }) => answer === givenAnswer) ?? defaultFeedback;
-
 /**
- * Includes every number from 1 to the cluster size, so that the list doesn't hint at the answer, and all anticipated
- * answers.
+ * Whether the student can choose several servers. This is the case if the correct answer or an anticipated wrong answer
+ * has more than one.
  */
-function numberChoices(
-  { correctAnswer, wrongAnswerFeedback = [] }: Extract<AnswerPrompt, { kind: 'number' }>,
-  clusterSize: number,
-): readonly number[] {
-  const numbers = new Set([
-    ...serverIds(clusterSize),
-    correctAnswer,
-    ...wrongAnswerFeedback.map(({ answer }) => answer),
-  ]);
-  return [...numbers].sort((a, b) => a - b);
+export const allowsSeveralServers = ({ correctAnswer, wrongAnswerFeedback = [] }: PromptOf<'server'>): boolean =>
+  correctAnswer.length > 1 || wrongAnswerFeedback.some(({ answer }) => [answer].flat().length > 1);
+
+const toOption = (text: string, feedback: WrongAnswerFeedback | null): AnswerOption =>
+  feedback === null
+    ? { text, right: true }
+    : { text, misconception: feedback.misconception, because: feedback.because };
+
+const countUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
+
+/** The correct answer, followed by as many anticipated wrong answers as fit. */
+function listedAnswers<Answer>(prompt: {
+  readonly correctAnswer: Answer;
+  readonly wrongAnswerFeedback?: readonly { readonly answer: Answer }[];
+}): readonly Answer[] {
+  const wrongAnswers = (prompt.wrongAnswerFeedback ?? []).map(({ answer }) => answer);
+  return [prompt.correctAnswer, ...wrongAnswers].slice(0, MAX_OPTIONS);
 }
 
-/** Returns the possible senders if all correct messages go from a server to the same recipient, and otherwise none. */
-function possibleSenders(
-  correctMessages: Extract<AnswerPrompt, { kind: 'message' }>['correctAnswer'],
+/** Adds fillers until there are `count` numbers, and sorts the result. */
+const fillUp = (numbers: readonly number[], fillers: readonly number[], count: number): readonly number[] =>
+  [...new Set([...numbers, ...fillers])].slice(0, Math.max(count, numbers.length)).sort((a, b) => a - b);
+
+function serverChoices(prompt: PromptOf<'server'>, clusterSize: number): readonly (readonly number[])[] {
+  const sets = listedAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
+  if (!allowsSeveralServers(prompt)) return fillUp(sets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
+  if (sets.length < MIN_SERVER_SET_OPTIONS) sets.push([]);
+  return sets.sort((a, b) => a.length - b.length || a.join().localeCompare(b.join()));
+}
+
+function serverSetText(servers: readonly number[]): string {
+  const names = servers.map((id) => `S${id}`).join(', ');
+  return servers.length === 0 ? 'None' : servers.length === 1 ? `Only ${names}` : names;
+}
+
+/** Lists one message for each sender, if all correct messages go from a server to the same recipient. */
+function messageChoices(
+  { correctAnswer }: PromptOf<'message'>,
   clusterSize: number,
-): readonly number[] {
-  const recipient = correctMessages[0]?.to;
-  const isIdentifiedBySender = correctMessages.every((message) => message.to === recipient && message.from > 0);
-  return isIdentifiedBySender ? serverIds(clusterSize).filter((id) => id !== recipient) : [];
+): PromptOf<'message'>['correctAnswer'] {
+  const [first] = correctAnswer;
+  if (first === undefined || correctAnswer.some(({ from, to }) => to !== first.to || from === 0)) return [];
+  const senders = countUpTo(clusterSize).filter((id) => id !== first.to);
+  return fillUp([first.from], senders, MAX_OPTIONS).map((from) => ({ ...first, from }));
+}
+
+function entryChoices({ correctAnswer, wrongOptions = [] }: PromptOf<'entry'>): PromptOf<'entry'>['correctAnswer'] {
+  if (wrongOptions.length === 0) return [];
+  return [correctAnswer[0]!, ...wrongOptions].sort((a, b) => a.server - b.server || a.index - b.index);
 }

@@ -181,6 +181,8 @@ export type AnswerPrompt =
   | {
       readonly kind: 'entry';
       readonly correctAnswer: readonly { readonly server: ServerId; readonly index: Index }[];
+      /** The wrong entries that a slide lists as options, next to the first correct one. */
+      readonly wrongOptions?: readonly { readonly server: ServerId; readonly index: Index }[];
       readonly defaultFeedback: WrongAnswerFeedback;
     }
   /** The student types the terms that a server's log will have, such as 1 1 4. */

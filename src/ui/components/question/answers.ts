@@ -74,17 +74,6 @@ export function parseLogAnswer(text: string, hasSingleDigitTerms: boolean): read
 
 export const termsOfLogAnswer = (log: string): readonly number[] => log.trim().split(/\s+/).filter(Boolean).map(Number);
 
-/**
- * Whether the student can choose several servers. This is the case if the correct answer or an anticipated wrong answer
- * has more than one.
- */
-export function allowsSeveralServers({
-  correctAnswer: correctServers,
-  wrongAnswerFeedback: anticipatedMistakes = [],
-}: Extract<AnswerPrompt, { kind: 'server' }>): boolean {
-  return correctServers.length > 1 || anticipatedMistakes.some(({ answer }) => [answer].flat().length > 1);
-}
-
 /** Toggles a server in the draft answer. Unless `allowsSeveral` is set, the server replaces the previous choice. */
 export function toggleServerInAnswer(
   draft: LessonAnswer | null,

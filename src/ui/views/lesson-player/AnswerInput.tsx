@@ -11,11 +11,11 @@ import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, type Selection, useStore, type State } from '../../store/index.ts';
 import {
   isSameMessageRef,
-  allowsSeveralServers,
   selectableMessages,
   messageRefOf,
   toggleServerInAnswer,
 } from '../../components/question/answers.ts';
+import { allowsSeveralServers } from '../../../content/lessons/poll-choices.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { inFlightMessageLabel } from '../../components/text/message-labels.ts';

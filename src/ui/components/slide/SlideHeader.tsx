@@ -1,0 +1,73 @@
+import type { ReactNode } from 'react';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { countLines, HEADER_HEIGHT, MARGIN, MIN_TEXT_SIZE, slideFormOf, slideTextWidth } from './layout.ts';
+import styles from './SlideHeader.module.css';
+import { SlideText } from './SlideText.tsx';
+
+interface Props {
+  readonly size: ElementSize;
+  readonly headline: string;
+  /** The bold start of the second line, such as a violated property. */
+  readonly warning?: string;
+  /** The rest of the second line, longest variant first. The first that fits is shown. */
+  readonly details: readonly string[];
+  readonly isViolation: boolean;
+  readonly controls?: ReactNode;
+  /** Appears at the end of the second line. */
+  readonly status?: ReactNode;
+}
+
+/** These widths include the gap before the element, and match the style sheet. */
+const CONTROLS_WIDTH = 212;
+const STATUS_WIDTH = 350;
+const SEPARATOR = ' · ';
+const HEADLINE_SIZES = { full: [42, 40, 38, 36, 34, 32, 30], short: [34, 32, 30, 28, 26], narrow: [36, 32] } as const;
+const WRAPPED_HEADLINE_SIZE = 28;
+
+/** The dark bar at the top of a slide. The controls have their own space, so they never cover text. */
+export function SlideHeader({ size, headline, warning = '', details, isViolation, controls, status }: Props) {
+  const form = slideFormOf(size);
+  const isNarrow = form === 'narrow';
+  const width = size.width - 2 * MARGIN[form] - (controls && !isNarrow ? CONTROLS_WIDTH : 0);
+  const detailWidth =
+    width -
+    (status && !isNarrow ? STATUS_WIDTH : 0) -
+    slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, true);
+  const detail = details.find((text) => slideTextWidth(text, MIN_TEXT_SIZE) <= detailWidth) ?? details.at(-1) ?? '';
+  const hasLongDetail = !isNarrow && slideTextWidth(detail, MIN_TEXT_SIZE) > detailWidth;
+  const fontSize =
+    HEADLINE_SIZES[form].find(
+      (candidate) =>
+        countLines([{ text: headline, isBold: true }], width, candidate) <= (isNarrow ? 2 : 1) &&
+        !(hasLongDetail && candidate > 36),
+    ) ?? WRAPPED_HEADLINE_SIZE;
+  return (
+    <header className={styles.header} data-broken={isViolation || undefined} style={{ minHeight: HEADER_HEIGHT[form] }}>
+      <div className={styles.text}>
+        <h1 style={{ fontSize }}>
+          <SlideText text={headline} />
+        </h1>
+        <div className={styles.secondLine}>
+          <p>
+            {warning !== '' && <b>{warning}</b>}
+            {warning !== '' && detail !== '' && SEPARATOR}
+            <SlideText text={detail} />
+          </p>
+          {status}
+        </div>
+      </div>
+      {controls && <div className={styles.controls}>{controls}</div>}
+      {isViolation && <Stripes width={size.width} />}
+    </header>
+  );
+}
+
+const STRIPE_SPACING = 22;
+
+function Stripes({ width }: { readonly width: number }) {
+  return (
+    <svg className={styles.stripes} width={width} height={8} aria-hidden="true">
+      <path d={`M0 0${`h12l-8 8h-12zm${STRIPE_SPACING} 0`.repeat(Math.ceil(width / STRIPE_SPACING) + 1)}`} />
+    </svg>
+  );
+}

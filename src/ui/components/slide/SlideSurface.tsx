@@ -1,0 +1,11 @@
+import type { CSSProperties, HTMLAttributes } from 'react';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { MARGIN, slideFormOf } from './layout.ts';
+import styles from './SlideSurface.module.css';
+
+/** A box of the slide's size, with rows for a header, a picture and a footer. */
+export function SlideSurface({ size, ...divProps }: { readonly size: ElementSize } & HTMLAttributes<HTMLDivElement>) {
+  const form = slideFormOf(size);
+  const style = { ...size, '--slide-margin': `${MARGIN[form]}px` } as CSSProperties;
+  return <div className={styles.slide} data-slide-form={form} style={style} {...divProps} />;
+}

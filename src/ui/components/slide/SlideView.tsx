@@ -1,0 +1,101 @@
+import { type ReactNode, useMemo } from 'react';
+import type { Slide } from '../../../content/lessons/slides.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { Picture } from '../picture/Picture.tsx';
+import { choicesOf, footerContentOf, footerHeightOf } from './footer-content.ts';
+import { layOutFooter, pictureSizeFor, SLIDE_SIZE } from './layout.ts';
+import { SlideFooter } from './SlideFooter.tsx';
+import { SlideHeader } from './SlideHeader.tsx';
+import { SlideOptions, type SlidePoll } from './SlideOptions.tsx';
+import styles from './SlideSurface.module.css';
+import { SlideSurface } from './SlideSurface.tsx';
+import { slideText } from './text.ts';
+import { violatedPropertyIn } from './violation.ts';
+
+interface Props {
+  readonly lesson: Lesson;
+  readonly slide: Slide;
+  /** Null while it loads. */
+  readonly scene: Scene | null;
+  /** In slide units. `ScaledSlide` supplies the size that fills a box. */
+  readonly size?: ElementSize;
+  /** The buttons in the header. */
+  readonly controls?: ReactNode;
+  /** Appears at the end of the header's second line. */
+  readonly status?: ReactNode;
+  readonly poll?: SlidePoll | undefined;
+  /** The run is still playing toward the slide, so the slide's text would contradict the picture and is left out. */
+  readonly isApproaching?: boolean;
+  /** The scene still belongs to an earlier slide or moment. */
+  readonly isBusy?: boolean;
+  /** Replaces the picture. */
+  readonly children?: ReactNode;
+}
+
+/** One slide of a lesson. It reads no state and measures nothing, so it can also be rendered to static markup. */
+export function SlideView({
+  lesson,
+  slide,
+  scene,
+  size = SLIDE_SIZE,
+  controls,
+  status,
+  poll,
+  isApproaching = false,
+  isBusy = false,
+  children,
+}: Props) {
+  const choices = isApproaching || scene === null ? [] : choicesOf(slide, scene.servers.length);
+  const content = footerContentOf(slide, choices, poll?.handCounts);
+  const footer = layOutFooter(content, size);
+  const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
+  const footerHeight = Math.max(footer.height, lessonFooterHeight);
+  const hidesVerdicts = slide.kind === 'question';
+  const violatedProperty = scene === null || hidesVerdicts ? '' : violatedPropertyIn(scene);
+  const isComplete = scene !== null && !isBusy && !isApproaching;
+  return (
+    <SlideSurface
+      size={size}
+      data-slide={isComplete ? `${lesson.steps[slide.step]!.id}/${slide.kind}` : undefined}
+      aria-busy={!isComplete || undefined}
+    >
+      <SlideHeader
+        {...{ size, controls, status }}
+        headline={isApproaching ? lesson.title : slide.headline}
+        warning={
+          violatedProperty === ''
+            ? disabledRulesSummary(scene?.disabledRules ?? [])
+            : slideText.violated(violatedProperty)
+        }
+        details={positionTexts(lesson, slide, !isApproaching && slide.headline !== lesson.title)}
+        isViolation={violatedProperty !== ''}
+      />
+      <div className={styles.picture}>
+        {children ??
+          (scene && (
+            <Picture {...{ scene, hidesVerdicts }} {...pictureSizeFor(size, footerHeight, scene.focus.views.length)} />
+          ))}
+      </div>
+      <SlideFooter
+        paragraphs={isApproaching ? [] : content.paragraphs}
+        fontSize={footer.fontSize}
+        height={footerHeight}
+      >
+        {choices.length > 0 && (
+          <SlideOptions {...{ choices, poll }} layout={footer.options} isRevealed={slide.kind === 'answer'} />
+        )}
+      </SlideFooter>
+    </SlideSurface>
+  );
+}
+
+/** Says where in the lesson the slide is, longest variant first. */
+function positionTexts({ title, sections, steps }: Lesson, slide: Slide, includesTitle: boolean): readonly string[] {
+  const step = slideText.step(slide.step + 1, steps.length);
+  if (!includesTitle) return [step];
+  const titles = sections.length > 0 ? [`${title} (${sections.join(', ')})`, title] : [title];
+  return [...titles.map((text) => `${text} · ${step}`), step];
+}

@@ -1,0 +1,54 @@
+/** The text and the options in a slide's footer. */
+import { max } from 'd3';
+import { pollChoicesFor, pollQuestionText } from '../../../content/lessons/poll-choices.ts';
+import { type Slide, slidesOf } from '../../../content/lessons/slides.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { correctAnswerText } from '../question/answers.ts';
+import { questionText } from '../question/text.ts';
+import { asSentence } from '../text/as-sentence.ts';
+import { type FooterContent, layOutFooter, type TextRun } from './layout.ts';
+import { slideText } from './text.ts';
+
+export const choicesOf = ({ question }: Slide, serverCount: number): readonly AnswerOption[] =>
+  question === null ? [] : pollChoicesFor(question.prompt, serverCount);
+
+export function footerContentOf(
+  slide: Slide,
+  choices: readonly AnswerOption[],
+  handCounts: readonly number[] = [],
+): FooterContent {
+  const { kind, caption, question } = slide;
+  if (question === null) return { paragraphs: [[{ text: caption }]], options: [] };
+  const options = choices.map(optionText);
+  const questionRun = { text: pollQuestionText(question), isBold: true };
+  const hint = question.prompt.kind === 'log' ? slideText.logOptionsHint : '';
+  if (kind === 'question')
+    return { paragraphs: [[{ text: caption === question.text ? '' : caption }, questionRun, { text: hint }]], options };
+  const answer = choices.length === 0 ? slideText.correctAnswer(correctAnswerText(question.prompt)) : '';
+  const paragraph = [questionRun, { text: answer, isBold: true }, { text: caption }];
+  return { paragraphs: [paragraph, ...describeCommonMistake(choices, handCounts)], options };
+}
+
+/** Returns one paragraph about the wrong option with the most hands, or none if there is nothing to say. */
+function describeCommonMistake(choices: readonly AnswerOption[], handCounts: readonly number[]): TextRun[][] {
+  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (handCounts[i] ?? 0)));
+  const highestCount = max(wrongCounts) ?? 0;
+  if (highestCount === 0) return [];
+  const option = wrongCounts.indexOf(highestCount);
+  const { misconception = '', because = '' } = choices[option]!;
+  if (misconception === '' && because === '') return [];
+  const text = misconception === '' ? because : `“${asSentence(misconception)}”`;
+  return [[{ text: slideText.commonMistake(questionText.optionLetter(option)), isBold: true }, { text }]];
+}
+
+/** Options that depend on the cluster's size are short, so any usual size gives the same height. */
+const USUAL_SERVER_COUNT = 5;
+
+/** Returns the height of the lesson's tallest footer. All slides use it, so that the picture stays in place. */
+export const footerHeightOf = (lesson: Lesson, size: ElementSize): number =>
+  max(
+    slidesOf(lesson),
+    (slide) => layOutFooter(footerContentOf(slide, choicesOf(slide, USUAL_SERVER_COUNT)), size).height,
+  )!;

@@ -1,0 +1,151 @@
+/**
+ * Divides a slide between its header, picture and footer. Text widths are estimated, so that a slide can be rendered
+ * without a DOM. All lengths are slide units: the pixels of a 1280x720 slide.
+ */
+import { max, sum } from 'd3';
+import { textWidth } from '../../geometry/text-width.ts';
+import type { ElementSize } from '../../hooks/use-size.ts';
+
+export const SLIDE_SIZE: ElementSize = { width: 1280, height: 720 };
+export const MIN_TEXT_SIZE = 22;
+/** The smallest text on any screen, in CSS pixels. */
+const MIN_SCREEN_TEXT_SIZE = 13;
+
+/** Returns the CSS pixels per slide unit. In a small box, the slide gets fewer units instead of unreadable text. */
+export const slideScaleFor = ({ width, height }: ElementSize): number =>
+  Math.max(MIN_SCREEN_TEXT_SIZE / MIN_TEXT_SIZE, Math.min(width / SLIDE_SIZE.width, height / SLIDE_SIZE.height));
+
+/** `narrow` is for a phone, where the buttons get their own row. `short` is for a small iframe. */
+export type SlideForm = 'full' | 'short' | 'narrow';
+
+export const slideFormOf = ({ width, height }: ElementSize): SlideForm =>
+  width < 900 ? 'narrow' : Math.round(height) < SLIDE_SIZE.height ? 'short' : 'full';
+
+export const HEADER_HEIGHT: Readonly<Record<SlideForm, number>> = { full: 108, short: 80, narrow: 216 };
+export const MARGIN: Readonly<Record<SlideForm, number>> = { full: 36, short: 20, narrow: 20 };
+
+/** The width of text as a slide draws it, without backticks and without the underscore of a subscript. */
+export const slideTextWidth = (text: string, fontSize: number, isBold = false): number =>
+  textWidth(text.replaceAll(/`|(?<=\bC)_/g, ''), fontSize, isBold);
+
+export interface TextRun {
+  readonly text: string;
+  readonly isBold?: boolean;
+}
+
+/** Counts the lines that the runs take as one paragraph. */
+export function countLines(runs: readonly TextRun[], width: number, fontSize: number): number {
+  const space = slideTextWidth(' ', fontSize);
+  let lineCount = 0;
+  let remainingWidth = 0;
+  for (const { text, isBold } of runs)
+    for (const word of text.match(/\S+/g) ?? []) {
+      const wordWidth = slideTextWidth(word, fontSize, isBold);
+      if (wordWidth > remainingWidth) {
+        const newLineCount = Math.ceil(wordWidth / width);
+        lineCount += newLineCount;
+        remainingWidth = newLineCount * width;
+      }
+      remainingWidth -= wordWidth + space;
+    }
+  return lineCount;
+}
+
+export interface FooterContent {
+  readonly paragraphs: readonly (readonly TextRun[])[];
+  readonly options: readonly string[];
+}
+
+export interface OptionsLayout {
+  readonly fontSize: number;
+  /** The relative widths of the options in a row, or null if each option has its own line. */
+  readonly widths: readonly number[] | null;
+  readonly height: number;
+}
+
+export interface FooterLayout {
+  readonly fontSize: number;
+  readonly options: OptionsLayout;
+  readonly height: number;
+}
+
+/** These lengths match SlideFooter.module.css. */
+const LINE_HEIGHT = 1.3;
+const OPTION_LINE_HEIGHT = 1.14;
+const FOOTER_PADDING = 20;
+const GAP = 8;
+/** The width of an option's letter, check mark, padding and border. */
+const OPTION_FRAME_WIDTH = 98;
+const OPTION_FRAME_HEIGHT = 10;
+const MIN_OPTION_HEIGHT = 50;
+
+const MAX_LINES_IN_A_ROW = 4;
+const MIN_FOOTER_HEIGHT = 108;
+/** The views are designed for heights in this range. */
+const PICTURE_HEIGHT = { min: 440, max: 560 };
+const MAX_PICTURE_WIDTH = 1440;
+
+/**
+ * Chooses the largest text that leaves the picture its height. Only a scenario's long note makes the footer taller, and
+ * its text goes below the usual minimum only if the footer would take more than half of the slide.
+ */
+export function layOutFooter({ paragraphs, options }: FooterContent, size: ElementSize): FooterLayout {
+  const form = slideFormOf(size);
+  const width = size.width - 2 * MARGIN[form];
+  const layOut = (fontSize: number): FooterLayout => {
+    const optionsLayout = layOutOptions(options, width, Math.min(fontSize, 24), form);
+    const textHeight = sum(paragraphs, (runs) => countLines(runs, width, fontSize)) * fontSize * LINE_HEIGHT;
+    const height = FOOTER_PADDING + textHeight + (options.length > 0 ? GAP + optionsLayout.height : 0);
+    return { fontSize, options: optionsLayout, height: Math.ceil(height) };
+  };
+  const usualHeight = options.length > 0 ? size.height - HEADER_HEIGHT[form] - PICTURE_HEIGHT.min : MIN_FOOTER_HEIGHT;
+  const attempts = [
+    ...(options.length > 0 ? [24] : [28, 26, 24]).map((fontSize) => ({ fontSize, maxHeight: usualHeight })),
+    ...(form === 'full' ? [22, 20, 18, 16] : [22]).map((fontSize) => ({ fontSize, maxHeight: size.height / 2 })),
+  ];
+  const fittingAttempt = attempts.find(({ fontSize, maxHeight }) => layOut(fontSize).height <= maxHeight);
+  const layout = layOut((fittingAttempt ?? attempts.at(-1)!).fontSize);
+  return { ...layout, height: Math.min(Math.max(layout.height, MIN_FOOTER_HEIGHT), size.height * 0.6) };
+}
+
+/** Puts the options in one row with as few lines as possible, or below each other if that takes too many. */
+function layOutOptions(options: readonly string[], width: number, maxFontSize: number, form: SlideForm): OptionsLayout {
+  const heightOf = (lineCount: number, fontSize: number) =>
+    Math.max(MIN_OPTION_HEIGHT, OPTION_FRAME_HEIGHT + lineCount * fontSize * OPTION_LINE_HEIGHT);
+  const smallSize = Math.min(maxFontSize, MIN_TEXT_SIZE);
+  const room = width - GAP * (options.length - 1);
+  for (let lineCount = 1; lineCount <= (form === 'narrow' ? 1 : MAX_LINES_IN_A_ROW); lineCount++)
+    for (const fontSize of lineCount === 1 ? [maxFontSize, smallSize] : [smallSize]) {
+      const widths = options.map((text) => OPTION_FRAME_WIDTH + narrowestWidth(text, lineCount, fontSize));
+      if (sum(widths) > room) continue;
+      const canBeEqual = (max(widths) ?? 0) * options.length <= room;
+      return { fontSize, widths: canBeEqual ? widths.map(() => 1) : widths, height: heightOf(lineCount, fontSize) };
+    }
+  const heights = options.map((text) =>
+    heightOf(countLines([{ text }], width - OPTION_FRAME_WIDTH, smallSize), smallSize),
+  );
+  return { fontSize: smallSize, widths: null, height: sum(heights) + GAP * (options.length - 1) };
+}
+
+/** Returns about the smallest width at which the text takes `lineCount` lines without breaking a word. */
+function narrowestWidth(text: string, lineCount: number, fontSize: number): number {
+  const longestWord = max(text.split(/\s+/), (word) => slideTextWidth(word, fontSize))!;
+  let width = Math.ceil(Math.max(longestWord, slideTextWidth(text, fontSize) / lineCount)) + 1;
+  while (countLines([{ text }], width, fontSize) > lineCount) width += 6;
+  return width;
+}
+
+/**
+ * Returns the size to draw the picture at. If the space is too low, the picture is drawn larger and then scaled down. If
+ * the space is too large, the picture is centered in it.
+ */
+export function pictureSizeFor(size: ElementSize, footerHeight: number, viewCount: number): ElementSize {
+  const form = slideFormOf(size);
+  const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight);
+  const stackedViewCount = form === 'narrow' ? viewCount : 1;
+  const enlargement = Math.max(1, PICTURE_HEIGHT.min / height);
+  return {
+    width: Math.round(Math.min(size.width * enlargement, MAX_PICTURE_WIDTH)),
+    height: Math.round(Math.min(height * enlargement, PICTURE_HEIGHT.max * stackedViewCount)),
+  };
+}
