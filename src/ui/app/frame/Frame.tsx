@@ -13,14 +13,14 @@ import { appText } from '../text.ts';
  * The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors.
  * `transport` holds the playback controls.
  */
-type Region = 'headline' | 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
+type Region = 'headline' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
 
 /** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
   /** Selects one of the grids in this component's style sheet. Without it, `className` must define the grid. */
-  readonly kind?: 'presentation' | 'embed';
+  readonly kind?: 'embed';
   /** The page's banner, for layouts without the app bar. */
   readonly headline?: ReactNode;
   readonly main: FrameRegions;

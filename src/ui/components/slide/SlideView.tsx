@@ -27,6 +27,8 @@ interface Props {
   /** Appears at the end of the header's second line. */
   readonly status?: ReactNode;
   readonly poll?: SlidePoll | undefined;
+  /** A task for the presenter, which follows the caption in bold. */
+  readonly instruction?: string;
   /** The run is still playing toward the slide, so the slide's text would contradict the picture and is left out. */
   readonly isApproaching?: boolean;
   /** The scene still belongs to an earlier slide or moment. */
@@ -44,12 +46,13 @@ export function SlideView({
   controls,
   status,
   poll,
+  instruction = '',
   isApproaching = false,
   isBusy = false,
   children,
 }: Props) {
   const choices = isApproaching || scene === null ? [] : choicesOf(slide, scene.servers.length);
-  const content = footerContentOf(slide, choices, poll?.handCounts);
+  const content = footerContentOf(slide, choices, { handCounts: poll?.handCounts ?? [], instruction });
   const footer = layOutFooter(content, size);
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
   const footerHeight = Math.max(footer.height, lessonFooterHeight);

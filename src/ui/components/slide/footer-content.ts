@@ -14,13 +14,19 @@ import { slideText } from './text.ts';
 export const choicesOf = ({ question }: Slide, serverCount: number): readonly AnswerOption[] =>
   question === null ? [] : pollChoicesFor(question.prompt, serverCount);
 
+/** The parts of a footer that only a live presentation has. */
+interface FooterExtras {
+  readonly handCounts: readonly number[];
+  readonly instruction: string;
+}
+
 export function footerContentOf(
   slide: Slide,
   choices: readonly AnswerOption[],
-  handCounts: readonly number[] = [],
+  { handCounts, instruction }: FooterExtras = { handCounts: [], instruction: '' },
 ): FooterContent {
   const { kind, caption, question } = slide;
-  if (question === null) return { paragraphs: [[{ text: caption }]], options: [] };
+  if (question === null) return { paragraphs: [[{ text: caption }, { text: instruction, isBold: true }]], options: [] };
   const options = choices.map(optionText);
   const questionRun = { text: pollQuestionText(question), isBold: true };
   const hint = question.prompt.kind === 'log' ? slideText.logOptionsHint : '';

@@ -3,11 +3,10 @@
  * without a DOM. All lengths are slide units: the pixels of a 1280x720 slide.
  */
 import { max, sum } from 'd3';
-import { textWidth } from '../../geometry/text-width.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../geometry/picture/text.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
 
 export const SLIDE_SIZE: ElementSize = { width: 1280, height: 720 };
-export const MIN_TEXT_SIZE = 22;
 /** The smallest text on any screen, in CSS pixels. */
 const MIN_SCREEN_TEXT_SIZE = 13;
 
@@ -24,9 +23,9 @@ export const slideFormOf = ({ width, height }: ElementSize): SlideForm =>
 export const HEADER_HEIGHT: Readonly<Record<SlideForm, number>> = { full: 108, short: 80, narrow: 216 };
 export const MARGIN: Readonly<Record<SlideForm, number>> = { full: 36, short: 20, narrow: 20 };
 
-/** The width of text as a slide draws it, without backticks and without the underscore of a subscript. */
+/** The width of text as a slide draws it, without backticks. */
 export const slideTextWidth = (text: string, fontSize: number, isBold = false): number =>
-  textWidth(text.replaceAll(/`|(?<=\bC)_/g, ''), fontSize, isBold);
+  lineWidth(text.replaceAll('`', ''), fontSize, isBold);
 
 export interface TextRun {
   readonly text: string;

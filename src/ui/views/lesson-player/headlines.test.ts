@@ -3,7 +3,7 @@ import { startLesson, type LessonPhase } from '../../../content/lessons/player.t
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { cluster, server, partitionInto } from '../../../narration/testing/clusters.ts';
 import type { State } from '../../store/index.ts';
-import { lessonHeadline, spoilerFreeHeadline } from './headlines.ts';
+import { lessonHeadline, runStatusHeadline } from './headlines.ts';
 
 const lesson: Lesson = {
   id: 'minority',
@@ -59,33 +59,10 @@ function stateAt(step: number, phase: LessonPhase | null, hasViolation = false):
 
 test('the headline describes the cluster without mentioning the manual clock or the end of the recording', () => {
   for (const state of [stateAt(0, null), stateAt(0, 'reading'), stateAt(1, 'explaining')]) {
-    const { text, detail: subtitle } = spoilerFreeHeadline(state);
+    const { text, detail: subtitle } = runStatusHeadline(state);
     expect(text).toBe('S1 is the leader of term 1 but can’t commit new entries');
     expect(subtitle).not.toMatch(/recorded up to|clock is stopped/);
   }
-});
-
-test("the cluster's status is hidden while playing toward a question, but shown while playing toward other steps", () => {
-  expect(spoilerFreeHeadline(stateAt(1, 'movingToStep'))).toMatchObject({
-    text: 'The smaller side',
-    detail: 'Step 2 of 2',
-  });
-  expect(spoilerFreeHeadline(stateAt(0, 'movingToStep')).text).toBe(
-    'S1 is the leader of term 1 but can’t commit new entries',
-  );
-});
-
-test("while a question is open, the headline hides the cluster's status and any safety violation", () => {
-  for (const phase of ['asking', 'watching', 'observing', 'replaying'] as const)
-    for (const hasViolation of [false, true])
-      expect(spoilerFreeHeadline(stateAt(1, phase, hasViolation))).toEqual({
-        term: 2,
-        text: 'The smaller side',
-        detail: 'Step 2 of 2',
-        isViolation: false,
-      });
-  expect(spoilerFreeHeadline(stateAt(1, 'movingToStep', true)).isViolation).toBe(false);
-  expect(spoilerFreeHeadline(stateAt(1, 'explaining', true)).isViolation).toBe(true);
 });
 
 test('next to the lesson panel, the status appears only once the answer is submitted, and never an unexplained violation', () => {

@@ -11,7 +11,7 @@ type HeadlineText = State['headline'];
  * Describes only the state of the cluster. Notes about the manual clock and the recording are omitted, because an
  * audience doesn't need them.
  */
-function runStatusHeadline(state: State): HeadlineText {
+export function runStatusHeadline(state: State): HeadlineText {
   const { lesson, branch, branches, isManualClock, recordedEnd, clock } = state;
   return headlineOf({
     ...state,
@@ -21,19 +21,6 @@ function runStatusHeadline(state: State): HeadlineText {
     timeBeforeEnd: 0,
     branch: branches.length > 1 ? { number: branch, branchCount: branches.length, name: '' } : undefined,
   });
-}
-
-/**
- * The headline of a presentation. It shows only the lesson's title and step until a question is explained, because the
- * status could reveal the answer.
- */
-export function spoilerFreeHeadline(state: State): HeadlineText {
-  const { lesson } = state;
-  if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);
-  const { steps, title } = lesson.lesson;
-  const { step } = lesson.position;
-  const detail = lessonPlayerText.stepCounter(step + 1, steps.length);
-  return { term: latestTerm(state), text: title, detail, isViolation: false };
 }
 
 /**

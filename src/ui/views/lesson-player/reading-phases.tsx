@@ -95,7 +95,7 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
 }
 
 /** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
-function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
+export function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
   const settings = useStore((state) => state.network.settings);
   const effectNotes = settingEffectNotes(settings);
   return catalog.settings

@@ -1,16 +1,14 @@
-/** Decides whether the presentation shows the logs. */
-import { preferredViewOf } from '../../components/question/lesson-selectors.ts';
+/** Decides whether the presentation shows the live views, and whether they include the logs. */
+import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { selectShowsQuestion } from './question-state.ts';
 
-/**
- * By default, the logs appear once they have entries. A question or client operations take their space, unless the
- * lesson step is about the logs.
- */
-const showsLogsByDefault = (state: State): boolean =>
-  state.logs.longestLogLength > 0 &&
-  ((!selectShowsQuestion(state) && state.clientVerdict.clientCount === 0) ||
-    (state.lesson !== null && preferredViewOf(state.lesson) === 'logs'));
+/** The presenter controls the run by hand if there is no lesson, or if its step has a task. */
+export const selectShowsLiveViews = ({ lesson }: State): boolean =>
+  lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
+
+/** By default, the logs appear once they have entries, unless client operations or a task's settings need the space. */
+const showsLogsByDefault = ({ logs, clientVerdict, lesson }: State): boolean =>
+  logs.longestLogLength > 0 && clientVerdict.clientCount === 0 && !(lesson && currentLessonStep(lesson).task?.settings);
 
 /** The presenter's choice overrides the default. The space-time diagram leaves no room for the logs. */
 export const selectProjectorShowsLogs = (state: State): boolean =>

@@ -1,6 +1,3 @@
-import { pluralize } from '../../../narration/index.ts';
-import { questionText } from '../../components/question/text.ts';
-
 export const projectorText = {
   presentation: 'Presentation',
   showQrCode: 'Show QR code',
@@ -19,32 +16,15 @@ export const projectorText = {
     playing: 'Playing',
     stopped: 'Paused',
   },
-  logs: 'Logs',
-  notes: 'Notes',
-  leave: 'Exit',
-  optionLetter: questionText.optionLetter,
-  questionPanel: 'Question for the class',
-  options: 'Answers',
-  /** The accessible name of an answer's button in a poll. */
-  voteButtonLabel: (isCounting: boolean, letter: string, text: string) =>
-    `${letter === '' ? '' : `${letter}: `}${text}${isCounting ? '. Add one vote.' : ''}`,
-  howToCount: 'Click an answer once for each raised hand.',
+  logs: 'Show or hide the logs',
+  notes: 'Speaker notes',
+  leave: 'Exit presentation',
   typeCounts: 'Type counts',
-  votesFor: (answer: string) => `Votes for ${answer}`,
-  thenPressEnter: 'then press Enter',
-  severalServersHint: 'The answer may include several servers. Raise your hand for each server that you would choose.',
-  total: (n: number) => pluralize(n, 'vote', 'votes'),
-  undoVote: 'Undo last vote',
+  howToType: 'Type each count, then Enter',
+  handsFor: (letter: string) => `Hands for ${letter}`,
+  undoHand: 'Undo the last hand',
   reveal: 'Reveal',
-  watch: 'Watch what happens.',
-  observationPrompt: 'What did you see?',
   continue: 'Continue',
-  correct: 'Correct',
-  resultBarLabel: (text: string, n: number, right: boolean) =>
-    `${text}, ${pluralize(n, 'vote', 'votes')}${right ? ', correct' : ''}`,
-  chart: 'Votes for each answer',
-  correctAnswer: 'Correct answer',
-  mostCommonMistake: (text: string) => `The most common wrong answer was “${text}”.`,
   blank: 'The screen is blank. Press any key to show it again.',
   why: 'Why?',
   closeWhy: 'Close explanation',

@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
+import { SlideHeader } from '../../components/slide/SlideHeader.tsx';
+import { SlideSurface } from '../../components/slide/SlideSurface.tsx';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { useStore } from '../../store/index.ts';
+import { runStatusHeadline } from '../lesson-player/headlines.ts';
+
+interface Props {
+  readonly size: ElementSize;
+  readonly controls: ReactNode;
+  /** The live views. */
+  readonly children: ReactNode;
+}
+
+/** Presents a run without a lesson. The headline is the cluster's status. */
+export function FreeRunSlide({ size, controls, children }: Props) {
+  const { text, detail, isViolation } = useStore(useShallow(runStatusHeadline));
+  const disabledRules = useStore((state) => (isViolation ? '' : disabledRulesSummary(state.disabledRules)));
+  return (
+    <SlideSurface size={size}>
+      <SlideHeader
+        {...{ size, controls, isViolation }}
+        headline={text}
+        warning={disabledRules}
+        details={disabledRules === '' ? [detail] : [detail, '']}
+      />
+      {children}
+    </SlideSurface>
+  );
+}
