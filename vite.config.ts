@@ -9,11 +9,15 @@ import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
 import { filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 
+/** jsPDF imports these on demand, for features that the PDF export doesn't use. */
+const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
+
 /**
  * The code for the first paint is one chunk, in the page and in each worker, because many small chunks compress worse. The
  * timeline and the logs, which load right after it, are a second one.
  */
 const groupedChunks: BuildEnvironmentOptions['rolldownOptions'] = {
+  external: UNUSED_PACKAGES,
   output: {
     codeSplitting: {
       groups: [
@@ -25,6 +29,7 @@ const groupedChunks: BuildEnvironmentOptions['rolldownOptions'] = {
 };
 
 const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
+  external: UNUSED_PACKAGES,
   output: { format: 'iife', codeSplitting: false },
   // Only Vite's chunk loader reads `import.meta`, and there are no chunks to load.
   checks: { emptyImportMeta: false },

@@ -58,6 +58,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'lesson-player': ['side-panel'],
   practice: ['log-editor'],
   projector: ['lesson-player', 'side-panel'],
+  'range-export': ['dialogs'],
   share: ['print'],
   'side-panel': ['scenario'],
   teach: ['print'],

@@ -11,7 +11,7 @@ import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
 /** Actions that trigger an event that could also have happened by itself. */
-const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
+export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
 
 /** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {

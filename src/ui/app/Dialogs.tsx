@@ -18,9 +18,13 @@ import { PageShareDialog } from '../views/share/PageShareDialog.tsx';
 import { QrCodeDialog } from '../views/share/QrCodeDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
-/** Few visits need this dialog, so it is not loaded with the others. */
+/** Few visits need these dialogs, so they are not loaded with the others. */
 const HistoryDialog = lazyComponent(
   async () => (await import('../views/history-file/HistoryDialog.tsx')).HistoryDialog,
+);
+const GifDialog = lazyComponent(async () => (await import('../views/range-export/GifDialog.tsx')).GifDialog);
+const MermaidDialog = lazyComponent(
+  async () => (await import('../views/range-export/MermaidDialog.tsx')).MermaidDialog,
 );
 
 const dialogs = {
@@ -39,6 +43,8 @@ const dialogs = {
   historyFile: HistoryDialog,
   share: ShareDialog,
   qrCode: QrCodeDialog,
+  gifExport: GifDialog,
+  mermaidExport: MermaidDialog,
 };
 
 const shortcutRowsByLayout = { page: shortcutRows(isMac()), presentation: projectorShortcutRows(isMac()) };

@@ -36,9 +36,11 @@ import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
+import type { EventSequence, TimeRange } from './queries/event-sequence.ts';
 import type { Scene, SceneQuery } from './scene/types.ts';
 
-export interface SimulationApi extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi, SceneApi {}
+export interface SimulationApi
+  extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi, SceneApi, RangeExportApi {}
 
 /** The failures that the page expects. It has its own text for the kinds that come without a message. */
 export type SimulationErrorKind =
@@ -190,6 +192,14 @@ export interface ScenarioApi {
 /** Supplies the data for the pictures of slides. */
 export interface SceneApi {
   getScene(params: { readonly query: SceneQuery }): Scene;
+}
+
+/** Reads a recorded time range of the open run, for an animation or a sequence diagram. */
+export interface RangeExportApi {
+  /** `sequence` is null if the range has too many events. The reply grows with their number. */
+  getEventSequence(params: { readonly range: TimeRange }): { readonly sequence: EventSequence | null };
+  /** Unlike a query with a `source`, this starts at a checkpoint instead of replaying the whole run. */
+  getSceneAt(params: { readonly query: SceneQuery; readonly moment: Moment }): Scene;
 }
 
 export interface WithViewport {

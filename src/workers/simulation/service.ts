@@ -20,6 +20,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     (await import('./methods/client-history.ts')).createClientHistoryMethods(context);
   const loadScenarios = async () => (await import('./methods/scenarios.ts')).createScenarioMethods(context);
   const loadScenes = async () => (await import('./methods/scenes.ts')).createSceneMethods(context);
+  const loadRangeExport = async () => (await import('./methods/range-export.ts')).createRangeExportMethods(context);
 
   // The page replaces a worker that reports `crashed`. A failed query leaves the run intact, so it reports `badRequest`.
   const handle = createRpcHandler<SimulationApi, SimulationErrorKind>({
@@ -69,6 +70,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       'badRequest',
     ),
     ...lazyMethods(loadScenes, ['getScene'], 'badRequest'),
+    ...lazyMethods(loadRangeExport, ['getEventSequence', 'getSceneAt'], 'badRequest'),
   });
 
   // `restoreRun` waits for code to load. Requests that arrive meanwhile are about the restored run, so they wait too.

@@ -57,16 +57,7 @@ export function drawExportImage(
     const captionHeight = header?.height ?? 0;
     const footerTop = Math.max(...blocks.map((block) => block.y + block.height)) + captionHeight;
     const height = footerTop + (caption ? FOOTER_HEIGHT : 0);
-    const root = createSvgElement('svg', {
-      xmlns: SVG_NAMESPACE,
-      width,
-      height,
-      viewBox: `0 0 ${width} ${height}`,
-      'font-family': UI_FONT_STACK,
-      'font-size': 15,
-    });
-    const context: ExportContext = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), lastId: 0 };
-    root.append(context.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
+    const { root, context } = createImage(width, height);
     for (const { region, element, x, y, background } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // Extend a narrower view's background to the full width of the image.
@@ -91,6 +82,31 @@ export function drawExportImage(
     }
     return root;
   });
+}
+
+/** Draws one element at its own size, in the light theme. */
+export function drawElement(element: HTMLElement): SVGSVGElement {
+  return withPrintStyles(false, () => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const { root, context } = createImage(width, height);
+    paintElement(element, root, { ...context, left, top });
+    return root;
+  });
+}
+
+/** Creates an image that has only its background. */
+function createImage(width: number, height: number): { readonly root: SVGSVGElement; readonly context: ExportContext } {
+  const root = createSvgElement('svg', {
+    xmlns: SVG_NAMESPACE,
+    width,
+    height,
+    viewBox: `0 0 ${width} ${height}`,
+    'font-family': UI_FONT_STACK,
+    'font-size': 15,
+  });
+  const context: ExportContext = { left: 0, top: 0, defs: createSvgElement('defs'), copiedIds: new Set(), lastId: 0 };
+  root.append(context.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
+  return { root, context };
 }
 
 function boxesOf(scope: ExportScope) {

@@ -2,6 +2,7 @@
 import monoFontUrl from '@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson-hyperlegible-mono-latin-wght-normal.woff2?url';
 import uiFontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
 import { formatClock } from '../../../narration/core/numbers.ts';
+import type { TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
 import type { State } from '../../store/index.ts';
 import type { ExportScope } from './regions.ts';
 import { createSvgElement } from './svg.ts';
@@ -18,7 +19,8 @@ export async function createSvgFile(picture: SVGSVGElement): Promise<Blob> {
   return new Blob([new XMLSerializer().serializeToString(copy)], { type: 'image/svg+xml' });
 }
 
-export async function createPngFile(picture: SVGSVGElement): Promise<Blob> {
+/** Draws the picture on a new canvas, with `density` pixels per SVG unit. */
+export async function rasterize(picture: SVGSVGElement, density: number): Promise<CanvasRenderingContext2D> {
   const { width, height } = picture.viewBox.baseVal;
   const url = URL.createObjectURL(await createSvgFile(picture));
   try {
@@ -26,21 +28,25 @@ export async function createPngFile(picture: SVGSVGElement): Promise<Blob> {
     image.src = url;
     await image.decode();
     const canvas = document.createElement('canvas');
-    canvas.width = Math.round(width * PIXEL_DENSITY);
-    canvas.height = Math.round(height * PIXEL_DENSITY);
+    canvas.width = Math.round(width * density);
+    canvas.height = Math.round(height * density);
     const context = canvas.getContext('2d');
-    if (!context) throw new Error('This browser can’t create PNG images. Use SVG instead.');
+    if (!context) throw new Error('This browser can’t create bitmap images. Use SVG instead.');
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return await new Promise((resolve, reject) =>
-      canvas.toBlob(
-        (blob) =>
-          blob ? resolve(blob) : reject(new Error('The image is too large to save as a PNG. Use SVG instead.')),
-        'image/png',
-      ),
-    );
+    return context;
   } finally {
     URL.revokeObjectURL(url);
   }
+}
+
+export async function createPngFile(picture: SVGSVGElement): Promise<Blob> {
+  const { canvas } = await rasterize(picture, PIXEL_DENSITY);
+  return new Promise((resolve, reject) =>
+    canvas.toBlob(
+      (blob) => (blob ? resolve(blob) : reject(new Error('The image is too large to save as a PNG. Use SVG instead.'))),
+      'image/png',
+    ),
+  );
 }
 
 /** Starts a download of the file. */
@@ -64,6 +70,15 @@ export function exportFileName(
 ): string {
   const viewSuffix = scope === 'all' ? '' : `-${slugify(scope)}`;
   return `raftarium-${runName(state)}${viewSuffix}-${formatClock(state.clock)}s.${extension}`;
+}
+
+/** Returns a file name such as 'raftarium-figure-8-0.000-0.112s.gif'. */
+export function rangeFileName(
+  state: Pick<State, 'scenario' | 'run' | 'serverCount'>,
+  { from, to }: TimeRange,
+  extension: string,
+): string {
+  return `raftarium-${runName(state)}-${formatClock(from)}-${formatClock(to)}s.${extension}`;
 }
 
 function runName({ scenario, run, serverCount }: Pick<State, 'scenario' | 'run' | 'serverCount'>): string {
@@ -96,16 +111,22 @@ async function fontFaces(): Promise<string> {
  * fallback font.
  */
 async function fontFaceRule(family: string, url: string): Promise<string> {
-  const data = url.startsWith('data:') ? url : await fetchAsDataUrl(url).catch(() => '');
-  return data && `@font-face{font-family:'${family}';font-weight:200 800;src:url(${data}) format('woff2')}`;
+  const data = await fetchAsBase64(url).catch(() => '');
+  const source = `url(data:font/woff2;base64,${data}) format('woff2')`;
+  return data && `@font-face{font-family:'${family}';font-weight:200 800;src:${source}}`;
 }
 
-async function fetchAsDataUrl(url: string): Promise<string> {
-  const font = await (await fetch(url)).blob();
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve((reader.result as string).replace(/^data:[^;]*/, 'data:font/woff2'));
-    reader.onerror = () => reject(reader.error ?? new Error('The font could not be read.'));
-    reader.readAsDataURL(font);
-  });
+/** An animation embeds the same fonts in every frame. */
+const base64ByUrl = new Map<string, string>();
+
+/** Returns the contents of one of the build's files. In the single-file build, `url` is already a data URL. */
+export async function fetchAsBase64(url: string): Promise<string> {
+  if (url.startsWith('data:')) return url.slice(url.indexOf(',') + 1);
+  if (!base64ByUrl.has(url)) {
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`${url}: ${response.status}`);
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    base64ByUrl.set(url, btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')));
+  }
+  return base64ByUrl.get(url)!;
 }

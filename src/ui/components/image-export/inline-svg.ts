@@ -9,6 +9,7 @@ import {
   createSvgElement,
   DEFAULT_SVG_STYLE,
   roundCoordinate,
+  toHexColor,
   type ExportContext,
 } from './svg.ts';
 
@@ -46,13 +47,13 @@ function copyChildren(original: Element, parent: SVGElement, inheritedStyle: Svg
 }
 
 function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle, context: ExportContext): void {
-  if (element.matches('defs, [data-control], [transform="scale(0)"]')) return;
+  if (element.matches('defs, clipPath, pattern, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
   const clone = shallowClone(element);
   const childStyle = applyStyle(clone, style, inheritedStyle);
   convertStrokeToPlainUnits(element, style, clone);
-  copyReferencedPatterns(childStyle, context);
+  copyDefinitions([childStyle['fill'], childStyle['stroke'], style.clipPath], context);
   if (element instanceof SVGTextElement) copyText(element, clone);
   else copyChildren(element, clone, childStyle, context);
   if (isEmpty(clone)) return;
@@ -86,11 +87,16 @@ function lengthOf(element: SVGElement, name: string): number {
   return length instanceof SVGAnimatedLength ? roundCoordinate(length.baseVal.value) : 0;
 }
 
-/** Copies text along with its `tspan` elements, which may have their own positions. */
+/** Copies text along with its `tspan` elements, which may have their own positions and styles. */
 function copyText(original: SVGTextContentElement, parent: SVGElement): void {
   for (const node of original.childNodes) {
     if (node instanceof SVGTSpanElement) {
       const clone = shallowClone(node);
+      const { fill, fontSize, fontWeight } = getComputedStyle(node);
+      const inherited = getComputedStyle(original);
+      if (fill !== inherited.fill) clone.setAttribute('fill', toHexColor(fill));
+      if (fontWeight !== inherited.fontWeight) clone.setAttribute('font-weight', fontWeight);
+      if (fontSize !== inherited.fontSize) clone.setAttribute('font-size', String(Number.parseFloat(fontSize)));
       copyText(node, clone);
       parent.append(clone);
     } else if (node instanceof Text) parent.append(node.data);
@@ -105,9 +111,9 @@ const isEmpty = (element: SVGElement): boolean =>
       ? element.childElementCount === 0
       : element.tagName === 'path' && !element.getAttribute('d');
 
-/** Copies the patterns that a style's fill and stroke reference into the image's `defs`, once each. */
-function copyReferencedPatterns(svgStyle: SvgStyle, context: ExportContext): void {
-  for (const value of [svgStyle['fill'], svgStyle['stroke']]) {
+/** Copies the patterns and clipping paths that `url(#id)` values reference into the image's `defs`, once each. */
+function copyDefinitions(values: readonly (string | undefined)[], context: ExportContext): void {
+  for (const value of values) {
     const id = /url\("?#([^")]+)"?\)/.exec(value ?? '')?.[1];
     const source = id === undefined || context.copiedIds.has(id) ? null : document.getElementById(id);
     if (!id || !(source instanceof SVGElement)) continue;

@@ -35,7 +35,8 @@ export function wrapText(text: string, font: Font, maxWidth: number): readonly s
   return fillLines(pieces, ' ', fits);
 }
 
-function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
+/** Puts as many pieces on each line as fit. */
+export function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const piece of pieces) {
     const lastLine = lines.at(-1);

@@ -25,6 +25,8 @@ export interface ScenarioActions {
   fetchLibrary(): Promise<ScenarioLibrary>;
   /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */
   fetchPreview(source: Source, labels: readonly string[]): Promise<ScenarioPreview | null>;
+  /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
+  fetchPlayedScenario(source: Source): Promise<LoadedScenario | null>;
   /** Opens a library scenario at its start. Undo returns to the previous run. */
   openScenario(name: string, options: { readonly playing: boolean }): Promise<void>;
   openRandomScenario(): void;
@@ -119,6 +121,7 @@ export function createScenarios({
 
   const actions: ScenarioActions = {
     fetchLibrary: loadLibrary,
+    fetchPlayedScenario: load,
     async fetchPreview(source, labels) {
       const text = await textOf(source);
       return text === null ? null : runner.preview(text, labels);

@@ -1,4 +1,6 @@
-/** Shares the run as a link, a trace or a CSV table. */
+/** Shares the run as a link, and fetches the data for exported files. */
+import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
+import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
@@ -37,6 +39,10 @@ export interface SharingActions {
   fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
   /** Returns all recorded events as CSV. */
   fetchEventTable(): Promise<string | null>;
+  /** Asks the worker about a time range of the run. Resolves with null if the request fails. */
+  fetchRangeData<Type extends keyof RangeExportApi>(
+    request: { readonly type: Type } & SimulationParams<Type>,
+  ): Promise<RpcValue<SimulationApi, Type> | null>;
   /** Returns the hash of the current state. Equal states have equal hashes on every machine. */
   fetchStateHash(): Promise<string | null>;
 }
@@ -106,6 +112,7 @@ export function createSharing({
       return reply?.value ?? null;
     },
     fetchEventTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
+    fetchRangeData: async (request) => (await session.request(request))?.value ?? null,
     async fetchStateHash() {
       const reply = await session.request({ type: 'getStateHash' });
       return reply?.ok ? (reply.value >>> 0).toString(16).padStart(8, '0') : null;

@@ -86,6 +86,8 @@ export interface ViewState {
     | 'branches'
     | 'share'
     | 'qrCode'
+    | 'gifExport'
+    | 'mermaidExport'
     | 'membershipChange'
     | 'readModes'
     | 'historyFile'

@@ -13,38 +13,30 @@ import type {
   CheckedTimeRange,
 } from '../../../history/client-verdict.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { DialogField } from './DialogField.tsx';
-import { parseTypedTime } from './GoToTimeDialog.tsx';
 import { dialogText } from './text.ts';
+import { parseTimeRange, TimeRangeFields, type TimeRangeTexts } from './TimeRangeFields.tsx';
 import styles from './dialogs.module.css';
 
 const labels = {
   title: 'Check linearizability in a time range',
   intro:
     'A single incorrect response makes the entire history non-linearizable. To see whether other parts of the run are correct, check only the responses in a time range. Earlier writes are still taken into account, because they determine the starting values.',
-  from: 'From',
-  to: 'To',
   check: 'Check',
   inFuture: (now: number) => `Enter a time no later than the current time, ${formatClock(now)} s.`,
-  backwards: 'The end time must not be earlier than the start time.',
   failed: 'The linearizability check of this time range did not finish. Try again.',
   between: ({ from, to }: CheckedTimeRange) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
   verdicts: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;
 
-const RANGE_ENDS = ['from', 'to'] as const;
-type FieldTexts = Readonly<Record<(typeof RANGE_ENDS)[number], string>>;
 const DEFAULT_DURATION_MICROS = 300_000;
-/** The clock shows whole milliseconds, so the range includes all of its last millisecond. */
-const REST_OF_MILLISECOND = 999;
 
 /** Checks whether the responses within a time range are linearizable. */
 export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
-  const [texts, setTexts] = useState<FieldTexts>(() => {
+  const [texts, setTexts] = useState<TimeRangeTexts>(() => {
     const { clock } = useStore.getState();
     return { from: formatClock(Math.max(0, clock - DEFAULT_DURATION_MICROS)), to: formatClock(clock) };
   });
-  const [problems, setProblems] = useState<Partial<FieldTexts>>({});
+  const [problems, setProblems] = useState<Partial<TimeRangeTexts>>({});
   const [lastCheck, setLastCheck] = useState<{
     readonly range: CheckedTimeRange;
     /** Null if the check did not finish. */
@@ -52,32 +44,18 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   } | null>(null);
   const check = async (event: FormEvent) => {
     event.preventDefault();
-    const range = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
-    const errors = validateRange(range, useStore.getState().clock);
+    const { clock } = useStore.getState();
+    const { range, problems: errors } = parseTimeRange(texts, clock, labels.inFuture(clock));
     setProblems(errors);
     setLastCheck(null);
-    if (errors.from || errors.to) return;
-    setLastCheck({
-      range,
-      result: await actions.fetchLinearizabilityResult({ ...range, to: range.to + REST_OF_MILLISECOND }),
-    });
+    if (range !== null) setLastCheck({ range, result: await actions.fetchLinearizabilityResult(range) });
   };
   const result = lastCheck?.result;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{labels.intro}</p>
       <form className={styles.timeRange} onSubmit={(event) => void check(event)}>
-        {RANGE_ENDS.map((end) => (
-          <DialogField
-            key={end}
-            label={labels[end]}
-            hasInitialFocus={end === 'from'}
-            value={texts[end]}
-            error={problems[end] ?? ''}
-            onFocus={(event) => event.currentTarget.select()}
-            onChange={(text) => setTexts({ ...texts, [end]: text })}
-          />
-        ))}
+        <TimeRangeFields texts={texts} problems={problems} onChange={setTexts} />
         <div className={styles.foot}>
           <Button variant="primary" type="submit">
             {labels.check}
@@ -90,12 +68,6 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
       {result?.kind === 'notLinearizable' && <Conflict conflict={result.conflict} />}
     </Dialog>
   );
-}
-
-function validateRange({ from, to }: CheckedTimeRange, now: number): Partial<FieldTexts> {
-  const validateTime = (at: number): string =>
-    Number.isNaN(at) ? dialogText.goTo.invalidTime : at > now ? labels.inFuture(now) : '';
-  return { from: validateTime(from), to: validateTime(to) || (to < from ? labels.backwards : '') };
 }
 
 function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) {

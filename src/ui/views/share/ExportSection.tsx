@@ -2,6 +2,9 @@ import { useState } from 'react';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { SlidesButton } from '../../components/file-export/SlidesButton.tsx';
+import type { SlidesSource } from '../../components/file-export/slides-pdf.tsx';
+import { fileExportText } from '../../components/file-export/text.ts';
 import { drawExportImage } from '../../components/image-export/composition.ts';
 import { exportFileName, createPngFile, saveFile, createSvgFile } from '../../components/image-export/files.ts';
 import { type ExportScope, availableExportScopes } from '../../components/image-export/regions.ts';
@@ -10,7 +13,7 @@ import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** Buttons that save the run as an image, a scenario, an event table, a trace, a client history or a handout. */
+/** Buttons that save the run as an image, an animation, a diagram, slides, a handout or a data file. */
 export function ExportSection() {
   const [exportScopes] = useState(availableExportScopes);
   const [scope, setScope] = useState<ExportScope>(exportScopes.at(-1) ?? 'all');
@@ -35,11 +38,14 @@ export function ExportSection() {
             <Button onClick={startSave(() => saveImage(scope, 'svg'))}>{shareText.svg}</Button>
           </>
         )}
+        <Button onClick={() => actions.openDialog('gifExport')}>{shareText.animation}</Button>
+        <Button onClick={() => actions.openDialog('mermaidExport')}>{shareText.sequenceDiagram}</Button>
+        <SlidesButton getSource={openSlidesSource} />
+        <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>
         <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
         <Button onClick={startSave(saveTable)}>{shareText.table}</Button>
         <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
         {hasHistory && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
-        <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>
       </div>
       <p role="status" className={styles.note}>
         {status}
@@ -64,6 +70,12 @@ export function DownloadFallback() {
   );
 }
 
+/** Returns the open lesson, or otherwise the run as a scenario with its notes, questions and bookmarks. */
+async function openSlidesSource(): Promise<SlidesSource> {
+  const state = useStore.getState();
+  return state.lesson ? { lesson: state.lesson.lesson } : { text: await actions.fetchScenarioText(runTitle(state)) };
+}
+
 /** Runs one save at a time, and reports the result of the latest one. */
 function useSaving() {
   const [status, setStatus] = useState('');
@@ -74,7 +86,7 @@ function useSaving() {
     setStatus('');
     save()
       .then(
-        (name) => setStatus(name && shareText.saved(name)),
+        (name) => setStatus(name && fileExportText.saved(name)),
         (error: Error) => setStatus(error.message),
       )
       .finally(() => setBusy(false));

@@ -1,4 +1,5 @@
 import { Button, icons } from '../../kit/controls/index.ts';
+import { SlidesButton } from '../../components/file-export/SlidesButton.tsx';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { CopyLink } from './CopyLink.tsx';
@@ -48,6 +49,7 @@ function MaterialNotes({ material }: { readonly material: TeachingMaterial }) {
         </Button>
         <Button onClick={() => void material.open()}>{material.openLabel}</Button>
         <Button onClick={() => void printMaterial(material)}>{teachText.handout}</Button>
+        <SlidesButton getSource={() => material.slidesSource} />
         <CopyLink fragment={fragment} accessibleName={teachText.linkTo(title)} />
       </div>
       <dl>

@@ -1,6 +1,7 @@
 /** Describes lessons and scenarios in one form, so that the Teach page can list, open and present both. */
 import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
+import type { SlidesSource } from '../../components/file-export/slides-pdf.tsx';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { proseToPlainText } from '../../components/text/Prose.tsx';
 import { ruleLabel } from '../../components/text/rule-label.ts';
@@ -22,6 +23,7 @@ export interface TeachingMaterial {
   readonly activities: { readonly title: string; readonly items: readonly string[] };
   /** The sections of the paper and the rules that the material covers. */
   readonly references: readonly string[];
+  readonly slidesSource: SlidesSource;
   readonly openLabel: string;
   /** Opens the material at its start, regardless of the teacher's own progress. */
   open(): Promise<void>;
@@ -69,6 +71,7 @@ function lessonMaterial(lesson: Lesson, planId?: string): TeachingMaterial {
     correction: '',
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
     references: sections,
+    slidesSource: { lesson },
     openLabel: teachText.openFromStart,
     open: () => actions.openLesson(id, steps[0]?.id, planId),
   };
@@ -80,6 +83,7 @@ const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   facts: teachText.scenarioFacts(card.servers),
   activities: { title: teachText.thingsToTry, items: card.tasks },
   references: [...card.sections, ...card.rules.map(ruleLabel)],
+  slidesSource: { scenario: card.name },
   openLabel: teachText.openPaused,
   open: () => actions.openScenario(card.name, { playing: false }),
 });

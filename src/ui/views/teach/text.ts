@@ -2,7 +2,7 @@ import { pluralize } from '../../../narration/index.ts';
 
 export const teachText = {
   title: 'Teach',
-  sentence: 'Present a lesson, ask the class a question, and print handouts. No account is needed.',
+  sentence: 'Present a lesson, ask the class a question, and get slides and handouts. No account is needed.',
   guide: 'Instructor guide',
   loading: 'Loading lesson plans…',
   failed: 'The lesson plans could not be loaded. Check your connection and try again.',

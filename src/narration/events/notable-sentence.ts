@@ -1,0 +1,21 @@
+/** Selects and describes the events that an exported animation or sequence diagram points out. */
+import type { EventOutcome } from '../../history/describe/outcome.ts';
+import type { EventRow } from '../../history/describe/types.ts';
+import { EventMark, KEY_EVENT_MARKS } from '../../sim/state/types.ts';
+import type { Sentence } from '../core/sentence.ts';
+import { sentenceOf, TRIGGER_COMMANDS } from './event-sentence.ts';
+
+const NOTABLE_MARKS = KEY_EVENT_MARKS | EventMark.termChange | EventMark.append;
+
+const isTrigger = (outcome: EventOutcome): boolean =>
+  outcome.what === 'userCommand' && TRIGGER_COMMANDS.has(outcome.name);
+
+/**
+ * Returns null for a routine event. Under the manual clock the user triggers every event, so such an event is judged and
+ * described by its effect.
+ */
+export function notableSentenceOf(row: EventRow): Sentence | null {
+  const outcomes = row.outcomes.filter((outcome) => !isTrigger(outcome));
+  const marks = outcomes.length < row.outcomes.length ? row.marks & ~EventMark.userAction : row.marks;
+  return (marks & NOTABLE_MARKS) === 0 || outcomes.length === 0 ? null : sentenceOf({ ...row, outcomes });
+}

@@ -1,0 +1,12 @@
+export const fileExportText = {
+  slides: 'Slides (PDF)',
+  cancel: 'Cancel export',
+  progress: 'Export progress',
+  working: 'Creating the file…',
+  saved: (name: string) => `Saved ${name}.`,
+  canceled: 'The export was canceled.',
+  failed: (error: unknown) =>
+    `The file could not be created. Check your connection, reload the page and try again. (${String(error)})`,
+  simulationFailed: 'The simulation did not respond. Reload the page and try again.',
+  noSlides: 'This run has no notes or questions to make slides from. Add some in the Details tab first.',
+} as const;

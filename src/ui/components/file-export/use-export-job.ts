@@ -1,0 +1,54 @@
+/** Runs an export that takes a while, with progress and a way to cancel it. */
+import { useEffect, useRef, useState } from 'react';
+import { fileExportText } from './text.ts';
+
+export interface ExportJob {
+  /** Aborted when the user cancels the export or closes its view. */
+  readonly signal: AbortSignal;
+  reportProgress(done: number, total: number): void;
+}
+
+/** A failure whose message is written for the user. */
+export class ExportProblem extends Error {}
+
+export interface ExportState {
+  /** The share of the work that is done, from 0 to 1. Null unless an export is running. */
+  readonly progress: number | null;
+  readonly message: string;
+  readonly hasFailed: boolean;
+}
+
+const IDLE: ExportState = { progress: null, message: '', hasFailed: false };
+
+/** `start` takes a function that saves a file and resolves with the file's name. */
+export function useExportJob() {
+  const [state, setState] = useState(IDLE);
+  const running = useRef<AbortController>(null);
+  useEffect(() => () => running.current?.abort(), []);
+
+  async function start(save: (job: ExportJob) => Promise<string>): Promise<void> {
+    running.current?.abort();
+    running.current = new AbortController();
+    const { signal } = running.current;
+    const update = (changes: Partial<ExportState>) => {
+      if (!signal.aborted) setState({ ...IDLE, ...changes });
+    };
+    update({ progress: 0 });
+    try {
+      const name = await save({ signal, reportProgress: (done, total) => update({ progress: done / total }) });
+      update({ message: fileExportText.saved(name) });
+    } catch (error) {
+      update({
+        message: error instanceof ExportProblem ? error.message : fileExportText.failed(error),
+        hasFailed: true,
+      });
+    }
+  }
+
+  function cancel(): void {
+    running.current?.abort();
+    setState({ ...IDLE, message: fileExportText.canceled });
+  }
+
+  return { state, isRunning: state.progress !== null, start, cancel };
+}

@@ -1,0 +1,29 @@
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { Picture } from '../../components/picture/Picture.tsx';
+import { pictureSizeFor, SLIDE_SIZE } from '../../components/slide/layout.ts';
+import { SlideHeader } from '../../components/slide/SlideHeader.tsx';
+import { SlideSurface } from '../../components/slide/SlideSurface.tsx';
+import { slideText } from '../../components/slide/text.ts';
+import { violatedPropertyIn } from '../../components/slide/violation.ts';
+import { rangeExportText } from './text.ts';
+
+/** One frame of an animation: a slide without a footer. Before the first key event, the title is the headline. */
+export function AnimationSlide(props: { readonly title: string; readonly headline: string; readonly scene: Scene }) {
+  const { title, headline, scene } = props;
+  const violatedProperty = violatedPropertyIn(scene);
+  const isViolation = violatedProperty !== '';
+  const time = rangeExportText.gif.time(scene.now);
+  return (
+    <SlideSurface size={SLIDE_SIZE}>
+      <SlideHeader
+        size={SLIDE_SIZE}
+        headline={headline || title}
+        warning={isViolation ? slideText.violated(violatedProperty) : disabledRulesSummary(scene.disabledRules)}
+        details={headline === '' ? [time] : [`${title} · ${time}`, time]}
+        isViolation={isViolation}
+      />
+      <Picture scene={scene} hidesVerdicts={false} {...pictureSizeFor(SLIDE_SIZE, 0, scene.focus.views.length)} />
+    </SlideSurface>
+  );
+}

@@ -1,0 +1,50 @@
+import { type FormEvent, useState } from 'react';
+import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
+import { fileExportText } from '../../components/file-export/text.ts';
+import { useExportJob } from '../../components/file-export/use-export-job.ts';
+import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
+import { dialogText } from '../dialogs/text.ts';
+import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
+import { MAX_KEY_EVENTS } from './animation-frames.ts';
+import { type AnimationPicture, saveAnimation } from './animation.tsx';
+import styles from './range-export.module.css';
+import { rangeExportText } from './text.ts';
+import { useExportRange } from './use-export-range.ts';
+
+const text = rangeExportText.gif;
+const PICTURES: readonly AnimationPicture[] = ['cluster', 'logs', 'both', 'timeline'];
+
+/** Saves a time range as an animated GIF. */
+export function GifDialog({ onClose }: { readonly onClose: () => void }) {
+  const { range, fields } = useExportRange();
+  const [picture, setPicture] = useState<AnimationPicture>('both');
+  const { state, isRunning, start, cancel } = useExportJob();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (isRunning) cancel();
+    else if (range !== null) void start((job) => saveAnimation(range, picture, job));
+  };
+  return (
+    <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
+      <p>{text.intro(MAX_KEY_EVENTS)}</p>
+      <form onSubmit={submit}>
+        <div className={styles.range}>
+          <TimeRangeFields {...fields} />
+        </div>
+        <ToggleGroup
+          label={text.picture}
+          className={styles.pictures}
+          choices={PICTURES.map((value) => ({ value, label: text.pictures[value] }))}
+          value={picture}
+          onChange={setPicture}
+        />
+        <div className={styles.buttons}>
+          <Button variant="primary" type="submit" unavailable={range === null && !isRunning}>
+            {isRunning ? fileExportText.cancel : text.save}
+          </Button>
+          <ExportStatus {...state} />
+        </div>
+      </form>
+    </Dialog>
+  );
+}

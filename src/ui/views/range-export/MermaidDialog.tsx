@@ -1,0 +1,79 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
+import { rangeFileName, saveFile } from '../../components/image-export/files.ts';
+import { runTitle } from '../../components/sharing/run-title.ts';
+import { isMac, manualCopyHint, useCopy } from '../../hooks/use-copy.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { useStore } from '../../store/index.ts';
+import { dialogText } from '../dialogs/text.ts';
+import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
+import { MAX_DIAGRAM_LENGTH, mermaidDiagram } from './mermaid.ts';
+import styles from './range-export.module.css';
+import { rangeExportText } from './text.ts';
+import { fetchEventSequence, useExportRange } from './use-export-range.ts';
+
+const text = rangeExportText.mermaid;
+
+/** Shows a time range as Mermaid code, to copy or download. */
+export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
+  const { range, fields } = useExportRange();
+  const [includesHeartbeats, setIncludesHeartbeats] = useState(false);
+  const { code, problem } = useDiagram(range, includesHeartbeats);
+  const box = useRef<HTMLTextAreaElement>(null);
+  const { copyStatus, copiedText, copy } = useCopy(box);
+  const status = copiedText === code ? copyStatus : 'idle';
+  const copyMessage = status === 'blocked' ? manualCopyHint(isMac()) : status === 'copied' ? text.copied : '';
+  const save = () =>
+    saveFile(new Blob([code], { type: 'text/vnd.mermaid' }), rangeFileName(useStore.getState(), range!, 'mmd'));
+  return (
+    <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
+      <p>{text.intro}</p>
+      <div className={styles.range}>
+        <TimeRangeFields {...fields} />
+      </div>
+      <label className={styles.check}>
+        <input
+          type="checkbox"
+          checked={includesHeartbeats}
+          onChange={(event) => setIncludesHeartbeats(event.currentTarget.checked)}
+        />
+        {text.includeHeartbeats}
+      </label>
+      <textarea ref={box} className={styles.code} aria-label={text.code} readOnly rows={9} wrap="off" value={code} />
+      <div className={styles.buttons}>
+        <Button unavailable={code === ''} onClick={save}>
+          {text.save}
+        </Button>
+        <Button variant="primary" unavailable={code === ''} onClick={() => void copy(code)}>
+          {text.copy}
+        </Button>
+        <ExportStatus progress={null} message={problem || copyMessage} hasFailed={problem !== ''} />
+      </div>
+    </Dialog>
+  );
+}
+
+/** `code` is '' while the range is invalid or loading, or if there is a problem. */
+function useDiagram(range: TimeRange | null, includesHeartbeats: boolean) {
+  const title = useStore(runTitle);
+  const [result, setResult] = useState<EventSequence | Error | null>(null);
+  const { from, to } = range ?? {};
+  useEffect(() => {
+    if (from === undefined || to === undefined) return undefined;
+    let isCurrent = true;
+    const show = (next: EventSequence | Error) => isCurrent && setResult(next);
+    fetchEventSequence({ from, to }).then(show, show);
+    return () => {
+      isCurrent = false;
+      setResult(null);
+    };
+  }, [from, to]);
+  return useMemo(() => {
+    if (result === null || result instanceof Error) return { code: '', problem: result?.message ?? '' };
+    const code = mermaidDiagram(result, title, includesHeartbeats);
+    return code.length > MAX_DIAGRAM_LENGTH
+      ? { code: '', problem: text.tooLong(MAX_DIAGRAM_LENGTH) }
+      : { code, problem: '' };
+  }, [result, title, includesHeartbeats]);
+}

@@ -1,0 +1,61 @@
+/** Draws a time range of the open run frame by frame, and saves it as a GIF. The run's position doesn't change. */
+import type { Focus, FocusView } from '../../../formats/focus.ts';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import { paintSlide } from '../../components/file-export/slide-painter.ts';
+import { fileExportText } from '../../components/file-export/text.ts';
+import { type ExportJob, ExportProblem } from '../../components/file-export/use-export-job.ts';
+import { rangeFileName, rasterize, saveFile } from '../../components/image-export/files.ts';
+import { runTitle } from '../../components/sharing/run-title.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { MAX_KEY_EVENTS, planAnimation } from './animation-frames.ts';
+import { AnimationSlide } from './AnimationSlide.tsx';
+import { createGifWriter } from './gif-writer.ts';
+import { rangeExportText } from './text.ts';
+import { fetchEventSequence } from './use-export-range.ts';
+
+const VIEWS = {
+  cluster: ['cluster'],
+  logs: ['logs'],
+  both: ['cluster', 'logs'],
+  timeline: ['timeline'],
+} as const satisfies Record<string, readonly FocusView[]>;
+export type AnimationPicture = keyof typeof VIEWS;
+
+/** GIF pixels per slide unit. The smallest text is then 16 pixels high. */
+const PIXEL_DENSITY = 0.75;
+/** More clients than this would crowd out the servers. */
+const MAX_CLIENTS = 3;
+
+/** Resolves with the file's name. */
+export async function saveAnimation(range: TimeRange, picture: AnimationPicture, job: ExportJob): Promise<string> {
+  const state = useStore.getState();
+  const sequence = await fetchEventSequence(range);
+  const frames = planAnimation(sequence);
+  if (frames === null) throw new ExportProblem(rangeExportText.gif.tooManyKeyEvents(MAX_KEY_EVENTS));
+  const focus = focusOf(picture, sequence);
+  const gif = createGifWriter();
+  for (const [i, { moment, since, headline, duration }] of frames.entries()) {
+    const query = { focus, since: picture === 'timeline' ? sequence.start : since };
+    const scene = await actions.fetchRangeData({ type: 'getSceneAt', query, moment });
+    if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
+    const svg = paintSlide(<AnimationSlide title={runTitle(state)} headline={headline} scene={scene} />);
+    const context = await rasterize(svg, PIXEL_DENSITY);
+    job.signal.throwIfAborted();
+    gif.addFrame(context.getImageData(0, 0, context.canvas.width, context.canvas.height), duration);
+    job.reportProgress(i + 1, frames.length);
+  }
+  const name = rangeFileName(state, range, 'gif');
+  saveFile(gif.finish(), name);
+  return name;
+}
+
+function focusOf(picture: AnimationPicture, { events }: EventSequence): Focus {
+  const views: readonly FocusView[] = VIEWS[picture];
+  const clients = [...new Set(events.map(({ client }) => client))].filter((client) => client !== 0);
+  return {
+    views,
+    clients: clients.slice(0, MAX_CLIENTS).sort((a, b) => a - b),
+    // A pattern without properties matches every message.
+    messages: views.includes('cluster') ? [{}] : [],
+  };
+}

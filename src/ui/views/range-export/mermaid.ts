@@ -1,0 +1,120 @@
+/** Writes the events of a time range as a Mermaid sequence diagram. */
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { plainText } from '../../../narration/core/parts.ts';
+import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
+import { STATE_TEXT } from '../../../narration/state/state-text.ts';
+import type { EventId } from '../../../sim/state/types.ts';
+import type { MessageField } from '../../../workers/simulation/protocol.ts';
+import type {
+  EventSequence,
+  SequenceEvent,
+  SequenceMessage,
+} from '../../../workers/simulation/queries/event-sequence.ts';
+
+import { fillLines } from '../../components/image-export/text.ts';
+
+/** By default, Mermaid refuses to draw more characters than this. */
+export const MAX_DIAGRAM_LENGTH = 50_000;
+
+/** The arrow and the message's name already show these fields. */
+const REDUNDANT_FIELDS: ReadonlySet<string> = new Set(['candidateId', 'leaderId', 'voteGranted', 'success', 'data']);
+/** Longer lines would push the participants far apart. */
+const MAX_LINE_LENGTH = 36;
+
+const FATE_LABELS: Readonly<Record<SequenceMessage['fate'], string>> = {
+  arrived: '',
+  inFlight: 'still in flight',
+  loss: 'lost',
+  dropped: 'dropped',
+  cut: 'lost: link cut',
+  down: 'lost: receiver down',
+};
+
+/**
+ * Mermaid's arrows are horizontal, so each message appears where it arrives or is lost. Notes say what the servers and
+ * clients did.
+ */
+export function mermaidDiagram(sequence: EventSequence, title: string, includesHeartbeats: boolean): string {
+  const { start, end, serverCount, events, unfinishedMessages } = sequence;
+  const isShown = includesHeartbeats ? () => true : createHeartbeatFilter(sequence);
+  const servers = Array.from({ length: serverCount }, (_, i) => `S${i + 1}`);
+  const clientIds = [...events, ...unfinishedMessages].map(({ client }) => client ?? 0).filter((id) => id !== 0);
+  const clients = [...new Set(clientIds)].sort((a, b) => a - b).map((id) => `C${id}`);
+  const allServers = [...new Set([servers[0], servers.at(-1)])].join(',');
+
+  const latestNotes = new Map<string, EventId>();
+  // An arrow below a later note about its sender would otherwise seem to have been sent after that note.
+  const arrowOf = (message: SequenceMessage) =>
+    arrow(message, (latestNotes.get(participantOf(message.from, message.client)) ?? -1) > message.sendEventId);
+  const lines: string[] = [];
+  for (const event of events) {
+    const { id, client, message, row } = event;
+    if (message !== null && isShown(message)) lines.push(arrowOf(message));
+    const note = noteOf(event);
+    if (note === '') continue;
+    const participant = row!.server === 0 && client === 0 ? allServers : participantOf(row!.server, client);
+    latestNotes.set(participant, id);
+    lines.push(`Note over ${participant}: ${label(wrapAtSeparator(note.split(' '), ' '))}`);
+  }
+  return [
+    'sequenceDiagram',
+    // The time comes first, because Mermaid gives a special meaning to some words at the start of a text.
+    `title ${escapeText(`${formatClock(start.now)} to ${formatClock(end.now)} s · ${title}`)}`,
+    ...clients.map((name) => `actor ${name}`),
+    ...servers.map((name) => `participant ${name}`),
+    ...lines,
+    ...unfinishedMessages.filter(isShown).map(arrowOf),
+  ]
+    .join('\n  ')
+    .concat('\n');
+}
+
+/** The id 0 stands for a client. */
+const participantOf = (id: number, client = 1): string => (id === 0 ? `C${client}` : `S${id}`);
+
+/** Returns '' if the event needs no note. The arrow of a lost message already says what happened to it. */
+function noteOf({ row, message }: SequenceEvent): string {
+  const sentence = row !== null && (message === null || message.fate === 'arrived') ? notableSentenceOf(row) : null;
+  return sentence === null ? '' : plainText(sentence.headline);
+}
+
+/** Hides each heartbeat that has no notable effect and is not rejected, along with its reply. */
+function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSequence) {
+  const messages = [...events.flatMap(({ message }) => message ?? []), ...unfinishedMessages];
+  const eventsThatSendMore = new Set(messages.filter(({ kind }) => kind !== 'stored').map((sent) => sent.sendEventId));
+  const heartbeatEvents = events.filter(({ message }) => message?.kind === 'heartbeat');
+  const quietEvents = heartbeatEvents.filter((event) => noteOf(event) === '' && !eventsThatSendMore.has(event.id));
+  const quietEventIds = new Set(quietEvents.map(({ id }) => id));
+  const quietHeartbeats = new Set(quietEvents.map(({ message }) => message));
+  return (message: SequenceMessage): boolean => {
+    const { kind, fate, sendEventId } = message;
+    if (kind === 'heartbeat') return fate !== 'inFlight' && !quietHeartbeats.has(message);
+    return kind !== 'stored' || (sendEventId >= start.events && !quietEventIds.has(sendEventId));
+  };
+}
+
+function arrow(message: SequenceMessage, showsSendTime: boolean): string {
+  const { kind, from, to, client, isReply, fields, sentAt, fate } = message;
+  const head = fate === 'arrived' ? '>>' : fate === 'inFlight' ? ')' : 'x';
+  const remarks = [showsSendTime ? `sent at ${formatClock(sentAt)} s` : '', FATE_LABELS[fate]].filter(Boolean);
+  const name = STATE_TEXT.nameParts.message[kind];
+  const text = label([
+    remarks.length === 0 ? name : `${name} (${remarks.join(', ')})`,
+    ...wrapAtSeparator(fields.flatMap(fieldTexts), ', '),
+  ]);
+  return `${participantOf(from, client)}${isReply ? '--' : '-'}${head}${participantOf(to, client)}: ${text}`;
+}
+
+function fieldTexts([name, value]: MessageField): readonly string[] {
+  if (REDUNDANT_FIELDS.has(name)) return [];
+  return typeof value === 'object' ? value.map((entry) => `[${entry}]`) : [`${name} ${String(value)}`];
+}
+
+const wrapAtSeparator = (pieces: readonly string[], separator: string): readonly string[] =>
+  fillLines(pieces, separator, (line) => line.length <= MAX_LINE_LENGTH);
+
+const label = (lines: readonly string[]): string => lines.map(escapeText).join('<br/>');
+
+/** Writes every character that Mermaid or Markdown could interpret as an entity code, and keeps the text on one line. */
+const escapeText = (text: string): string =>
+  text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[#;<>&%$`*\\"]/g, (character) => `#${character.charCodeAt(0)};`);

@@ -1,0 +1,33 @@
+import { formatClock, formatCount } from '../../../narration/core/numbers.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+
+export const rangeExportText = {
+  afterEnd: (end: Micros) =>
+    `The run ends at ${formatClock(end)} s. Enter an earlier time, or play the run further first.`,
+  noEvents: 'Nothing happens in this time range. Choose a longer range, or play the run first.',
+  tooManyEvents: 'This time range has too many events. Choose a shorter range.',
+
+  gif: {
+    title: 'Export an animation',
+    intro: (maxKeyEvents: number) =>
+      `Choose a range of simulated time in seconds. The GIF pauses at each key event, such as a vote or a commit, and can show up to ${maxKeyEvents} of them. It is 960 × 540 pixels and repeats forever.`,
+    picture: 'Picture',
+    pictures: { cluster: 'Cluster', logs: 'Logs', both: 'Cluster and logs', timeline: 'Timeline' },
+    save: 'Download GIF',
+    tooManyKeyEvents: (max: number) => `This time range has more than ${max} key events. Choose a shorter range.`,
+    time: (now: Micros) => `${formatClock(now)} s`,
+  },
+
+  mermaid: {
+    title: 'Export a sequence diagram',
+    intro:
+      'Choose a range of simulated time in seconds. Then paste the code into a “mermaid” code block on GitHub, on GitLab or in your notes. Each message appears where it arrives or is lost.',
+    includeHeartbeats: 'Include heartbeats that change nothing',
+    code: 'Mermaid code',
+    copy: 'Copy code',
+    copied: 'Copied',
+    save: 'Download file',
+    tooLong: (max: number) =>
+      `The diagram has more than ${formatCount(max)} characters, which is Mermaid’s limit. Choose a shorter range.`,
+  },
+} as const;
