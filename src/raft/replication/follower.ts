@@ -149,3 +149,6 @@ function learnCommitIndex(
 
 /** Whether a report says that AppendEntries failed the consistency check. */
 export const isLogMismatch = ({ rule, verdict }: Fired): boolean => rule === 'AE-2' && verdict === 'refused';
+
+/** Whether a report says that the consistency check succeeded. */
+export const isLogMatch = ({ rule, verdict }: Fired): boolean => rule === 'AE-2' && verdict === 'acted';

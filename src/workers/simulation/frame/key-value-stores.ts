@@ -28,6 +28,6 @@ export function createKeyValueSampler(
   };
 }
 
-function firstKeys({ keys, values }: StateMachine, limit: number): KeyValues {
+export function firstKeys({ keys, values }: StateMachine, limit: number): KeyValues {
   return keys.slice(0, limit).map((key, i) => [key, values[i]!] as const);
 }

@@ -1,5 +1,6 @@
 /** Builds the scene for the current moment of a history. */
-import type { History } from '../../../history/record/history.ts';
+import type { Focus } from '../../../formats/focus.ts';
+import { type History, worldAt } from '../../../history/index.ts';
 import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
 import { toArray, type World } from '../../../sim/index.ts';
 import { clientOperation, newestOperations } from '../frame/client-operations.ts';
@@ -10,7 +11,9 @@ import { networkState } from '../frame/network-state.ts';
 import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
 import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
 import type { LogWindow, ServerState } from '../frame/types.ts';
+import { logDetails } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
+import { recentEvents } from './recent-events.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
@@ -20,11 +23,15 @@ const MAX_VIOLATIONS = 8;
 
 export function buildScene(history: History, { focus, since }: SceneQuery): Scene {
   const { world } = history;
+  const logs = logsOf(world, focus);
+  const earlierWorld = since.events < world.events ? worldAt(history, since) : world;
   return {
     focus,
     now: world.now,
     servers: serverStates(world),
-    logs: logsOf(world),
+    earlierServers: serverStates(earlierWorld),
+    logs,
+    logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, recentEvents(history, since), logs) : [],
     messages: sceneMessages(history, focus, since),
     network: networkState(world, REVISION),
     membership: membershipState(world),
@@ -46,7 +53,9 @@ function serverStates(world: World): readonly ServerState[] {
   }));
 }
 
-function logsOf(world: World): LogWindow {
+/** The window ends with the longest log, unless an entry in the focus would then be left out. */
+function logsOf(world: World, { entries = [] }: Focus): LogWindow {
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  return logWindow(logs, world, { logEnd: 0, logColumns: MAX_LOG_COLUMNS }, REVISION);
+  const logEnd = Math.min(...entries.map(({ index }) => index)) + MAX_LOG_COLUMNS - 1;
+  return logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, REVISION);
 }

@@ -5,6 +5,7 @@ import type { Moment } from '../../../history/index.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
+import type { LogDetails } from './log-details.ts';
 import type { SceneMessage } from './messages.ts';
 
 export interface SceneQuery {
@@ -21,7 +22,11 @@ export interface Scene {
   readonly now: Micros;
   /** In order of their ids, so S1 comes first. */
   readonly servers: readonly ServerState[];
+  /** The servers as they were at the query's `since`. Servers that were added later are missing. */
+  readonly earlierServers: readonly ServerState[];
   readonly logs: LogWindow;
+  /** One for each server, or none if the focus doesn't have the logs view. */
+  readonly logDetails: readonly LogDetails[];
   /** The messages that the focus selects. */
   readonly messages: readonly SceneMessage[];
   readonly network: NetworkState;

@@ -1,5 +1,93 @@
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { Description } from '../parts/Description.tsx';
+import { Dimmed } from '../parts/Dimmed.tsx';
+import { isServerInFocus } from '../parts/focus.ts';
+import { PictureServer } from '../parts/PictureServer.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { describeServer } from '../parts/server-text.ts';
 import type { PictureViewProps } from '../types.ts';
+import { describeValue } from './field-values.ts';
+import { FieldCell } from './FieldCell.tsx';
+import { chooseServers, omittedServersText } from './shown-servers.ts';
+import styles from './state.module.css';
+import { tableRows } from './table-rows.ts';
 
-export function StatePicture({ width, height }: PictureViewProps) {
-  return <rect width={width} height={height} fill="none" />;
+const MIN_COLUMN_PITCH = 96;
+const MAX_COLUMN_PITCH = 400;
+const MIN_ROW_PITCH = 36;
+const MAX_ROW_PITCH = 170;
+const CELL_GAP = 10;
+/** The width of the column that says "On disk" and "In memory". */
+const STORAGE_WIDTH = 122;
+
+/** A table of variables, with one column for each server. */
+export function StatePicture({ scene, width, height }: PictureViewProps) {
+  const isNarrow = width < 900;
+  const [margin, titleSize] = isNarrow ? [14, 22] : [36, 30];
+  const allRows = tableRows(scene);
+  const radius = allRows.length > 3 ? 30 : 38;
+  const top = 2.6 * radius + 22;
+  const rows = allRows.slice(0, Math.floor((height - top) / MIN_ROW_PITCH));
+  const rowPitch = Math.min(MAX_ROW_PITCH, (height - top - 6) / rows.length);
+  const storages = [...new Set(rows.flatMap(({ storage }) => storage ?? []))];
+  const titleLeft = margin + (storages.length > 0 ? STORAGE_WIDTH : 0);
+  const left = titleLeft + Math.max(...rows.map(({ title }) => lineWidth(title, titleSize, true))) + 16;
+  const capacity = Math.max(1, Math.floor((width - margin - left) / MIN_COLUMN_PITCH));
+  const { servers, omittedCount } = chooseServers(scene, Math.min(capacity, isNarrow ? 3 : 5), capacity);
+  const columnPitch = Math.min(MAX_COLUMN_PITCH, (width - margin - left + CELL_GAP) / servers.length);
+  const description = servers.map(
+    (server) =>
+      `${describeServer(server)}. ${rows.map((row) => describeValue(row.title, row.valueOf(server))).join(' ')}`,
+  );
+  return (
+    <>
+      <Description text={`State of the servers. ${description.join(' ')}`} width={width} height={height} />
+      {omittedCount > 0 && (
+        <PictureText
+          x={margin}
+          y={top / 2}
+          text={omittedServersText(omittedCount)}
+          size={22}
+          tone="muted"
+          maxWidth={left - margin}
+        />
+      )}
+      {storages.map((storage) => {
+        const start = top + rowPitch * rows.findIndex((row) => row.storage === storage);
+        const length = rowPitch * rows.filter((row) => row.storage === storage).length - CELL_GAP;
+        return (
+          <g key={storage}>
+            <path className={styles.groupBar} d={`M${titleLeft - 14},${start}v${length}`} />
+            <PictureText x={margin} y={start + length / 2} text={storage} tone="muted" maxWidth={STORAGE_WIDTH - 22} />
+          </g>
+        );
+      })}
+      {rows.map(({ title }, row) => (
+        <PictureText
+          key={title}
+          x={titleLeft}
+          y={top + (row + 0.5) * rowPitch - CELL_GAP / 2}
+          text={title}
+          size={titleSize}
+          isBold
+        />
+      ))}
+      {servers.map((server, column) => {
+        const sides = { left: left + column * columnPitch, right: left + (column + 1) * columnPitch - CELL_GAP };
+        return (
+          <Dimmed key={server.id} when={!isServerInFocus(scene.focus, server.id)}>
+            <PictureServer server={server} x={(sides.left + sides.right) / 2} y={1.3 * radius + 8} radius={radius} />
+            {rows.map(({ title, field, valueOf }, row) => (
+              <FieldCell
+                key={title}
+                value={valueOf(server)}
+                box={{ ...sides, top: top + row * rowPitch, bottom: top + (row + 1) * rowPitch - CELL_GAP }}
+                draws={`field:${field}:${server.id}`}
+              />
+            ))}
+          </Dimmed>
+        );
+      })}
+    </>
+  );
 }

@@ -1,5 +1,5 @@
 /** Status lines for a server's pending reads, lease and clock. Each line is a list of texts, the longest first. */
-import { pluralize } from '../../../../narration/index.ts';
+import { pendingReadsTexts } from '../../../components/pending-reads.ts';
 import type { ServerState } from '../../../store/index.ts';
 
 type Line = readonly string[];
@@ -8,18 +8,9 @@ type Line = readonly string[];
 export function readStatusLines({ pendingReads, lease, clockRate }: ServerState, now: number): readonly Line[] {
   // `clockRate` is set only for a drifting clock.
   const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate}%`, `clock ${clockRate}%`];
-  return [pendingReads && readsLine(pendingReads), lease && leaseLine(lease.endsAt - now), clock].filter(
+  return [pendingReads && pendingReadsTexts(pendingReads), lease && leaseLine(lease.endsAt - now), clock].filter(
     (line) => line !== undefined,
   );
-}
-
-function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['pendingReads']>): Line {
-  // `waitsFor` is what the oldest pending read is waiting for.
-  const awaitedText = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
-    waitsFor
-  ];
-  const reads = count === 1 ? 'read needs' : `${count} reads need`;
-  return [`${reads} ${awaitedText}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
 }
 
 function leaseLine(timeLeft: number): Line {

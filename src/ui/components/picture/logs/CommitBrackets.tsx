@@ -1,0 +1,74 @@
+import type { Index } from '../../../../raft/core/types.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import styles from './logs.module.css';
+
+interface CommitBracketsProps {
+  readonly scene: Scene;
+  /** The servers that have a row. */
+  readonly servers: readonly ServerState[];
+  readonly columns: LogColumns;
+  readonly y: number;
+}
+
+/** Says below the logs which indexes are committed, like Figure 6 of the paper. */
+export function CommitBrackets({ scene: { logs }, servers, columns, y }: CommitBracketsProps) {
+  const lastIndex = Math.min(columns.last, Math.max(...servers.map((server) => server.lastIndex)));
+  const lastCommitted = Math.max(
+    columns.first - 1,
+    ...logs.entries.filter(({ committed }) => committed).map(({ index }) => index),
+  );
+  // Entries from the starting logs may have been committed before the run.
+  const lastUnknown = Math.max(
+    lastCommitted,
+    ...logs.entries.filter(({ isCommitStatusUnknown }) => isCommitStatusUnknown).map(({ index }) => index),
+  );
+  const bracket = (first: Index, last: Index, text: string, overflowSide: 'left' | 'right') =>
+    first <= last && (
+      <Bracket left={columnLeft(columns, first)} right={columnRight(columns, last)} {...{ y, text, overflowSide }} />
+    );
+  return (
+    <>
+      {bracket(columns.first, Math.min(lastIndex, lastCommitted), 'committed', 'left')}
+      {bracket(lastUnknown + 1, lastIndex, 'not committed', 'right')}
+    </>
+  );
+}
+
+interface BracketProps {
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+  readonly text: string;
+  /** Where the label goes if it is wider than the bracket. */
+  readonly overflowSide: 'left' | 'right';
+}
+
+function Bracket({ left, right, y, text, overflowSide }: BracketProps) {
+  const textWidth = lineWidth(text, 22, true);
+  const arm = (right - left - textWidth) / 2 - 4;
+  const fits = arm >= 0;
+  const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
+  // A label that fits in neither place is left out, because the cells show the same by their fill.
+  if (!fits && outsideX < textWidth / 2) return null;
+  return (
+    <>
+      <path
+        className={styles.bracket}
+        d={fits ? `M${left},${y - 11}v12h${arm}M${right},${y - 11}v12h${-arm}` : `M${left},${y - 11}v12H${right}v-12`}
+      />
+      <PictureText
+        x={fits ? (left + right) / 2 : outsideX}
+        y={y}
+        text={text}
+        size={22}
+        anchor="middle"
+        tone="muted"
+        isBold
+      />
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
+import { cellBox, columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { commandTexts } from './entry-text.ts';
+import { EntryShape } from './EntryShape.tsx';
+
+interface DeletedEntriesProps {
+  /** At least one entry, in index order. */
+  readonly entries: readonly LogCell[];
+  readonly label: string;
+  readonly columns: LogColumns;
+  readonly top: number;
+  readonly height: number;
+}
+
+/** The entries that a log no longer has, crossed out below the places where they were. */
+export function DeletedEntries({ entries, label, columns, top, height }: DeletedEntriesProps) {
+  const y = top + height / 2;
+  const start = columnLeft(columns, entries[0]!.index) - 10;
+  const labelPosition =
+    start - lineWidth(label, 22, true) >= columns.left
+      ? ({ x: start, anchor: 'end' } as const)
+      : { x: columnRight(columns, entries.at(-1)!.index) + 10 };
+  return (
+    <>
+      {entries.map((entry) => (
+        <EntryShape
+          key={entry.index}
+          term={entry.term}
+          commands={commandTexts(entry)}
+          look="deleted"
+          box={cellBox(columns, entry.index, y, height)}
+        />
+      ))}
+      <PictureText {...labelPosition} y={y} text={label} size={22} tone="danger" isBold />
+    </>
+  );
+}

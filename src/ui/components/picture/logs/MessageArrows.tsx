@@ -1,0 +1,70 @@
+import type { ServerId } from '../../../../raft/core/types.ts';
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import { Arrow } from '../parts/Arrow.tsx';
+import { describeMessage, messageToken } from '../parts/message-text.ts';
+import { Target } from '../parts/Target.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import styles from './logs.module.css';
+import { isReply } from './message-notes.ts';
+
+interface MessageArrowsProps {
+  readonly messages: readonly SceneMessage[];
+  /** The right end of the logs. */
+  readonly left: number;
+  /** The vertical middle of each row, by server id. */
+  readonly rowYs: ReadonlyMap<ServerId, number>;
+}
+
+/** The width that the arrows take. */
+export const ARROWS_WIDTH = 74;
+const REQUEST_REACH = 46;
+const REPLY_REACH = 60;
+/** The distance between two arrows that end at the same row. */
+const SPACING = 24;
+
+/** Arrows from the end of the sender's log to the end of the recipient's. An arrow is dashed until its message arrives. */
+export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
+  // All requests from one server share the start of their arrows, and so do all replies to one server.
+  const portOf = (message: SceneMessage, server: ServerId): string =>
+    isReply(message) === (message.to === server) ? String(isReply(message)) : `message ${message.id}`;
+  const yOf = (message: SceneMessage, server: ServerId): number | undefined => {
+    const rowY = rowYs.get(server);
+    const own = messages.filter(({ from, to }) => from === server || to === server);
+    const ports = [...new Set(own.map((other) => portOf(other, server)))];
+    const spacing = Math.min(SPACING, (2 * SPACING) / ports.length);
+    return rowY === undefined
+      ? rowY
+      : rowY + (ports.indexOf(portOf(message, server)) - (ports.length - 1) / 2) * spacing;
+  };
+  return messages.map((message) => {
+    const [fromY, toY] = [yOf(message, message.from), yOf(message, message.to)];
+    const y = toY ?? fromY;
+    if (y === undefined) return null;
+    const x = left + (isReply(message) ? REPLY_REACH : REQUEST_REACH);
+    const ends = [
+      { x, y },
+      { x: left + 4, y },
+    ] as const;
+    const [from, to] = toY === undefined ? [ends[1], ends[0]] : ends;
+    const isLost = message.status === 'lost';
+    return (
+      <Target
+        key={message.id}
+        target={{ kind: 'message', message: message.id }}
+        label={describeMessage(message)}
+        box={{ left, top: y - 20, right: left + ARROWS_WIDTH - 6, bottom: y + 20 }}
+      >
+        <g data-draws={messageToken(message)}>
+          {fromY !== undefined && toY !== undefined && (
+            <path className={styles.route} d={`M${left + 4},${fromY}H${x}V${toY}h-3`} />
+          )}
+          {isLost ? (
+            <VerdictMark kind="cross" x={x - 16} y={y} size={28} />
+          ) : (
+            <Arrow from={from} to={to} thickness={4} isDashed={message.status !== 'delivered'} />
+          )}
+        </g>
+      </Target>
+    );
+  });
+}

@@ -1,0 +1,87 @@
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import type { ConsistencyCheck } from '../../../../workers/simulation/scene/log-details.ts';
+import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { EntryShape } from './EntryShape.tsx';
+import styles from './logs.module.css';
+
+interface MessageLaneProps {
+  /** The latest AppendEntries to the server. */
+  readonly message: SceneMessage;
+  readonly checks: readonly ConsistencyCheck[];
+  readonly columns: LogColumns;
+  /** The vertical middle of the free space beside the recipient's row. */
+  readonly y: number;
+  readonly height: number;
+}
+
+export const MIN_LANE_HEIGHT = 40;
+const BADGE_RADIUS = 17;
+
+/**
+ * The space between two logs. It shows the entries of an AppendEntries that is on its way, in their columns. Afterward,
+ * it shows the result of each consistency check at its prevLogIndex.
+ */
+export function MessageLane({ message, checks, columns, y, height }: MessageLaneProps) {
+  const showsPrevLog = message.chosenFields.some(([name]) => name === 'prevLogIndex');
+  if (message.status === 'delivered') {
+    const shown = checks.filter(({ prevLogIndex }) => hasColumn(columns, prevLogIndex));
+    if (shown.length === 0 || (!showsPrevLog && shown.every(({ hasPassed }) => hasPassed))) return null;
+    // The last check at an index replaces earlier ones.
+    const results = new Map(shown.map(({ prevLogIndex, hasPassed }) => [prevLogIndex, hasPassed]));
+    const xs = [...results.keys()].map((index) => columnCenter(columns, index));
+    return (
+      <>
+        {[...results.values()].map((hasPassed, i) => (
+          <g key={i}>
+            <circle className={styles.checkBadge} cx={xs[i]} cy={y} r={BADGE_RADIUS} />
+            <VerdictMark kind={hasPassed ? 'tick' : 'cross'} x={xs[i]!} y={y} size={22} />
+          </g>
+        ))}
+        <LaneLabel
+          text={results.size === 1 ? 'consistency check' : 'consistency checks'}
+          start={Math.min(...xs) - BADGE_RADIUS}
+          end={Math.max(...xs) + BADGE_RADIUS}
+          {...{ columns, y }}
+        />
+      </>
+    );
+  }
+  const entries = message.entries.filter(({ index }) => hasColumn(columns, index));
+  if (entries.length === 0 || message.status === 'lost') return null;
+  return (
+    <>
+      {entries.map(({ index, term, text }) => (
+        <EntryShape
+          key={index}
+          term={term}
+          commands={[text || 'no-op']}
+          look="unknown"
+          box={cellBox(columns, index, y, Math.min(46, height - 8))}
+        />
+      ))}
+      <LaneLabel
+        text="in the message"
+        start={columnLeft(columns, entries[0]!.index)}
+        end={columnLeft(columns, entries.at(-1)!.index + 1)}
+        {...{ columns, y }}
+      />
+    </>
+  );
+}
+
+interface LaneLabelProps extends Pick<MessageLaneProps, 'columns' | 'y'> {
+  readonly text: string;
+  /** The extent of the marks that the label names. */
+  readonly start: number;
+  readonly end: number;
+}
+
+function LaneLabel({ text, start, end, columns, y }: LaneLabelProps) {
+  const width = lineWidth(text, 22) + 8;
+  if (end + width <= columnLeft(columns, columns.last + 1) && start - width < columns.left)
+    return <PictureText x={end + 8} y={y} text={text} size={22} tone="muted" />;
+  return start - width >= 0 && <PictureText x={start - 8} y={y} text={text} size={22} tone="muted" anchor="end" />;
+}

@@ -1,0 +1,40 @@
+import { lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import type { NoteLine } from './message-notes.ts';
+
+interface RowNoteProps {
+  readonly lines: readonly NoteLine[];
+  readonly x: number;
+  /** The vertical middle. */
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+const PREFERRED_SIZE = 26;
+
+/** Wraps a list of fields between its items, so that no field is separated from its value. */
+function wrapLines(lines: readonly NoteLine[], width: number, size: number): readonly NoteLine[] {
+  return lines.flatMap((line) => {
+    const wrap = (text: string) => wrapText(text, width, size, line.isBold);
+    const texts = wrap(line.text).length === 1 ? [line.text] : line.text.split(', ').flatMap(wrap);
+    return texts.map((text) => ({ ...line, text }));
+  });
+}
+
+/** A few lines beside a log. If they don't all fit, the bold ones are kept. */
+export function RowNote({ lines, x, y, width, height }: RowNoteProps) {
+  const largeLines = wrapLines(lines, width, PREFERRED_SIZE);
+  const fitsLarge = largeLines.length === lines.length && lines.length * lineHeightOf(PREFERRED_SIZE) <= height;
+  const size = fitsLarge ? PREFERRED_SIZE : MIN_TEXT_SIZE;
+  const lineHeight = lineHeightOf(size);
+  const wrapped = wrapLines(lines, width, size);
+  const kept = [...wrapped]
+    .sort((a, b) => Number(b.isBold) - Number(a.isBold))
+    .slice(0, Math.floor(height / lineHeight));
+  return wrapped
+    .filter((line) => kept.includes(line))
+    .map((line, i) => (
+      <PictureText key={i} x={x} y={y + (i - (kept.length - 1) / 2) * lineHeight} size={size} {...line} />
+    ));
+}

@@ -1,0 +1,53 @@
+import { columnCenter, columnLeft, LABEL_HEIGHT, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { placePointerLabels, POINTER_LABEL_SIZE } from '../../../geometry/picture/logs/pointer-labels.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import styles from './logs.module.css';
+import type { RowPointer } from './row-pointers.ts';
+
+interface RowPointersProps {
+  readonly pointers: readonly RowPointer[];
+  readonly columns: LogColumns;
+  /** The edges of the row's cells. */
+  readonly top: number;
+  readonly bottom: number;
+  /** The labels end before this position. */
+  readonly right: number;
+}
+
+/** The pointers below one log, each with its label. A pointer to an index outside the columns stays at their edge. */
+export function RowPointers({ pointers, columns, top, bottom, right }: RowPointersProps) {
+  const halfGap = (columns.pitch - columns.cellWidth) / 2;
+  const placed = pointers.map((pointer) => {
+    const index = Math.max(columns.first - 1, Math.min(columns.last + 1, pointer.index));
+    const isAtCell = pointer.shape !== 'bar' && index >= columns.first && index <= columns.last;
+    const edgeX = columnLeft(columns, Math.min(index, columns.last) + 1) - halfGap;
+    return { ...pointer, x: isAtCell ? columnCenter(columns, index) : edgeX };
+  });
+  return (
+    <>
+      {placed.map(({ x, shape, text, draws }) =>
+        shape === 'bar' ? (
+          <rect
+            key={text}
+            className={styles.commitBar}
+            x={x - 3}
+            y={top}
+            width={6}
+            height={bottom - top + LABEL_HEIGHT - 4}
+            data-draws={draws}
+          />
+        ) : (
+          <path
+            key={text}
+            className={shape === 'filledTriangle' ? styles.filledPointer : styles.hollowPointer}
+            d={`M${x},${bottom + 6}l9,17h-18Z`}
+            data-draws={draws}
+          />
+        ),
+      )}
+      {placePointerLabels(placed, { left: columns.left - halfGap, right }).map((label) => (
+        <PictureText key={label.text} {...label} y={bottom + LABEL_HEIGHT / 2 + 2} size={POINTER_LABEL_SIZE} />
+      ))}
+    </>
+  );
+}

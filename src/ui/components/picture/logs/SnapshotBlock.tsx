@@ -1,0 +1,53 @@
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
+import { formatEntryRange } from '../../../../narration/index.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { type Box, boxCenter } from '../../../geometry/plane.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { storeTexts } from '../state/field-values.ts';
+import { entryRangeText } from './entry-text.ts';
+import styles from './logs.module.css';
+
+interface SnapshotBlockProps {
+  readonly server: ServerState;
+  readonly store: LogDetails['snapshotStore'];
+  /** Whether to show lastIncludedIndex and lastIncludedTerm. */
+  readonly showsMetadata: boolean;
+  readonly box: Box;
+}
+
+const MIN_HEIGHT_FOR_TWO_LINES = 60;
+
+/** The snapshot that replaces the start of a log, drawn as a stack of sheets. */
+export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlockProps) {
+  const { snapshotIndex, snapshot } = server;
+  const [width, height] = [box.right - box.left - 4, box.bottom - box.top - 4];
+  const { x, y } = boxCenter(box);
+  const range = formatEntryRange(snapshotIndex);
+  const content = storeTexts(store, snapshot?.keys ?? 0)[0];
+  const fitting = (texts: readonly string[], size: number, isBold: boolean) =>
+    texts.find((text) => lineWidth(text, size, isBold) <= width - 10);
+  const titles = [`Snapshot: ${content}`, 'Snapshot'];
+  const details = [
+    ...(showsMetadata ? [`lastIncludedIndex ${snapshotIndex}, lastIncludedTerm ${snapshot?.term}`] : []),
+    ...(showsMetadata ? [`up to entry ${snapshotIndex}, term ${snapshot?.term}`] : []),
+    entryRangeText(1, snapshotIndex),
+    range,
+  ];
+  const title = height >= MIN_HEIGHT_FOR_TWO_LINES ? fitting(titles, 26, true) : undefined;
+  const oneLine = fitting([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], 22, true) ?? '';
+  return (
+    <g data-draws={`field:snapshot:${server.id}`}>
+      <rect className={styles.snapshot} x={box.left + 4} y={box.top} width={width} height={height} rx={6} />
+      <rect className={styles.snapshot} x={box.left} y={box.top + 4} width={width} height={height} rx={6} />
+      {title === undefined ? (
+        <PictureText x={x - 2} y={y + 2} text={oneLine} size={22} anchor="middle" isBold />
+      ) : (
+        <>
+          <PictureText x={x - 2} y={y - 12} text={title} size={26} anchor="middle" isBold />
+          <PictureText x={x - 2} y={y + 18} text={fitting(details, 22, false) ?? ''} size={22} anchor="middle" />
+        </>
+      )}
+    </g>
+  );
+}

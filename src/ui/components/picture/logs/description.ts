@@ -1,0 +1,62 @@
+/** The logs view as text: the lines about clients, and the description for screen readers. */
+import { range } from 'd3';
+import { formatList, serversText } from '../../../../narration/index.ts';
+import type { ClientOperationState, ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { entryAt } from '../../../geometry/logs/cells.ts';
+import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { describeServer } from '../parts/server-text.ts';
+import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
+import { describeEntry, entryRangeText } from './entry-text.ts';
+import { messageSummary } from './message-notes.ts';
+
+export function clientLines({ focus, clientOperations }: Scene): readonly { text: string; draws: string }[] {
+  return (focus.clients ?? []).map((client) => {
+    const operation = clientOperations.findLast((candidate) => candidate.client === client);
+    return { text: `Client C${client}: ${operation ? operationText(operation) : 'idle'}`, draws: `client:${client}` };
+  });
+}
+
+function operationText({ command, outcome, result }: ClientOperationState): string {
+  const isRead = command.startsWith('get ');
+  const request = isRead ? command.replace('get', 'read') : `write ${command}`;
+  if (outcome !== 'done') return `${request}, ${outcome === 'pending' ? 'no response yet' : 'outcome unknown'}`;
+  return isRead || command.endsWith('+1') ? `${request} returned ${result || 'no value'}` : `${request} succeeded`;
+}
+
+export const partitionText = ({ network }: Scene): string =>
+  `A partition separates ${formatList(
+    network.sides.map((side) => `{${serversText(side)}}`),
+    'and',
+  )}`;
+
+/** A follower deletes entries only to replace them. Otherwise, the cause may be a crash or a faulty disk. */
+export function deletionLabel({ lastIndex }: ServerState, { deletedEntries: [first] }: LogDetails): string {
+  return first !== undefined && first.index <= lastIndex ? 'deleted' : 'gone from the log';
+}
+
+export function describeLogs(
+  scene: Scene,
+  servers: readonly ServerState[],
+  columns: LogColumns,
+  hidesVerdicts: boolean,
+): string {
+  const rows = servers.flatMap((server) => {
+    const { id, snapshotIndex, lastIndex } = server;
+    const details = scene.logDetails[id - 1]!;
+    const entries = range(Math.max(columns.first, snapshotIndex + 1), columns.last + 1)
+      .flatMap((index) => entryAt(scene.logs, id, index) ?? [])
+      .map((entry) => describeEntry(entry, hidesVerdicts));
+    const parts = snapshotIndex > 0 ? [`a snapshot of ${entryRangeText(1, snapshotIndex)}`, ...entries] : entries;
+    const deleted = details.deletedEntries.map((entry) => describeEntry(entry, true)).join('; ');
+    return [
+      `${describeServer(server)}. Log: ${lastIndex === 0 ? 'empty' : parts.join('; ') || entryRangeText(1, lastIndex)}.`,
+      ...(deleted ? [`Now ${deletionLabel(server, details)}: ${deleted}.`] : []),
+      ...printedFields(scene).map((field) => describeValue(FIELD_TITLES[field], fieldValue(scene, server, field))),
+    ];
+  });
+  const messages = scene.messages.map((message) => `${messageSummary(scene, message)}.`);
+  const partition = scene.network.sides.length > 0 ? [`${partitionText(scene)}.`] : [];
+  return ['Logs.', ...rows, ...partition, ...messages, ...clientLines(scene).map(({ text }) => `${text}.`)].join(' ');
+}

@@ -1,0 +1,27 @@
+/** The text of log entries in a picture. */
+import { formatCount } from '../../../../narration/index.ts';
+import type { Index } from '../../../../raft/core/types.ts';
+import { fullEntryText, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import type { EntryLook } from './EntryShape.tsx';
+
+/** Returns an entry's command, followed by its shorter forms. */
+export function commandTexts(entry: Pick<LogEntryData, 'command' | 'kind' | 'jointPhase'>): readonly string[] {
+  const { command, kind } = entry;
+  if (kind === 'configuration') return [fullEntryText(entry), 'config'];
+  if (command === '') return ['no-op'];
+  return command === 'register' ? ['new session', command, 'session'] : [command];
+}
+
+export const entryLook = ({ committed, isCommitStatusUnknown }: LogEntryData): EntryLook =>
+  committed ? 'committed' : isCommitStatusUnknown ? 'unknown' : 'uncommitted';
+
+/** "entry 3" or "entries 3–5" */
+export const entryRangeText = (first: Index, last: Index): string =>
+  first === last ? `entry ${formatCount(first)}` : `entries ${formatCount(first)}–${formatCount(last)}`;
+
+/** Describes an entry for screen readers, such as "entry 2, term 1, x=1, committed". */
+export function describeEntry(entry: LogEntryData, hidesVerdicts: boolean): string {
+  const look = entryLook(entry);
+  const status = hidesVerdicts || look === 'unknown' ? '' : look === 'committed' ? ', committed' : ', not committed';
+  return `entry ${entry.index}, term ${entry.term}, ${commandTexts(entry)[0]}${status}`;
+}

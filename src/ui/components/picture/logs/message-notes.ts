@@ -1,0 +1,95 @@
+/** The notes beside the logs that say what each message carries and what its recipient did with it. */
+import { pluralize } from '../../../../narration/index.ts';
+import type { ServerId } from '../../../../raft/core/types.ts';
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
+import { outcomeLabel } from '../parts/outcome-text.ts';
+import type { Tone } from '../parts/tones.ts';
+
+export interface NoteLine {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly isBold: boolean;
+}
+
+export const isReply = ({ type }: SceneMessage): boolean => type.endsWith('Response');
+
+/** The id 0 stands for a client. */
+const endName = ({ client }: SceneMessage, id: ServerId): string => (id === 0 ? `C${client}` : `S${id}`);
+
+const titleLine = (text: string): NoteLine => ({ text, tone: 'ink', isBold: true });
+const detailLines = (texts: readonly string[]): NoteLine[] =>
+  texts.length === 0 ? [] : [{ text: texts.join(', '), tone: 'ink', isBold: false }];
+
+/**
+ * Returns the note for a server's row. A request's label is in its sender's row, as far as it is the same for all
+ * recipients. Each recipient's row has the rest, and the result. A reply is described in its sender's row.
+ */
+export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[]): readonly NoteLine[] {
+  const hasRow = (server: ServerId): boolean => shownIds.includes(server);
+  const requests = scene.messages.filter((message) => !isReply(message));
+  const sharedLines = (sender: ServerId): readonly string[] => {
+    const labels = requests.filter(({ from, to }) => from === sender && hasRow(from) && hasRow(to)).map(messageLines);
+    const shared = (labels[0] ?? []).filter((line) => labels.every((label) => label.includes(line)));
+    return shared[0] === labels[0]?.[0] ? shared : [];
+  };
+  const labelLines = ([name, ...fields]: readonly string[], suffix = '') =>
+    name === undefined ? [] : [titleLine(name + suffix), ...detailLines(fields)];
+
+  const sent = labelLines(sharedLines(id));
+  const others = scene.messages.flatMap((message): readonly NoteLine[] => {
+    const { from, to } = message;
+    const lines = messageLines(message);
+    if (from === id && (isReply(message) || !hasRow(to))) {
+      const label = labelLines(lines, hasRow(to) ? '' : ` (to ${endName(message, to)})`);
+      return message.status === 'delivered' ? label : [...label, statusLine(message)];
+    }
+    if (to !== id || (isReply(message) && hasRow(from))) return [];
+    const shared = sharedLines(from);
+    const label =
+      shared.length > 0
+        ? detailLines(lines.filter((line) => !shared.includes(line)))
+        : labelLines(lines, hasRow(from) ? '' : ` from ${endName(message, from)}`);
+    return [...label, ...resultLines(scene, message)];
+  });
+  return [...sent, ...others];
+}
+
+/** Describes a message in one line, for a picture that is too narrow for notes beside the logs. */
+export function messageSummary(scene: Scene, message: SceneMessage): string {
+  const route = `${endName(message, message.from)} to ${endName(message, message.to)}`;
+  const results = resultLines(scene, message).map(({ text }) => text);
+  return `${route}: ${messageLines(message).join(', ')}. ${results.join(', ')}`;
+}
+
+const statusLine = ({ status }: SceneMessage): NoteLine => ({
+  text: MESSAGE_STATUS_LABELS[status],
+  tone: status === 'lost' ? 'danger' : 'muted',
+  isBold: status === 'lost',
+});
+
+function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
+  if (message.status !== 'delivered') return [statusLine(message)];
+  const lineFor = (kinds: readonly string[], tone: Tone): NoteLine[] =>
+    message.outcomes
+      .filter(({ what }) => kinds.includes(what))
+      .slice(0, 1)
+      .map((outcome) => ({ text: outcomeLabel(outcome), tone, isBold: true }));
+  const logLines = [
+    ...lineFor(['deniesVote', 'deniesPreVote', 'rejectsEntries', 'ignoresCandidate', 'ignores'], 'danger'),
+    ...lineFor(['votes', 'grantsPreVote', 'storesEntries', 'appendsCommand', 'installsSnapshot'], 'safe'),
+    ...lineFor(['alreadyHasEntries'], 'ink'),
+  ];
+  const lines = logLines.length > 0 ? logLines : lineFor(['learnsCommit', 'commits'], 'safe');
+  const isEmptyAppend = message.type === 'AppendEntries' && message.entryCount === 0;
+  const fallback = isEmptyAppend ? titleLine('Left its log unchanged') : statusLine(message);
+  return [...(lines.length > 0 ? lines : [fallback]), ...earlierRejectionLines(scene, message)];
+}
+
+function earlierRejectionLines({ logDetails }: Scene, { type, to, outcomes }: SceneMessage): readonly NoteLine[] {
+  const failedChecks = logDetails[to - 1]?.consistencyChecks.filter(({ hasPassed }) => !hasPassed) ?? [];
+  const count = failedChecks.length - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
+  if (type !== 'AppendEntries' || count <= 0) return [];
+  return [{ text: `after ${pluralize(count, 'rejection', 'rejections')}`, tone: 'danger', isBold: true }];
+}

@@ -1,0 +1,79 @@
+/** The labeled pointers below a log, such as its commitIndex. */
+import type { FocusField } from '../../../../formats/focus.ts';
+import type { Index } from '../../../../raft/core/types.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { entryAt } from '../../../geometry/logs/cells.ts';
+import { findIncomingSnapshot } from '../../incoming-snapshot.ts';
+import { fieldValue, leaderInFocus, type PrintedField } from '../state/field-values.ts';
+import { entryRangeText } from './entry-text.ts';
+
+export interface RowPointer {
+  readonly index: Index;
+  /** A bar stands after the entry, and a triangle points at it. */
+  readonly shape: 'bar' | 'filledTriangle' | 'hollowTriangle';
+  readonly text: string;
+  /** Set if the value has changed since the scene's `since`. */
+  readonly isBold: boolean;
+  readonly draws?: string;
+}
+
+/** The fields that get a pointer if there is room for it, and otherwise a column beside the logs. */
+export const POINTER_FIELDS: readonly FocusField[] = ['commitIndex', 'lastApplied', 'nextIndex', 'matchIndex', 'disk'];
+
+export function rowPointers(
+  scene: Scene,
+  server: ServerState,
+  fields: readonly PrintedField[],
+  hidesVerdicts: boolean,
+): readonly RowPointer[] {
+  return [
+    ...fields.flatMap((field) => fieldPointer(scene, server, field) ?? []),
+    ...incomingSnapshotPointers(scene, server),
+    ...(hidesVerdicts ? [] : duplicatePointers(scene, server)),
+  ];
+}
+
+function fieldPointer(scene: Scene, server: ServerState, field: PrintedField): RowPointer | null {
+  const { texts, isEmpty, earlierText } = fieldValue(scene, server, field);
+  const common = { isBold: earlierText !== null, draws: `field:${field}:${server.id}` };
+  if (field === 'disk') return { ...common, ...diskPointer(server), shape: 'hollowTriangle' };
+  if (isEmpty) return null;
+  const isLeaderState = field === 'nextIndex' || field === 'matchIndex';
+  const owner = isLeaderState ? `S${leaderInFocus(scene.servers, scene)!.id}’s ` : '';
+  return {
+    ...common,
+    index: Number(texts[0]),
+    shape: field === 'commitIndex' ? 'bar' : field === 'nextIndex' ? 'hollowTriangle' : 'filledTriangle',
+    text: `${owner}${field} ${texts[0]}`,
+  };
+}
+
+function diskPointer({ lastIndex, durable }: ServerState): Pick<RowPointer, 'index' | 'text'> {
+  const firstUnsaved = durable.lastIndexMatchingMemory + 1;
+  if (firstUnsaved <= lastIndex)
+    return { index: firstUnsaved, text: `${entryRangeText(firstUnsaved, lastIndex)} in memory only` };
+  return { index: lastIndex, text: lastIndex === 0 ? 'no entries on disk' : 'on disk' };
+}
+
+function incomingSnapshotPointers({ servers, focus }: Scene, { id }: ServerState): readonly RowPointer[] {
+  // `findIncomingSnapshot` takes the servers by id.
+  const incoming = findIncomingSnapshot({ servers: [servers[0]!, ...servers] }, id);
+  if (incoming === null || incoming.receivedChunks === 0 || !focus.fields?.includes('snapshot')) return [];
+  const text = `${incoming.receivedChunks} of ${incoming.totalChunks} snapshot chunks received`;
+  return [{ index: 0, shape: 'hollowTriangle', text, isBold: true }];
+}
+
+function duplicatePointers({ logs, focus }: Scene, { id, snapshotIndex }: ServerState): readonly RowPointer[] {
+  if (!focus.fields?.includes('sessions')) return [];
+  return logs.entries
+    .filter((entry) => entry.duplicateOfIndex !== undefined && entry.index > snapshotIndex)
+    .filter((entry) => entryAt(logs, id, entry.index) === entry)
+    .slice(-1)
+    .map(({ index, duplicateOfIndex }) => ({
+      index,
+      shape: 'hollowTriangle',
+      text: `duplicate of entry ${duplicateOfIndex}`,
+      isBold: true,
+    }));
+}

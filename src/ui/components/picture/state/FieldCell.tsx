@@ -1,0 +1,67 @@
+import { type Box } from '../../../geometry/plane.ts';
+import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import type { FieldValue } from './field-values.ts';
+import styles from './state.module.css';
+
+interface FieldCellProps {
+  readonly value: FieldValue;
+  readonly box: Box;
+  /** The value of `data-draws`. */
+  readonly draws: string;
+}
+
+const MAX_TEXT_SIZE = 36;
+const PADDING = 8;
+
+/** A variable's value in a box. A value that has changed is highlighted, with its earlier value if there is room. */
+export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }: FieldCellProps) {
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const [x, y] = [box.left + width / 2, box.top + height / 2];
+  const innerWidth = width - 2 * PADDING;
+  const maxSize = isEmpty ? 24 : MAX_TEXT_SIZE;
+  const note = earlierText === null ? '' : `was ${earlierText}`;
+  const noteHeight = lineHeightOf(MIN_TEXT_SIZE);
+  const fitsAboveNote = note !== '' && lineWidth(note, MIN_TEXT_SIZE) <= innerWidth;
+  const aboveNote = fitsAboveNote ? fitText([texts[0]!], innerWidth, height - noteHeight - 2, maxSize) : null;
+  const fitted = aboveNote ?? fitText(texts, innerWidth, height, maxSize);
+  const textY = aboveNote ? y - noteHeight / 2 : y;
+  return (
+    <g data-draws={draws}>
+      <rect
+        className={earlierText === null ? styles.cell : styles.changedCell}
+        x={box.left}
+        y={box.top}
+        width={width}
+        height={height}
+        rx={8}
+      />
+      {fitted && (
+        <PictureText x={x} y={textY} {...fitted} anchor="middle" isBold={!isEmpty} tone={isEmpty ? 'muted' : 'ink'} />
+      )}
+      {aboveNote && (
+        <PictureText
+          x={x}
+          y={textY + (aboveNote.text.length * lineHeightOf(aboveNote.size) + noteHeight) / 2}
+          text={note}
+          size={MIN_TEXT_SIZE}
+          anchor="middle"
+          tone="muted"
+        />
+      )}
+    </g>
+  );
+}
+
+/** Returns the lines of the first text that fits, at the largest size at which it does, or null if none fits. */
+function fitText(texts: readonly string[], width: number, height: number, maxSize: number) {
+  for (const text of texts) {
+    // A text of several words reads as a note, so it doesn't get the size of a number.
+    for (let size = text.length > 12 ? Math.min(26, maxSize) : maxSize; size >= MIN_TEXT_SIZE; size -= 2) {
+      const lines = wrapText(text, width, size, true);
+      const breaksWords = lines.join(' ') !== text;
+      if (!breaksWords && lines.length * lineHeightOf(size) <= height) return { text: lines, size };
+    }
+  }
+  return null;
+}

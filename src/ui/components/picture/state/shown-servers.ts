@@ -1,0 +1,25 @@
+/** Chooses the servers of a view that has one row or column for each. */
+import { pluralize } from '../../../../narration/index.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { isServerInFocus } from '../parts/focus.ts';
+
+export interface ShownServers {
+  readonly servers: readonly ServerState[];
+  /** The number of servers that are in the focus but don't fit. */
+  readonly omittedCount: number;
+}
+
+/**
+ * Shows all servers of a cluster with up to `comfortableCount` of them, and otherwise those in the focus. If those exceed
+ * `maxCount`, leaders come first.
+ */
+export function chooseServers({ servers, focus }: Scene, comfortableCount: number, maxCount: number): ShownServers {
+  const inFocus = servers.filter(({ id }) => isServerInFocus(focus, id));
+  const wanted = servers.length <= comfortableCount || inFocus.length === 0 ? servers : inFocus;
+  const leadersFirst = [...wanted].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'));
+  const shown = leadersFirst.slice(0, maxCount).sort((a, b) => a.id - b.id);
+  return { servers: shown, omittedCount: wanted.length - shown.length };
+}
+
+export const omittedServersText = (count: number): string => `${pluralize(count, 'server', 'servers')} not shown`;

@@ -1,0 +1,84 @@
+/** Places the rows and columns of the logs in a picture. */
+import type { Index } from '../../../../raft/core/types.ts';
+import type { Box } from '../../plane.ts';
+
+export interface LogRows {
+  /** The distance from one row to the next. */
+  readonly pitch: number;
+  readonly cellHeight: number;
+  /** The free height between the cells of two rows. */
+  readonly gap: number;
+  /** The vertical middle of the first row's cells. */
+  readonly firstY: number;
+}
+
+export interface LogColumns {
+  readonly first: Index;
+  readonly last: Index;
+  readonly left: number;
+  readonly pitch: number;
+  readonly cellWidth: number;
+}
+
+export const INDEX_ROW_HEIGHT = 42;
+/** The height of the labels below a row. */
+export const LABEL_HEIGHT = 30;
+export const MIN_ROW_PITCH = 32;
+/** Lower rows have no room for labels below their cells. */
+export const MIN_PITCH_FOR_LABELS = 66;
+export const MIN_COLUMN_PITCH = 42;
+
+const MAX_ROW_PITCH = 200;
+const MAX_CELL_HEIGHT = 96;
+const MAX_COLUMN_PITCH = 176;
+const MIN_COLUMN_COUNT = 2;
+
+/** Divides the height below the index row. Labels make the cells lower, but never move a row. */
+export function placeLogRows(height: number, rowCount: number, hasLabels: boolean): LogRows {
+  const pitch = Math.min(MAX_ROW_PITCH, height / rowCount);
+  const heightWithoutLabels = Math.min(MAX_CELL_HEIGHT, pitch - 6, 34 + 0.33 * pitch);
+  const heightWithLabels =
+    pitch < MIN_PITCH_FOR_LABELS ? heightWithoutLabels : Math.min(heightWithoutLabels, pitch - LABEL_HEIGHT - 2);
+  const cellHeight = hasLabels ? heightWithLabels : heightWithoutLabels;
+  const firstY = INDEX_ROW_HEIGHT + (heightWithLabels + heightWithoutLabels) / 4 + 4;
+  return { pitch, cellHeight, gap: pitch - cellHeight, firstY };
+}
+
+export const rowY = ({ firstY, pitch }: LogRows, row: number): number => firstY + row * pitch;
+
+/**
+ * Chooses the columns for the indexes in `wanted`. Short logs get empty columns that fill the width, so cells keep their
+ * size as the logs grow. If not all indexes fit, the last ones are shown, but no later ones than `keeps` allows.
+ */
+export function placeLogColumns(
+  { left, right }: Pick<Box, 'left' | 'right'>,
+  wanted: Pick<LogColumns, 'first' | 'last'>,
+  keeps: Index = Infinity,
+): LogColumns {
+  const width = right - left;
+  const wantedCount = Math.max(MIN_COLUMN_COUNT, wanted.last - wanted.first + 1);
+  const maxCount = Math.max(1, Math.floor(width / MIN_COLUMN_PITCH));
+  const wideCount = Math.floor(width / MAX_COLUMN_PITCH);
+  const count = wantedCount <= wideCount ? wideCount : Math.min(maxCount, 2 * Math.ceil(wantedCount / 2));
+  const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
+  const first = Math.max(wanted.first, Math.min(keeps, wanted.last - count + 1));
+  return { first, last: first + count - 1, left, pitch, cellWidth: pitch - (pitch < 70 ? 6 : 10) };
+}
+
+export const columnLeft = ({ left, first, pitch }: LogColumns, index: Index): number => left + (index - first) * pitch;
+
+export const columnCenter = (columns: LogColumns, index: Index): number =>
+  columnLeft(columns, index) + columns.cellWidth / 2;
+
+export const columnRight = (columns: LogColumns, index: Index): number =>
+  columnLeft(columns, index) + columns.cellWidth;
+
+export const hasColumn = ({ first, last }: LogColumns, index: Index): boolean => index >= first && index <= last;
+
+/** Returns the box of the cell at `index` whose vertical middle is `y`. */
+export const cellBox = (columns: LogColumns, index: Index, y: number, height: number): Box => ({
+  left: columnLeft(columns, index),
+  top: y - height / 2,
+  right: columnRight(columns, index),
+  bottom: y + height / 2,
+});

@@ -1,0 +1,44 @@
+/** Places the labels of the pointers below a log in one line, so that they don't overlap. */
+import type { Box } from '../../plane.ts';
+import { lineWidth } from '../text.ts';
+
+export interface PointerLabel {
+  readonly x: number;
+  readonly text: string;
+  readonly isBold: boolean;
+}
+
+export const POINTER_LABEL_SIZE = 22;
+/** The distance from the middle of a pointer to a label. */
+const CLEARANCE = 15;
+
+const widthOf = ({ text, isBold }: PointerLabel): number => lineWidth(text, POINTER_LABEL_SIZE, isBold);
+const toTheRight = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x + CLEARANCE });
+const toTheLeft = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x - CLEARANCE - widthOf(label) });
+
+/**
+ * Takes each label with the position of its pointer, and returns labels with the positions of their left ends. A label
+ * goes beside its pointer if possible. Otherwise, all labels are joined into one, in the order of their pointers.
+ */
+export function placePointerLabels(
+  pointers: readonly PointerLabel[],
+  { left, right }: Pick<Box, 'left' | 'right'>,
+): readonly PointerLabel[] {
+  const sorted = [...pointers].sort((a, b) => a.x - b.x);
+  const [first, ...others] = sorted;
+  if (first === undefined) return [];
+  const joined = { text: sorted.map(({ text }) => text).join(', '), isBold: sorted.some(({ isBold }) => isBold) };
+  const isFree = (label: PointerLabel, i: number, labels: readonly PointerLabel[]): boolean => {
+    const end = label.x + widthOf(label);
+    const coversPointer = sorted.some(({ x }) => x > label.x - CLEARANCE + 1 && x < end + CLEARANCE - 1);
+    return label.x >= left && end <= (labels[i + 1]?.x ?? right) && !coversPointer;
+  };
+  const arrangements = [
+    sorted.map(toTheRight),
+    [toTheLeft(first), ...others.map(toTheRight)],
+    sorted.map(toTheLeft),
+    [toTheRight({ ...joined, x: sorted.at(-1)!.x })],
+    [toTheLeft({ ...joined, x: first.x })],
+  ];
+  return arrangements.find((labels) => labels.every(isFree)) ?? [{ ...joined, x: left }];
+}
