@@ -29,11 +29,11 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
         <div>
           <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linkState={linkState} title={name} />
           <BaseUrlSection link={linkState.link} onChanged={linkState.rebuild} />
-          {isShareable && <EmbedSection link={text} title={name} />}
+          <ExportSection />
         </div>
         <div>
           {isShareable && <QrCodeSection link={text} opensAt={opensAt} />}
-          <ExportSection />
+          {isShareable && <EmbedSection link={text} title={name} />}
         </div>
       </div>
       {stateHash !== '' && opensAt === 'moment' && (
