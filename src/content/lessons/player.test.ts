@@ -111,6 +111,12 @@ test('a correct answer is explained immediately, but a class poll gets the obser
   expect(phaseAfter({ kind: 'classPoll', voteCounts: [1, 9] })).toBe('observing');
 });
 
+test('slides skip the observation question', () => {
+  const lesson = lessonOf({ startMarker: 'a', question });
+  const arrival: LessonEvent = { kind: 'playbackArrived', skipsObservation: true };
+  expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, arrival)).toMatchObject({ phase: 'explaining' });
+});
+
 test('a question without an observation question is explained immediately', () => {
   const lesson = lessonOf({ startMarker: 'a', question: { ...question, observationQuestion: null } });
   expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, ARRIVED)).toMatchObject({ phase: 'explaining' });
@@ -180,7 +186,7 @@ test('playback is limited to the next question, and answering extends the limit 
     lastVisibleMarker: 'decided',
   });
   expect(targetAt(1, 'observing')).toMatchObject({ toMarker: null, lastVisibleMarker: 'decided' });
-  expect(targetAt(1, 'explaining')).toMatchObject({ toMarker: null, lastVisibleMarker: null });
+  expect(targetAt(1, 'explaining')).toMatchObject({ toMarker: 'decided', lastVisibleMarker: null });
   expect(playbackTargetFor(lesson, startLesson(lesson, 2)), 'starts at the deciding event').toMatchObject({
     toMarker: 'decided',
     lastVisibleMarker: null,

@@ -34,8 +34,8 @@ export interface LessonPosition {
 }
 
 export type LessonEvent =
-  /** The run has reached the target from `playbackTargetFor`. */
-  | { readonly kind: 'playbackArrived' }
+  /** The run has reached the target from `playbackTargetFor`. Slides skip the question about what the student saw. */
+  | { readonly kind: 'playbackArrived'; readonly skipsObservation?: boolean }
   | { readonly kind: 'continue' }
   /** The student submits an answer, which can't be changed afterward. */
   | { readonly kind: 'submitAnswer'; readonly answer: LessonAnswer }
@@ -75,7 +75,7 @@ export function reduceLesson(lesson: Lesson, position: LessonPosition, event: Le
   const step = lesson.steps[position.step]!;
   switch (event.kind) {
     case 'playbackArrived':
-      return { ...position, phase: phaseAfterArriving(step, position) };
+      return { ...position, phase: phaseAfterArriving(step, position, event.skipsObservation) };
     case 'continue':
       return continueLesson(lesson, position);
     case 'submitAnswer':
@@ -90,7 +90,11 @@ export function reduceLesson(lesson: Lesson, position: LessonPosition, event: Le
   }
 }
 
-function phaseAfterArriving(step: LessonStep, { phase, answer }: LessonPosition): LessonPhase {
+function phaseAfterArriving(
+  step: LessonStep,
+  { phase, answer }: LessonPosition,
+  skipsObservation = false,
+): LessonPhase {
   const { question, task } = step;
   switch (phase) {
     case 'movingToStep':
@@ -98,7 +102,9 @@ function phaseAfterArriving(step: LessonStep, { phase, answer }: LessonPosition)
     case 'watching':
       // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
       // wrong.
-      return question!.observationQuestion === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
+      return skipsObservation || question!.observationQuestion === null || gradeAnswer(step, answer)?.right
+        ? 'explaining'
+        : 'observing';
     case 'replaying':
       return 'observing';
     default:
@@ -185,7 +191,8 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
     case 'ended':
       return {
         runName,
-        toMarker: null,
+        // A presenter can go back directly to an answer.
+        toMarker: phase === 'explaining' ? question!.decidingMarker : null,
         mode: 'jump',
         fromMarker: null,
         lastVisibleMarker: playbackLimit(lesson, step + 1, runName),

@@ -30,6 +30,9 @@ const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout
 /** The full-screen layout for presenting to a class. */
 const ProjectorLayout = lazyComponent(async () => (await import('./projector/ProjectorLayout.tsx')).ProjectorLayout);
 
+/** Offers the way back to a slide that the presenter has left. */
+const DetourBar = lazyComponent(async () => (await import('./detour/DetourBar.tsx')).DetourBar);
+
 /** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);
 
@@ -68,6 +71,7 @@ function Workspace() {
   useFirstFocus();
   const page = useStore((state) => state.page);
   const isPhone = useIsNarrowWindow();
+  const isOnDetour = useStore((state) => state.detour !== null);
   return (
     <div className={styles.workspace}>
       {page === 'run' && (
@@ -75,6 +79,7 @@ function Workspace() {
           {appText.skip}
         </a>
       )}
+      {isOnDetour && <DetourBar />}
       <AppBar showsNavigation={!isPhone} />
       <div className={styles.content}>
         {/* The Playground keeps its state, such as scroll positions, while another page is open. */}

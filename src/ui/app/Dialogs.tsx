@@ -3,6 +3,7 @@ import { lazyComponent } from '../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../store/index.ts';
 import { SearchWithActions } from './search/SearchWithActions.tsx';
 import { shortcutRows, projectorShortcutRows } from './keyboard/shortcut-rows.ts';
+import { selectListedShortcuts } from './keyboard/projector-shortcuts.ts';
 import { ShortcutsDialog } from '../views/dialogs/ShortcutsDialog.tsx';
 import { NewRunDialog } from '../views/dialogs/NewRunDialog.tsx';
 import { OperationDialog } from '../views/dialogs/OperationDialog.tsx';
@@ -47,10 +48,8 @@ const dialogs = {
   mermaidExport: MermaidDialog,
 };
 
-const shortcutRowsByLayout = { page: shortcutRows(isMac()), presentation: projectorShortcutRows(isMac()) };
-
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
-  const presenting = useStore((state) => state.presenting);
+  const projectorShortcuts = useStore((state) => (state.presenting ? selectListedShortcuts(state) : null));
   const isPageOpen = useStore((state) => state.page !== 'run');
   // The browser fires a dialog's close event late, and by then the user may have opened another dialog.
   const close = () => {
@@ -59,7 +58,7 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
   if (dialog === 'shortcuts')
     return (
       <ShortcutsDialog
-        rows={presenting ? shortcutRowsByLayout.presentation : shortcutRowsByLayout.page}
+        rows={projectorShortcuts ? projectorShortcutRows(projectorShortcuts, isMac()) : shortcutRows(isMac())}
         onClose={close}
       />
     );

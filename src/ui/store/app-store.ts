@@ -27,6 +27,7 @@ import { createPlayer, type Player } from './playback/player.ts';
 import { createTimeSearch, type TimeSearchActions } from './playback/time-search.ts';
 import { createSeek, type SeekActions } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
+import type { PresentationEnvironment } from './presentation/environment.ts';
 import { createHandCount, type HandCountActions } from './presentation/hand-count.ts';
 import { createPresentation, type PresentationActions } from './presentation/presentation.ts';
 import { createFramePublisher } from './run/frames.ts';
@@ -90,7 +91,10 @@ export interface AppStore {
   readonly runs: Runs;
 }
 
-export function createAppStore(environment: StoreEnvironment): AppStore {
+export function createAppStore(
+  environment: StoreEnvironment,
+  presentationEnvironment?: PresentationEnvironment,
+): AppStore {
   const store = create<State>()(() => ({ ...initialState }));
   // Decides what the user may do while a lesson is open.
   const policy = createLessonPolicy(store.getState);
@@ -163,7 +167,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   // The code that reads links loads on first use, because a URL without a hash doesn't need it.
   const resolveLink: LinkResolver = async (hash) => {
     const { createLinkResolver } = await import('./links/link-target.ts');
-    return createLinkResolver({ store, environment, previousRun, scenarios, lessons })(hash);
+    return createLinkResolver({ environment, previousRun, scenarios, lessons })(hash);
   };
   const writeRunHash = createRunHashWriter({ queries, scenarios });
   const urlSync = createUrlSync({
@@ -178,16 +182,21 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
     writeRunHash,
   });
   const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });
-  const presentation = createPresentation({
-    store,
-    environment,
-    notices,
-    search,
-    capture,
-    runs,
-    lessonActions: lessons.actions,
-    syllabusActions,
-  });
+  const presentation = createPresentation(
+    {
+      store,
+      environment,
+      notices,
+      player,
+      search,
+      pages,
+      capture,
+      runs,
+      lessons,
+      syllabusActions,
+    },
+    presentationEnvironment,
+  );
   // Counts the show of hands in a class poll.
   const handCount = createHandCount(store, lessons.actions);
 

@@ -3,7 +3,12 @@ import { actions, useStore, type State } from '../../store/index.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
-import { closeTopLayer, projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
+import {
+  closeTopLayer,
+  liveProjectorShortcuts,
+  projectorOnlyShortcuts,
+  selectProjectorShortcuts,
+} from './projector-shortcuts.ts';
 
 const question = {
   text: 'Who?',
@@ -16,14 +21,15 @@ const lessonAtQuestion = {
 };
 
 const show = (changes: Partial<State>) => loadSampleState({ presenting: true, lesson: null, ...changes });
-const press = (chord: string) =>
-  projectorShortcuts
+const press = (chord: string, enterMode = () => {}) =>
+  selectProjectorShortcuts(useStore.getState())
     .find(({ chords }) => chords.includes(chord))
-    ?.run({ state: useStore.getState(), chord, enterMode: () => {}, command: () => {} });
+    ?.run({ state: useStore.getState(), chord, enterMode, command: () => {} });
 
 describe('presentation shortcuts', () => {
-  test('bind each key only once', () => {
-    const chords = projectorShortcuts.flatMap((shortcut) => shortcut.chords);
+  test.each([null, lessonAtQuestion])('bind each key only once', (lesson) => {
+    show({ lesson: lesson as unknown as State['lesson'] });
+    const chords = selectProjectorShortcuts(useStore.getState()).flatMap((shortcut) => shortcut.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
@@ -33,13 +39,13 @@ describe('presentation shortcuts', () => {
   });
 
   test('do not open pages or panels that the projector view lacks', () => {
-    const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
+    const actionNames = liveProjectorShortcuts.map((shortcut) => shortcut.action);
     for (const page of ['share', 'learn', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
       expect(actionNames).not.toContain(page);
   });
 
   test('keep the playback, selection and fault shortcuts', () => {
-    const actionNames = projectorShortcuts.map((shortcut) => shortcut.action);
+    const actionNames = liveProjectorShortcuts.map((shortcut) => shortcut.action);
     for (const action of ['togglePlay', 'step', 'undo', 'selectServer', 'crash', 'partition', 'showShortcuts'])
       expect(actionNames).toContain(action);
   });
@@ -60,42 +66,32 @@ describe('counting a show of hands', () => {
     expect(undo).not.toHaveBeenCalled();
   });
 
-  test('without a question, a digit selects a server and U undoes the last action', () => {
+  test('without a question, a digit selects a server', () => {
     const select = vi.spyOn(actions, 'select').mockImplementation(() => {});
-    const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({});
     press('2');
-    press('U');
     expect(select).toHaveBeenCalledWith({ kind: 'server', server: 2 });
-    expect(undo).toHaveBeenCalled();
   });
 });
 
-test('going to the start during a question shows how to return to the question', () => {
-  vi.spyOn(actions, 'goToStart').mockImplementation(() => {});
-  const showNotice = vi.spyOn(actions, 'showNotice').mockImplementation(() => {});
-  show({});
-  press('Home');
-  expect(showNotice).not.toHaveBeenCalled();
+test('on a slide, Space is a clicker key, and a key that would change the run points to the Playground', () => {
+  const presentNext = vi.spyOn(actions, 'presentNext').mockImplementation(() => {});
+  const enterMode = vi.fn();
   show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
-  press('Home');
-  expect(showNotice).toHaveBeenCalledWith('Press End to return to the question.');
+  press('Space');
+  expect(presentNext).toHaveBeenCalledOnce();
+  press('C', enterMode);
+  expect(enterMode).toHaveBeenCalledWith({ kind: 'status', text: expect.stringContaining('Shift + P') });
 });
 
 describe('the logs in the projector view', () => {
   const areLogsShown = () => selectProjectorShowsLogs(useStore.getState());
   const emptyLogs = { ...sampleState.logs, longestLogLength: 0 };
-  const lessonWithQuestion = (view: 'logs' | 'timeline') =>
-    ({ ...lessonAtQuestion, lesson: { steps: [{ question, view }] } }) as unknown as State['lesson'];
 
-  test('appear once they have entries, and during a question only if it is about the logs', () => {
+  test('appear once they have entries', () => {
     show({ logs: emptyLogs });
     expect(areLogsShown()).toBe(false);
     show({});
-    expect(areLogsShown()).toBe(true);
-    show({ lesson: lessonWithQuestion('timeline') });
-    expect(areLogsShown()).toBe(false);
-    show({ lesson: lessonWithQuestion('logs') });
     expect(areLogsShown()).toBe(true);
   });
 

@@ -1,17 +1,18 @@
 /**
- * The shortcuts of the projector view: the normal ones that control the run, plus the presenter's own.
+ * The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views.
  *
- * A hand is one student's vote in a class poll. `pointerRing` is a ring that highlights the mouse pointer, and
+ * A hand is one student's answer in a class poll. `pointerRing` is a ring that highlights the mouse pointer, and
  * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
  */
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { choiceOfDigit } from '../../views/projector/choices.ts';
-import { toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
-import { overrideShortcut, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
+import { selectShowsLiveViews, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
+import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
+import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
-const labels = { returnToQuestion: 'Press End to return to the question.' } as const;
+const labels = { usePlayground: 'To change the run, press Shift + P to open the Playground.' } as const;
 
 /** Returns the lesson question that is waiting for an answer, or null if there is none. */
 const getOpenQuestion = ({ lesson }: State) =>
@@ -54,44 +55,30 @@ export function closeTopLayer(): void {
 }
 
 /** Opens the speaker notes window, or shows a notice that explains why it can't be opened. */
-export async function openNotesWindow(): Promise<void> {
+export function openNotesWindow(): void {
   expectSecondWindow();
-  const problem = await actions.openNotesWindow();
+  const problem = actions.openNotesWindow();
   if (problem !== '') actions.showNotice(problem);
 }
 
-/** The shortcuts that exist only during a presentation. */
-export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
-  { chords: ['PageDown'], action: 'presentNext', run: actions.presentNext },
-  { chords: ['PageUp'], action: 'presentPrevious', run: actions.presentPrevious },
+/** The presenter's shortcuts that work on a slide and with the live views. */
+const presenterShortcuts = shortcutsInGroup('presentation', [
+  ...clickerShortcuts,
+  { chords: ['Shift+P'], action: 'detourToPlayground', run: () => actions.startDetour('run') },
+  { chords: ['Shift+Q'], action: 'detourToModelChecker', run: () => actions.startDetour('modelChecker') },
   { chords: ['.', 'B'], action: 'blank', run: () => actions.setScreenBlank(true) },
   {
     chords: ['Q'],
     action: 'pointerRing',
     run: ({ state }) => actions.setPointerRing(state.pointerRing === null ? 'followsMouse' : null),
   },
-  { chords: ['Z'], action: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.isSpotlightOn) },
   { chords: ['A'], action: 'presentationQrCode', run: () => actions.openDialog('qrCode') },
-  { chords: ['G'], action: 'presentationLogs', run: toggleProjectorLogs },
   {
     chords: ['Y'],
     action: 'presentationWhy',
     run: ({ state }) => actions.setProjectorExplanationOpen(!state.isProjectorExplanationOpen),
   },
-  {
-    chords: ['U'],
-    action: 'undoHand',
-    run: ({ state }) => {
-      if (getOpenQuestion(state) === null || !actions.undoLastHand()) actions.undo();
-    },
-  },
-  {
-    chords: ['V'],
-    action: 'typeHands',
-    run: ({ state }) => getOpenQuestion(state) && actions.setTypingHandCounts(true),
-  },
-  { chords: ['Enter'], action: 'reveal', run: ({ state }) => getOpenQuestion(state) && actions.revealAnswer() },
-  { chords: ['Shift+N'], action: 'notes', run: () => void openNotesWindow() },
+  { chords: ['Shift+N'], action: 'notes', run: openNotesWindow },
   // Many clickers send F5 to start a slide show, and that must not reload the page.
   {
     chords: ['F5', 'Shift+F5'],
@@ -105,29 +92,83 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
   },
 ]);
 
-const reboundChords = new Set(projectorOnlyShortcuts.flatMap(({ chords }) => chords));
-/** The normal shortcuts, except those for features that the projector view lacks and keys that it rebinds. */
-const sharedShortcuts = shortcutsExcept(
-  ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
-  ['spaceTime', 'qrCode', 'announce', 'showShortcuts'],
-)
-  .map((shortcut) => ({ ...shortcut, chords: shortcut.chords.filter((chord) => !reboundChords.has(chord)) }))
-  .filter(({ chords }) => chords.length > 0)
-  // While a question is open, a digit counts one hand for the answer with that number.
-  .map(
-    overrideShortcut(['selectServer'], (context, select) => {
-      const question = getOpenQuestion(context.state);
-      if (question === null) return select(context);
-      const option = choiceOfDigit(pollChoicesFor(question.prompt, context.state.serverCount), context.chord);
+const pollShortcuts = shortcutsInGroup('presentation', [
+  {
+    chords: ['1', '2', '3', '4', '5'],
+    action: 'countHand',
+    run: ({ state, chord }) => {
+      const question = getOpenQuestion(state);
+      const option = question ? choiceOfDigit(pollChoicesFor(question.prompt, state.serverCount), chord) : -1;
       if (option >= 0) actions.countHand(option);
-    }),
-  )
-  // Going to the start while a question is open also shows how to return to the question.
-  .map(
-    overrideShortcut(['goToStart'], (context, goToStart) => {
-      goToStart(context);
-      if (getOpenQuestion(context.state) !== null) actions.showNotice(labels.returnToQuestion);
-    }),
-  );
+    },
+  },
+  { chords: ['U'], action: 'undoHand', run: ({ state }) => getOpenQuestion(state) && actions.undoLastHand() },
+  {
+    chords: ['V'],
+    action: 'typeHands',
+    run: ({ state }) => getOpenQuestion(state) && actions.setTypingHandCounts(true),
+  },
+  { chords: ['Enter'], action: 'reveal', run: actions.revealAnswer },
+]);
 
-export const projectorShortcuts: readonly Shortcut[] = [...projectorOnlyShortcuts, ...sharedShortcuts];
+const liveViewShortcuts = shortcutsInGroup('presentation', [
+  { chords: ['Z'], action: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.isSpotlightOn) },
+  { chords: ['G'], action: 'presentationLogs', run: toggleProjectorLogs },
+]);
+
+/** The shortcuts that exist only during a presentation. */
+export const projectorOnlyShortcuts: readonly Shortcut[] = [
+  ...presenterShortcuts,
+  ...slideArrowShortcuts,
+  slideSpaceShortcut,
+  ...pollShortcuts,
+  ...liveViewShortcuts,
+];
+
+/** Appends the shortcuts in `others`, without the keys that `table` already binds. */
+function addUnbound(table: readonly Shortcut[], others: readonly Shortcut[]): readonly Shortcut[] {
+  const boundChords = new Set(table.flatMap(({ chords }) => chords));
+  const unbound = others
+    .map((shortcut) => ({ ...shortcut, chords: shortcut.chords.filter((chord) => !boundChords.has(chord)) }))
+    .filter(({ chords }) => chords.length > 0);
+  return [...table, ...unbound];
+}
+
+const PAGE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'showShortcuts'];
+
+/** The shortcuts while the live views are shown: the normal ones, except for features that the projector view lacks. */
+export const liveProjectorShortcuts = addUnbound(
+  [...presenterShortcuts, ...liveViewShortcuts],
+  shortcutsExcept(
+    ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
+    ['spaceTime', ...PAGE_ACTIONS],
+  ),
+);
+
+const taskShortcuts = addUnbound(slideArrowShortcuts, liveProjectorShortcuts);
+
+const slideShortcuts: readonly Shortcut[] = [
+  ...presenterShortcuts,
+  ...slideArrowShortcuts,
+  slideSpaceShortcut,
+  ...pollShortcuts,
+  ...shortcuts.filter(({ action }) => PAGE_ACTIONS.includes(action)),
+];
+
+/** Changing the run would make the picture contradict the slide's text, so those keys point to the Playground. */
+const slideShortcutsWithHints = addUnbound(
+  slideShortcuts,
+  liveProjectorShortcuts.map(({ chords, group, action }) => ({
+    chords,
+    group,
+    action,
+    run: ({ enterMode }) => enterMode({ kind: 'status', text: labels.usePlayground }),
+  })),
+);
+
+/** Selects the shortcuts that do something now, for the keyboard shortcuts dialog. */
+export const selectListedShortcuts = (state: State): readonly Shortcut[] =>
+  state.lesson === null ? liveProjectorShortcuts : selectShowsLiveViews(state) ? taskShortcuts : slideShortcuts;
+
+export const selectProjectorShortcuts = (state: State): readonly Shortcut[] =>
+  selectShowsLiveViews(state) ? selectListedShortcuts(state) : slideShortcutsWithHints;

@@ -2,7 +2,7 @@ import type { ShortcutRow } from '../../components/shortcuts/ShortcutList.tsx';
 import type { KeyChord } from './chord.ts';
 import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
 import { shortcutText } from './shortcut-text.ts';
-import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
+import { projectorOnlyShortcuts } from './projector-shortcuts.ts';
 
 /** Listed for the dialog only. `views/lesson-player/use-lesson-keys.ts` handles them before the normal shortcuts. */
 export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
@@ -17,9 +17,9 @@ const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
 export const shortcutRows = (isMac: boolean) =>
   rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], isMac);
 
-/** Returns only the rows that apply during a presentation, with the presenter's shortcuts first. */
-export const projectorShortcutRows = (isMac: boolean) =>
-  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, isMac);
+/** Returns the rows for one of the projector's tables, with the presenter's shortcuts first. */
+export const projectorShortcutRows = (table: readonly Shortcut[], isMac: boolean) =>
+  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], table, isMac);
 
 function rowsOf(
   groupOrder: readonly ShortcutGroup[],
@@ -38,7 +38,13 @@ function rowsOf(
   );
 }
 
-const KEY_LABELS: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
+const KEY_LABELS: Readonly<Record<string, string>> = {
+  ArrowRight: '→',
+  ArrowLeft: '←',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  ContextMenu: 'Menu',
+};
 
 /** Abbreviates a long list of keys, such as the digits, to a range. */
 function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {

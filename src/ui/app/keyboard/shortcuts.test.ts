@@ -5,7 +5,7 @@ import { sampleState } from '../../testing/scene.ts';
 import { shortcutRows, lessonShortcuts, projectorShortcutRows } from './shortcut-rows.ts';
 import { shortcuts, type ShortcutContext } from './shortcuts.ts';
 import type { KeyboardMode } from './modes.ts';
-import { projectorOnlyShortcuts } from './projector-shortcuts.ts';
+import { liveProjectorShortcuts, projectorOnlyShortcuts } from './projector-shortcuts.ts';
 
 /** Presses a key in the sample state. Returns the commands that it ran and the modes that it entered. */
 function press(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
@@ -53,7 +53,7 @@ describe('the shortcut table', () => {
 });
 
 test('during a presentation, the dialog lists presenter shortcuts first and omits unavailable ones', () => {
-  const rows = projectorShortcutRows(false);
+  const rows = projectorShortcutRows(liveProjectorShortcuts, false);
   expect(rows[0]).toMatchObject({ group: 'Presentation', keys: ['PageDown'] });
   const description = rows.map((row) => row.description);
   expect(description).not.toContain('Go to a time');

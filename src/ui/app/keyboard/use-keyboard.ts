@@ -27,20 +27,26 @@ export function triggerShortcut(action: ShortcutAction): void {
   actions.setPage('run');
 }
 
-/** Handles the shortcuts that work on pages other than the Playground. None of them has a mode or a command. */
-export function usePageShortcuts(): void {
+/**
+ * Handles shortcuts that need no layout of the run, so none of them has a mode or a command. With `capture`, they take
+ * priority over all others.
+ */
+export function usePageShortcuts(
+  table: readonly Pick<Shortcut, 'chords' | 'run'>[] = shortcutsOnEveryPage,
+  capture = false,
+): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
       const chord = chordOf(event);
-      const shortcut = shortcutsOnEveryPage.find(({ chords }) => chords.includes(chord));
+      const shortcut = table.find(({ chords }) => chords.includes(chord));
       if (!shortcut || event.repeat || !areShortcutsActive(event, chord, state)) return;
       event.preventDefault();
       shortcut.run({ state, chord, enterMode: () => {}, command: () => {} });
     };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, []);
+    window.addEventListener('keydown', onKeyDown, capture);
+    return () => window.removeEventListener('keydown', onKeyDown, capture);
+  }, [table, capture]);
 }
 
 /** Handles a layout's keyboard shortcuts, and returns the current keyboard mode. */

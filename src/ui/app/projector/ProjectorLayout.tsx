@@ -13,7 +13,7 @@ import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
 import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from '../../views/projector/screen.ts';
 import { HandCountStatus, useShowOfHands } from '../../views/projector/show-of-hands.tsx';
 import { Frame } from '../frame/Frame.tsx';
-import { closeTopLayer, openNotesWindow, projectorShortcuts } from '../keyboard/projector-shortcuts.ts';
+import { closeTopLayer, openNotesWindow, selectProjectorShortcuts } from '../keyboard/projector-shortcuts.ts';
 import { LiveViews } from './LiveViews.tsx';
 import styles from './ProjectorLayout.module.css';
 
@@ -51,7 +51,7 @@ export function ProjectorLayout() {
       <Frame
         className={styles.presentation}
         main={{ whole: <ScaledSlide>{(size) => <CurrentSlide size={size} />}</ScaledSlide> }}
-        shortcuts={projectorShortcuts}
+        shortcuts={useStore(selectProjectorShortcuts)}
         autoDismiss
       >
         <ProjectorExplanationPanel />

@@ -21,6 +21,8 @@ export interface LessonDriver {
   driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open?: RunOpener): Promise<string>;
   /** Returns to the lesson's branch, and resolves with the marker's moment, or null if there is no such marker. */
   locateMarker(marker: RunMarker): Promise<Moment | null>;
+  /** Resolves when the latest `driveTo` has ended or started to play, so that nothing is about to jump. */
+  whenSettled(): Promise<void>;
   /** Stops controlling the run. */
   stop(): void;
 }
@@ -45,6 +47,7 @@ export function createLessonDriver(
   let limitMoment: Moment | null = null;
   let lastDriveId = 0;
   let pendingOpenCount = 0;
+  let settled = Promise.resolve();
 
   subscribe((state, previousState) => {
     if (activeRun === null || pendingOpenCount > 0) return;
@@ -79,10 +82,17 @@ export function createLessonDriver(
     return containsLessonRun(lessonRun, getState()) ? '' : openRun(lessonRun, reload);
   }
 
-  async function driveTo(
+  function driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open: RunOpener = reload): Promise<string> {
+    let settle = () => {};
+    settled = new Promise((resolve) => (settle = resolve));
+    return drive(target, lessonRun, open, settle).finally(settle);
+  }
+
+  async function drive(
     target: PlaybackTarget,
     lessonRun: LoadedLessonRun,
-    open: RunOpener = reload,
+    open: RunOpener,
+    onPlay: () => void,
   ): Promise<string> {
     const driveId = ++lastDriveId;
     const isCurrent = () => driveId === lastDriveId;
@@ -95,17 +105,25 @@ export function createLessonDriver(
     if (isOnLessonBranch()) await control.setPlaybackLimit(limitMoment);
     const startMoment = momentIn(lessonRun, target.fromMarker);
     if (isCurrent() && startMoment !== null && !isAtMoment(getState(), startMoment)) await control.jumpTo(startMoment);
-    if (!isCurrent() || (moment !== null && !(await moveTo(moment, target.mode, isCurrent)))) return '';
+    if (!isCurrent() || (moment !== null && !(await moveTo(moment, target.mode, isCurrent, onPlay)))) return '';
     if (isCurrent()) onArrived();
     return '';
   }
 
   /** Plays or jumps to the moment. Resolves with false if the user switches branches on the way. */
-  async function moveTo(moment: Moment, mode: PlaybackTarget['mode'], isCurrent: () => boolean): Promise<boolean> {
+  async function moveTo(
+    moment: Moment,
+    mode: PlaybackTarget['mode'],
+    isCurrent: () => boolean,
+    onPlay: () => void,
+  ): Promise<boolean> {
     const { eventCount, clock } = getState();
     if (isAtMoment({ eventCount, clock }, moment)) return true;
     const isAhead = isBefore({ events: eventCount, now: clock }, moment);
-    if (mode !== 'jump' && isAhead && (await control.playTo(moment, mode))) return true;
+    if (mode !== 'jump' && isAhead) {
+      onPlay();
+      if (await control.playTo(moment, mode)) return true;
+    }
     // Jump if that was requested, if the run is already past the moment, or if a worker restart interrupted playback.
     return isCurrent() && isOnLessonBranch() && control.jumpTo(moment);
   }
@@ -122,7 +140,7 @@ export function createLessonDriver(
     return momentIn(lessonRun, marker);
   }
 
-  return { driveTo, locateMarker, stop };
+  return { driveTo, locateMarker, whenSettled: () => settled, stop };
 }
 
 const momentIn = (lessonRun: LoadedLessonRun, marker: RunMarker | null): Moment | null =>

@@ -32,7 +32,7 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { type AnswerActions, createAnswerActions, createEmptyHandCounts } from './answers.ts';
 import { createLessonDriver } from './driver.ts';
-import { type LoadedLessonRun, type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
+import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
@@ -69,16 +69,20 @@ export interface LessonPlayer {
   openAt(id: string, step: string, openMode: LessonOpenMode): Promise<string>;
   /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
   openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
+  /** Opens a lesson with this state, whichever run is open now. Resolves like `openAt`. */
+  open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string>;
+  /** Moves the open lesson directly to a position. */
+  jumpTo(position: LessonPosition): void;
+  /** Resolves when the run has reached the lesson's position or is playing toward it. */
+  whenSettled(): Promise<void>;
 }
 
-type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sharedLinkHash'>;
+type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash'>;
 const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
 const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
   scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
-
-const stepKeyOf = ({ lesson, position }: Pick<OpenLesson, 'lesson' | 'position'>) => `${lesson.id}/${position.step}`;
 
 type State = ViewState & RunState & LessonState;
 
@@ -107,17 +111,13 @@ export function createLessonPlayer({
 }: Dependencies): LessonPlayer {
   const { getState, setState, subscribe } = store;
   const control = createRunControl({ store, player });
-  /** The votes of each show of hands, by "lesson/step index", so that stepping back by mistake doesn't lose them. */
-  const handCountsByStep = new Map<string, readonly number[]>();
   const stepView = createStepView(store, branchActions);
-  /**
-   * The scenario's run with all of its branches, which is restored on leaving, because a lesson has only one branch.
-   */
-  let savedRun: StoredRun | null = null;
+  /** Presentations and embeds show a lesson as slides. */
+  const showsSlides = (): boolean => getState().presenting || getState().embedded;
 
   const driver = createLessonDriver(
     { store, player, runs, control },
-    () => dispatch({ kind: 'playbackArrived' }),
+    () => dispatch({ kind: 'playbackArrived', skipsObservation: showsSlides() }),
     releaseRun,
   );
 
@@ -134,42 +134,42 @@ export function createLessonPlayer({
     const { step, phase } = openLesson.position;
     const position = reduceLesson(openLesson.lesson, openLesson.position, event);
     if (position.step === step && position.phase === phase && event.kind !== 'goToStep') return;
-    setPosition(openLesson, position);
-    // Stop waiting for the condition of a skipped task.
-    if (phase === 'doingTask' && !getState().isConditionMet) void control.waitForCondition(null);
-    void syncRun(event.kind === 'playbackArrived');
+    moveTo(openLesson, position, event.kind === 'playbackArrived');
   }
 
-  function setPosition(
-    { lesson, runs: lessonRuns, isFromScenario, sourceScenario, sharedLinkHash, handCounts }: OpenLesson,
-    position: LessonPosition,
-  ): void {
+  function moveTo(openLesson: OpenLesson, position: LessonPosition, hasArrived: boolean): void {
+    setPosition(openLesson, position);
+    // Stop waiting for the condition of a skipped task.
+    if (openLesson.position.phase === 'doingTask' && !getState().isConditionMet) void control.waitForCondition(null);
+    void syncRun(hasArrived);
+  }
+
+  function setPosition({ previousStepTime: _, ...openLesson }: OpenLesson, position: LessonPosition): void {
+    const { lesson, isFromScenario, sourceScenario, handCounts } = openLesson;
     const step = lesson.steps[position.step]!;
     const { phase } = position;
-    const { prompt } = step.question ?? {};
-    const { lesson: previousLesson, serverCount } = getState();
-    if (previousLesson && previousLesson.handCounts.length > 0)
-      handCountsByStep.set(stepKeyOf(previousLesson), previousLesson.handCounts);
-    const initialHandCounts = () =>
-      handCountsByStep.get(stepKeyOf({ lesson, position })) ?? createEmptyHandCounts(prompt, serverCount);
+    const earlierHandCounts = {
+      ...openLesson.earlierHandCounts,
+      ...(handCounts.length > 0 && { [openLesson.position.step]: handCounts }),
+    };
+    const emptyHandCounts =
+      phase === 'asking' ? createEmptyHandCounts(step.question?.prompt, getState().serverCount) : [];
     const previousStoryStep = sourceScenario?.story.find(
       (_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id,
     );
+    const isNewStep = phase === 'movingToStep' || position.step !== getState().lesson?.position.step;
     setState({
       lesson: {
-        lesson,
-        runs: lessonRuns,
-        isFromScenario,
-        ...(sharedLinkHash !== undefined && { sharedLinkHash }),
-        ...(sourceScenario && { sourceScenario }),
+        ...openLesson,
         ...(previousStoryStep && { previousStepTime: previousStoryStep.moment.now }),
         position,
         answerDraft: null,
         grade: gradeAnswer(step, position.answer),
-        handCounts: phase === 'movingToStep' ? [] : phase === 'asking' ? initialHandCounts() : handCounts,
+        handCounts: phase === 'movingToStep' ? [] : (earlierHandCounts[position.step] ?? emptyHandCounts),
+        earlierHandCounts,
       },
     });
-    if (phase === 'movingToStep') stepView.show(lesson, position.step);
+    if (isNewStep) stepView.show(lesson, position.step);
     if (isFromScenario) return;
     const hasEnded = phase === 'ended';
     progress.recordStep(lesson.id, (hasEnded ? lesson.steps[0]! : step).id, hasEnded);
@@ -205,23 +205,15 @@ export function createLessonPlayer({
   }
 
   /** Moves the run to the step's target. Resolves with '', or with the reason why the step's run can't be opened. */
-  async function driveRun(
-    adjustTarget: (target: PlaybackTarget) => PlaybackTarget,
-    open?: (lessonRun: LoadedLessonRun) => Promise<string>,
-  ): Promise<string> {
+  async function driveRun(adjustTarget: (target: PlaybackTarget) => PlaybackTarget): Promise<string> {
     const { lesson } = getState();
     if (lesson === null) return '';
     const target = playbackTargetFor(lesson.lesson, lesson.position);
-    // If the position changes again in the same tick, only the last change moves the run.
-    await Promise.resolve();
-    if (getState().lesson?.position !== lesson.position) return '';
-    return driver.driveTo(adjustTarget(target), lesson.runs[target.runName]!, open);
+    return driver.driveTo(adjustTarget(target), lesson.runs[target.runName]!);
   }
 
   function close(): void {
     driver.stop();
-    savedRun = null;
-    handCountsByStep.clear();
     setState({ lesson: null });
     stepView.restore();
   }
@@ -233,24 +225,27 @@ export function createLessonPlayer({
   }
 
   async function start(lesson: Lesson, step: number, origin: Origin, openMode: LessonOpenMode): Promise<string> {
-    const position = startLesson(lesson, step);
-    const target = playbackTargetFor(lesson, position);
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
-    // Leave the state unchanged if the lesson's run can't be loaded.
+    // Leave the state unchanged if the lesson's runs can't be loaded.
     if (lessonRuns === null) return lessonText.simulationStopped;
+    const position = startLesson(lesson, step);
+    return open(
+      { lesson, runs: lessonRuns, ...origin, position, answerDraft: null, grade: null, handCounts: [] },
+      openMode,
+    );
+  }
+
+  async function open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string> {
+    const target = playbackTargetFor(openLesson.lesson, openLesson.position);
     driver.stop();
-    savedRun = null;
-    const problem = await driver.driveTo(target, lessonRuns[target.runName]!, ({ storedRun }) => {
+    const problem = await driver.driveTo(target, openLesson.runs[target.runName]!, ({ storedRun }) => {
       const openResult =
         openMode === 'initialLoad'
           ? runs.load(storedRun, false)
           : runs.switchTo(storedRun, { playing: false, addHistoryEntry: openMode === 'pushHistoryEntry' });
       // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
       // URL.
-      setPosition(
-        { lesson, runs: lessonRuns, ...origin, position, answerDraft: null, grade: null, handCounts: [] },
-        position,
-      );
+      setPosition(openLesson, openLesson.position);
       setState({ page: 'run' });
       return openResult;
     });
@@ -280,7 +275,7 @@ export function createLessonPlayer({
 
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const runToRestore = branches.length > 1 ? capture.getCurrent() : null;
+    const sourceRun = branches.length > 1 ? capture.getCurrent() : null;
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
     if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
@@ -292,11 +287,10 @@ export function createLessonPlayer({
     const problem = await start(
       lesson,
       Math.max(currentStep, 0),
-      { isFromScenario: true, ...(scenario && { sourceScenario: scenario }) },
+      { isFromScenario: true, ...(scenario && { sourceScenario: scenario }), ...(sourceRun && { sourceRun }) },
       'keepHistoryEntry',
     );
     if (problem !== '') notices.show('problem', problem);
-    else savedRun = runToRestore;
   }
 
   /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
@@ -325,8 +319,9 @@ export function createLessonPlayer({
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
-    // On the way to a step, Continue skips ahead. While an outcome is playing, Continue resumes after a pause.
-    if (phase === 'movingToStep') void driveRun((target) => ({ ...target, mode: 'jump' }));
+    // Continue skips an animation. In self-study, the student must watch a question's outcome, so Continue only resumes it.
+    if (phase === 'movingToStep' || (phase === 'watching' && showsSlides()))
+      void driveRun((target) => ({ ...target, fromMarker: null, mode: 'jump' }));
     else if (phase === 'watching' || phase === 'replaying')
       void driveRun((target) => ({ ...target, fromMarker: null }));
     else dispatch({ kind: 'continue' });
@@ -365,13 +360,12 @@ export function createLessonPlayer({
     leaveLesson() {
       const { lesson } = getState();
       if (lesson === null) return;
-      const runToRestore = savedRun;
       releaseRun();
       // The topic 'transport' marks notices about the playback controls.
       notices.dismissAll(({ topic }) => topic === 'transport');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
-      if (runToRestore) restoreRun(runToRestore);
+      if (lesson.sourceRun) restoreRun(lesson.sourceRun);
     },
     continueLesson,
     goToPreviousLessonStep() {
@@ -390,5 +384,7 @@ export function createLessonPlayer({
     showDecidingEvent,
   };
 
-  return { actions, openAt, openLinkedQuestion };
+  const jumpTo = (position: LessonPosition) => moveTo(getState().lesson!, position, false);
+
+  return { actions, openAt, openLinkedQuestion, open, jumpTo, whenSettled: driver.whenSettled };
 }

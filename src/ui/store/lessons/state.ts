@@ -4,6 +4,7 @@ import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { OpenScenario } from '../run/state.ts';
+import type { StoredRun } from '../run/stored-run.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
 
 export interface LessonState {
@@ -23,6 +24,8 @@ export interface OpenLesson {
   readonly isFromScenario: boolean;
   /** The scenario that the lesson was built from, if any. It is restored when the lesson closes. */
   readonly sourceScenario?: OpenScenario;
+  /** That scenario's run, if it has several branches. It is restored too, because a lesson has only one branch. */
+  readonly sourceRun?: StoredRun;
   /** For a shared question, the URL hash that opened it. */
   readonly sharedLinkHash?: string;
   /** For a lesson that was built from a scenario, the simulated time of the previous step. */
@@ -34,6 +37,8 @@ export interface OpenLesson {
   readonly grade: AnswerGrade | null;
   /** The number of raised hands for each option of the question. */
   readonly handCounts: readonly number[];
+  /** The hand counts of the steps that were shown before, by step index, so that going back doesn't lose them. */
+  readonly earlierHandCounts?: Readonly<Record<number, readonly number[]>>;
 }
 
 /** The user's progress on this device. This is the stored format, so its field names are fixed. */

@@ -17,7 +17,6 @@ import type { OpenScenario, RunState } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { loadLibrary } from '../scenarios/library.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
-import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { linkText } from './text.ts';
 
@@ -46,7 +45,6 @@ export type LinkTarget =
     };
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState>;
   readonly environment: Pick<StoreEnvironment, 'getHash'>;
   readonly previousRun: PreviousRun;
   readonly scenarios: Pick<Scenarios, 'loadRun'>;
@@ -55,18 +53,12 @@ interface Dependencies {
 
 export type LinkResolver = (hash: string) => Promise<LinkTarget>;
 
-export function createLinkResolver({
-  store,
-  environment,
-  previousRun,
-  scenarios,
-  lessons,
-}: Dependencies): LinkResolver {
+export function createLinkResolver({ environment, previousRun, scenarios, lessons }: Dependencies): LinkResolver {
   async function readRun({ sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
     const { run, branches, moment, end, viewState, title } = sharedRun;
     const { simulatorVersion } = run;
     const question = getLinkedQuestion(sharedRun);
-    if (question !== null && !store.getState().embedded) {
+    if (question !== null) {
       const link = environment.getHash();
       return {
         kind: 'lesson',

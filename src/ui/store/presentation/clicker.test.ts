@@ -1,57 +1,87 @@
 import { expect, test } from 'vitest';
-import type { LessonPhase } from '../../../content/lessons/player.ts';
-import type { OpenLesson } from '../lessons/state.ts';
-import { pressClicker } from './clicker.ts';
+import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
+import { slidesOf } from '../../../content/lessons/slides.ts';
+import { wrongAnswersTo } from '../../../content/lessons/testing/answers.ts';
+import { advanceToPhase, currentLessonPosition, openTestLesson, questionAt, TEST_LESSON } from '../testing/lessons.ts';
+import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
+import { startTestStore, type TestStore } from '../testing/test-store.ts';
 
-/** Presses the clicker once, and returns the names of the actions that it called. */
-function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): string {
-  const calls: string[] = [];
-  const record = (name: string) => () => void calls.push(name);
-  const observation = { text: '', answers: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
-  const lesson = phase && {
-    lesson: { steps: [{ id: 'a', text: '', question: { observationQuestion: observation } }] },
-    position: { step: 0, phase },
-  };
-  pressClicker(
-    { lesson: lesson as unknown as OpenLesson | null, playing },
-    {
-      nextKeyEvent: record('nextKeyEvent'),
-      previousKeyEvent: record('previousKeyEvent'),
-      goToPreviousLessonStep: record('back'),
-      continueLesson: record('continue'),
-      skipTask: record('skip'),
-      revealAnswer: record('reveal'),
-      submitObservation: (option: number) => void calls.push(`observe ${option}`),
-      openNextLesson: record('nextLesson'),
-      goToLessonStep: (step: number) => void calls.push(`step ${step}`),
-    },
-    direction,
-  );
-  return calls.join();
+const QUESTION_STEP = 's3-is-asked-twice';
+const phaseOf = (testStore: TestStore) => currentLessonPosition(testStore).phase;
+
+/** Goes to the end and back with only the clicker. No animation frame runs, so every animation must be skipped. */
+async function expectEveryPressToWork(testStore: TestStore, lesson: Lesson): Promise<void> {
+  const slides = slidesOf(lesson);
+  // A task changes the run, so the slides after it have no fixed moment.
+  const atMoment = lesson.steps.some(({ task }) => task) ? {} : { isAtMoment: true };
+  for (let index = 0; index < slides.length; index++) {
+    expect(shownSlide(testStore), `${lesson.id}, forward`).toMatchObject({ index, ...atMoment });
+    await pressClicker(testStore, '>');
+    if (testStore.state().playing) await pressClicker(testStore, '>');
+  }
+  expect(phaseOf(testStore)).toBe('ended');
+  for (let index = slides.length - 1; index >= 0; index--) {
+    await pressClicker(testStore, '<');
+    expect(shownSlide(testStore), `${lesson.id}, backward`).toEqual({ index, isAtMoment: true });
+  }
 }
 
-test('without a lesson, the clicker moves between key events', () => {
-  expect(press(1, null)).toBe('nextKeyEvent');
-  expect(press(-1, null)).toBe('previousKeyEvent');
+test('Next and Previous visit each slide once, and Next skips an animation', async () => {
+  await expectEveryPressToWork(await presentTestLesson(), TEST_LESSON);
 });
 
-test.each<[LessonPhase, string]>([
-  ['reading', 'continue'],
-  ['doingTask', 'skip'],
-  ['asking', 'reveal'],
-  // A press on the way to a step jumps to that step, and no further.
-  ['movingToStep', 'step 0'],
-  ['watching', ''],
-  // The presenter describes the outcome, so the press submits the correct observation.
-  ['observing', 'observe 1'],
-  ['replaying', ''],
-  ['explaining', 'continue'],
-  ['ended', 'nextLesson'],
-])('in the %s phase of a lesson, Next calls "%s"', (phase, calls) => expect(press(1, phase)).toBe(calls));
-
-test('Next resumes an outcome that was paused while playing', () => {
-  expect(press(1, 'watching', false)).toBe('continue');
-  expect(press(1, 'replaying', false)).toBe('continue');
+test('the clicker visits each slide of every lesson', { tags: ['slow'] }, async () => {
+  const testStore = await presentTestLesson();
+  for (const lesson of LESSONS) {
+    await testStore.actions.openLesson(lesson.id, lesson.steps[0]!.id);
+    await expectEveryPressToWork(testStore, lesson);
+  }
 });
 
-test('Previous goes back one lesson step', () => expect(press(-1, 'explaining')).toBe('back'));
+test('rapid presses have the same effect as slow ones', async () => {
+  const presses = '>>>>><<>><>>>';
+  const [slow, rapid] = [await presentTestLesson(), await presentTestLesson()];
+  for (const press of presses) await pressClicker(slow, press);
+  await pressClicker(rapid, presses);
+  expect(currentLessonPosition(rapid)).toEqual(currentLessonPosition(slow));
+  expect(rapid.state().eventCount).toBe(slow.state().eventCount);
+});
+
+test('the answer follows the outcome directly, and going back keeps the hand counts', async () => {
+  const testStore = await presentTestLesson(QUESTION_STEP);
+  testStore.actions.setHandCount(1, 7);
+  await pressClicker(testStore, '><');
+  expect(phaseOf(testStore), 'Previous cancels the reveal').toBe('asking');
+  await pressClicker(testStore, '>');
+  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase !== 'watching');
+  expect(phaseOf(testStore)).toBe('explaining');
+  await pressClicker(testStore, '><');
+  expect(currentLessonPosition(testStore)).toMatchObject({
+    phase: 'explaining',
+    answer: { voteCounts: expect.arrayContaining([7]) },
+  });
+  await pressClicker(testStore, '<');
+  expect(testStore.state().lesson).toMatchObject({
+    position: { phase: 'asking' },
+    handCounts: expect.arrayContaining([7]),
+  });
+});
+
+test('a presentation that starts at "What did you see?" shows the answer', async () => {
+  const testStore = await openTestLesson(QUESTION_STEP);
+  testStore.actions.draftAnswer(wrongAnswersTo(questionAt(QUESTION_STEP).prompt, 5)[0]!);
+  testStore.actions.submitAnswer();
+  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase === 'observing');
+  testStore.actions.startPresentation();
+  await advanceToPhase(testStore, 'explaining');
+});
+
+test('without a lesson, the clicker moves between key events', async () => {
+  const testStore = await startTestStore((environment) => (environment.reducedMotion = true));
+  testStore.actions.startPresentation();
+  await settle();
+  const { eventCount } = testStore.state();
+  await pressClicker(testStore, '>');
+  await testStore.advanceUntil((state) => state.eventCount > eventCount);
+  expect(testStore.state().eventCount).toBeGreaterThan(eventCount);
+});

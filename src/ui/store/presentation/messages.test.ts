@@ -134,7 +134,7 @@ describe('the speaker notes', () => {
       teacher: 'Ask twice.',
       next: 'It leads.',
       // The text of the question, and the number of raised hands for each option.
-      question: { ask: 'Who votes?', hands: [3, 1] },
+      question: { ask: 'Who votes?', hands: [3, 1], because: 'It is free to.' },
     });
     expect(note.question?.options.map(({ right }) => right)).toEqual([true, false]);
   });

@@ -14,12 +14,8 @@ const question = v.object({
   options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
   /** The number of raised hands for each option. */
   hands: v.pipe(v.array(count), v.maxLength(64)),
-});
-
-/** The follow-up question that asks the class what happened. */
-const observation = v.object({
-  ask: text,
-  options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
+  /** The explanation of the correct answer. */
+  because: v.optional(text, ''),
 });
 
 /** The phases of a lesson, plus `free` for no lesson. `going` is moving to a step, and `doing` is doing a task. */
@@ -50,8 +46,10 @@ const note = v.object({
   /** The question of the next step; '' if it has none. */
   nextAsks: text,
   question: v.nullable(question),
-  /** The follow-up question about what happened. */
-  seen: v.nullable(observation),
+  /** Earlier versions of the notes window require this field, and earlier projectors put a follow-up question in it. */
+  seen: v.nullable(v.object({})),
+  /** Whether the presenter has left the slide for the Playground or another page. */
+  detour: v.optional(v.boolean(), false),
   headline: text,
   /** The sentence below the headline. */
   support: text,

@@ -1,7 +1,4 @@
-/**
- * The projector's end of the channel: sends the notes to the notes window and carries out its commands. It loads when a
- * presentation starts, which keeps the message schemas out of the first download.
- */
+/** The projector's end of the channel: sends the notes to the notes window and carries out its commands. */
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';

@@ -1,64 +1,53 @@
-import { expect, test, vi } from 'vitest';
-import { create } from 'zustand';
-import { defaultRun } from '../../../sim/index.ts';
-import { toStoredRun } from '../run/stored-run.ts';
-import { initialState, type State } from '../state.ts';
-import { createPresentationReload } from './reload.ts';
+import { expect, test } from 'vitest';
+import { eventually } from '../testing/lessons.ts';
+import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
+import { startTestStore, type TestStore } from '../testing/test-store.ts';
 
-const run = defaultRun(7);
-const storedRun = { ...toStoredRun(run), at: 1234 };
-
-/** Simulates one page load. Pages that share `session` are successive loads in the same tab. */
-function loadPage(session: { savedPosition: string }, changes: Partial<State> = {}) {
-  const store = create<State>()(() => ({ ...initialState, ...changes }));
-  const load = vi.fn(() => Promise.resolve(''));
-  const present = vi.fn();
-  const dependencies = { store, runs: { load }, capture: { getCurrent: () => storedRun } };
-  const browser = {
-    savePosition: (position: string) => void (session.savedPosition = position),
-    takePosition: () => {
-      const { savedPosition: position } = session;
-      session.savedPosition = '';
-      return position;
-    },
-  };
-  return { ...createPresentationReload(dependencies, browser, present), store, load, present };
+async function reload({ environment: { presentation, hash } }: TestStore): Promise<TestStore> {
+  presentation.closePage();
+  const testStore = await startTestStore((environment) => {
+    environment.hash = hash;
+    environment.presentation.savedPosition = presentation.savedPosition;
+  });
+  await settle();
+  return testStore;
 }
 
-test('after a reload, the presentation resumes at the same time once the run is ready', async () => {
-  const session = { savedPosition: '' };
-  loadPage(session, { presenting: true }).save();
-  const reloadedPage = loadPage(session);
-  reloadedPage.restore();
-  expect(reloadedPage.present).not.toHaveBeenCalled();
-  reloadedPage.store.setState({ phase: 'ready', run });
-  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
-  // `false` opens the run paused.
-  expect(reloadedPage.load).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
-  // The saved position is used only once.
-  const thirdPage = loadPage(session);
-  thirdPage.restore();
-  thirdPage.store.setState({ phase: 'ready', run });
-  expect(thirdPage.present).not.toHaveBeenCalled();
+test.each([false, true])('a reload returns to the same answer slide; during a detour: %s', async (takesDetour) => {
+  const testStore = await presentTestLesson('s3-is-asked-twice');
+  testStore.actions.setHandCount(1, 7);
+  await pressClicker(testStore, '>>');
+  const slide = shownSlide(testStore);
+  if (takesDetour) testStore.actions.startDetour('run');
+  await testStore.environment.advance(600);
+  const reloaded = await reload(testStore);
+  await eventually(() => expect(shownSlide(reloaded)).toEqual(slide));
+  expect([reloaded.state().presenting, reloaded.state().lesson!.handCounts[1]]).toEqual([true, 7]);
 });
 
-test('saves nothing outside a presentation, and leaves restoring a lesson to the URL', async () => {
-  const session = { savedPosition: '' };
-  loadPage(session).save();
-  expect(session.savedPosition).toBe('');
-  const lesson = {} as unknown as State['lesson'];
-  loadPage(session, { presenting: true, lesson }).save();
-  const reloadedPage = loadPage(session);
-  reloadedPage.restore();
-  reloadedPage.store.setState({ phase: 'ready', run, lesson });
-  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
-  expect(reloadedPage.load).not.toHaveBeenCalled();
+test('a reload returns to the same slide of a scenario', async () => {
+  const testStore = await startTestStore((environment) => (environment.hash = 'figure-8'));
+  testStore.actions.startPresentation();
+  await pressClicker(testStore, '>>>>');
+  const { step } = testStore.state().lesson!.position;
+  expect(step).toBeGreaterThan(0);
+  const reloaded = await reload(testStore);
+  await eventually(() => expect(reloaded.state()).toMatchObject({ presenting: true, lesson: { position: { step } } }));
 });
 
-test('resumes the presentation even if the saved position is unreadable', async () => {
-  const reloadedPage = loadPage({ savedPosition: '{' });
-  reloadedPage.restore();
-  reloadedPage.store.setState({ phase: 'ready', run });
-  await vi.waitFor(() => expect(reloadedPage.present).toHaveBeenCalledOnce());
-  expect(reloadedPage.load).not.toHaveBeenCalled();
+test('a reload returns to the same moment of a run, and does nothing outside a presentation', async () => {
+  const testStore = await startTestStore();
+  await testStore.environment.advance(300);
+  testStore.actions.pause();
+  expect((await reload(testStore)).state().presenting).toBe(false);
+  testStore.actions.startPresentation();
+  await settle();
+  const { clock } = testStore.state();
+  expect((await reload(testStore)).state()).toMatchObject({ presenting: true, playing: false, clock });
+});
+
+test('the presentation resumes even if the saved place is unreadable', async () => {
+  const { state } = await startTestStore(({ presentation }) => (presentation.savedPosition = '{'));
+  await settle();
+  expect(state().presenting).toBe(true);
 });

@@ -1,55 +1,65 @@
-/** Resumes a presentation at the same moment after the page is reloaded. */
+/** Saves the place of a presentation when the page closes, and returns to it after a reload. */
+import * as v from 'valibot';
+import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState } from '../lessons/state.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
-import type { RunState } from '../run/state.ts';
 import { readStoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 import { tryParseJson } from '../storage/device-storage.ts';
-import type { ViewState } from '../view/state.ts';
-import type { PresentationEnvironment } from './environment.ts';
+import { slidePosition } from './slide-positions.ts';
+import type { PresentationPlace } from './state.ts';
 
-export interface PresentationReload {
-  /** Call when the page is closing. */
-  save(): void;
-  /** Call once, at startup. */
-  restore(): void;
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+
+/** The stored value is a `StoredRun` with this field added. A lesson from the syllabus needs only this field. */
+const storedSlide = v.object({
+  slide: v.object({
+    /** '' for a lesson that was built from a scenario. */
+    lessonId: v.string(),
+    step: count,
+    phase: v.fallback(v.picklist(['movingToStep', 'explaining', 'ended']), 'movingToStep'),
+    handCounts: v.record(v.string(), v.array(count)),
+  }),
+});
+
+export function serializePlace({ lesson: openLesson, run }: PresentationPlace): string {
+  if (openLesson === null) return JSON.stringify(run);
+  const { lesson, isFromScenario, position, handCounts, earlierHandCounts } = openLesson;
+  const slide = {
+    lessonId: isFromScenario ? '' : lesson.id,
+    step: position.step,
+    phase: position.phase,
+    handCounts: { ...earlierHandCounts, ...(handCounts.length > 0 && { [position.step]: handCounts }) },
+  };
+  return JSON.stringify({ ...(isFromScenario && run), slide });
 }
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly store: SliceStore<LessonState>;
   readonly runs: Pick<Runs, 'load'>;
+  readonly lessons: LessonPlayer;
 }
 
-export function createPresentationReload(
-  { store, capture, runs }: Dependencies,
-  browser: Pick<PresentationEnvironment, 'takePosition' | 'savePosition'>,
-  present: () => void,
-): PresentationReload {
-  const { getState, subscribe } = store;
+/** Call once the URL's target has opened. `present` starts the presentation, even if the place is unreadable. */
+export async function restorePlace(
+  { store: { getState, setState }, runs, lessons }: Dependencies,
+  json: string,
+  present: () => Promise<void>,
+): Promise<void> {
+  const value = tryParseJson(json);
+  const run = readStoredRun(value);
+  const parsed = v.safeParse(storedSlide, value);
+  const slide = parsed.success ? parsed.output.slide : null;
+  await lessons.whenSettled();
+  // After a reload during a detour, the URL names something other than the lesson.
+  if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id)
+    await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
+  else if (run !== null && getState().lesson === null) await runs.load(run, false);
+  await present();
 
-  async function resume(position: string): Promise<void> {
-    const storedRun = readStoredRun(tryParseJson(position));
-    if (storedRun !== null && getState().lesson === null) await runs.load(storedRun, false);
-    present();
-  }
-
-  return {
-    save() {
-      const { presenting, lesson } = getState();
-      // A lesson needs no saved position, because its step is in the URL.
-      if (presenting) browser.savePosition(JSON.stringify(lesson === null ? capture.getCurrent() : null));
-    },
-    restore() {
-      const position = browser.takePosition();
-      if (position === '') return;
-      // Wait until the URL's target has opened, because it may be a lesson.
-      const unsubscribe = subscribe(({ phase, run }) => {
-        if (phase !== 'ready' || run === null) return;
-        unsubscribe();
-        void resume(position);
-      });
-    },
-  };
+  const { lesson } = getState();
+  if (lesson === null || slide === null) return;
+  const lessonWithCounts = { ...lesson, handCounts: [], earlierHandCounts: slide.handCounts };
+  setState({ lesson: lessonWithCounts });
+  lessons.jumpTo(slidePosition(lessonWithCounts, slide.step, slide.phase));
 }

@@ -1,7 +1,8 @@
 /** Builds the contents of the speaker notes window from the state. */
-import type { AnswerOption } from '../../../formats/multiple-choice.ts';
+import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
-import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.ts';
+import { slideAt } from '../../../content/lessons/slides.ts';
+import type { LessonQuestion } from '../../../content/lessons/types.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
@@ -15,20 +16,25 @@ type State = ViewState & RunState & LessonState & PresentationState;
 
 /**
  * `of` is the number of steps. `own` and `teacher` are the speaker notes for this step and for the whole lesson.
- * `nextAsks` is the next step's question, and `seen` is the follow-up question about what happened.
+ * `nextAsks` is the next step's question.
  */
 type StepNotes = Pick<
   SpeakerNotes,
-  'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question' | 'seen'
+  'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question'
 >;
 
 /** `nextLessonTitle` is '' if there is no next lesson. */
 export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLessonTitle: string): SpeakerNotes {
-  const { lesson, headline, clock, isScreenBlank, theme } = state;
+  const { headline, clock, isScreenBlank, theme, detour } = state;
+  const isOnDetour = detour !== null && !state.presenting;
+  const { lesson } = isOnDetour ? detour : state;
+  const slide = lesson === null || isOnDetour ? null : slideAt(lesson.lesson, lesson.position);
   return {
     ...(lesson ? lessonNotes(lesson, state.serverCount, nextLessonTitle) : scenarioNotes(state)),
-    headline: headline.text,
-    support: headline.detail,
+    seen: null,
+    detour: isOnDetour,
+    headline: slide?.headline ?? headline.text,
+    support: slide?.caption ?? headline.detail,
     clock: `${formatClock(clock)} s`,
     blank: isScreenBlank,
     theme,
@@ -46,7 +52,7 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
     title: lesson.title,
     step: stepIndex + 1,
     of: lesson.steps.length,
-    text: textOf(step, phase === 'explaining'),
+    text: [step?.text, step?.task?.instruction, step?.task?.because].filter(Boolean).join(' '),
     // The messages to the notes window use older names for these two phases.
     phase: phase === 'movingToStep' ? 'going' : phase === 'doingTask' ? 'doing' : phase,
     own: step?.speakerNotes ?? '',
@@ -58,26 +64,21 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
         : presentationText.lastStep(nextLessonTitle),
     nextAsks: nextStep?.question?.text ?? '',
     question: question ? questionNotes(question, openLesson, serverCount) : null,
-    seen: question?.observationQuestion
-      ? { ask: question.observationQuestion.text, options: optionNotes(question.observationQuestion.answers) }
-      : null,
   };
 }
 
-const textOf = (step: LessonStep | undefined, withExplanation: boolean): string =>
-  [step?.text ?? '', withExplanation ? (step?.question?.because ?? '') : ''].join(' ').trim();
-
 function questionNotes(
-  { text, prompt }: LessonQuestion,
+  { text, prompt, because }: LessonQuestion,
   { handCounts }: OpenLesson,
   serverCount: number,
 ): NonNullable<SpeakerNotes['question']> {
   const options = optionNotes(pollChoicesFor(prompt, serverCount));
   // `ask` is the text of the question, and `hands` counts the raised hands for each option.
-  return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0) };
+  return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0), because };
 }
 
-const optionNotes = (answers: readonly AnswerOption[]) => answers.map(({ text, right = false }) => ({ text, right }));
+const optionNotes = (answers: readonly AnswerOption[]) =>
+  answers.map((answer) => ({ text: optionText(answer), right: answer.right ?? false }));
 
 function scenarioNotes(state: State): StepNotes {
   const { scenario } = state;
@@ -95,6 +96,5 @@ function scenarioNotes(state: State): StepNotes {
     next: story[stepIndex + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
     nextAsks: '',
     question: null,
-    seen: null,
   };
 }

@@ -1,15 +1,21 @@
 /** The state of the projector view's overlays and controls. */
+import type { OpenLesson } from '../lessons/state.ts';
+import type { StoredRun } from '../run/stored-run.ts';
+
+/** What a presentation shows: a slide of a lesson, or a moment of a run if there is no lesson. */
+export interface PresentationPlace {
+  readonly lesson: OpenLesson | null;
+  readonly run: StoredRun | null;
+}
+
 export interface PresentationState {
   readonly isScreenBlank: boolean;
   /** The ring that highlights the mouse pointer; null if it is hidden. */
   readonly pointerRing: 'followsMouse' | 'pinned' | null;
   /** Whether everything except the selection is dimmed. */
   readonly isSpotlightOn: boolean;
-  /**
-   * True just after a question opens, when a clicker press was probably meant to skip ahead and must not reveal the
-   * answer.
-   */
-  readonly questionJustOpened: boolean;
+  /** While the presenter visits the Playground or another page, the place to return to; otherwise null. */
+  readonly detour: PresentationPlace | null;
   readonly notesWindowOpen: boolean;
   /** The "Why?" explanation covers the projector view. */
   readonly isProjectorExplanationOpen: boolean;
@@ -25,10 +31,17 @@ export const initialPresentationState: PresentationState = {
   isScreenBlank: false,
   pointerRing: null,
   isSpotlightOn: false,
-  questionJustOpened: false,
+  detour: null,
   notesWindowOpen: false,
   isProjectorExplanationOpen: false,
   projectorLogsOverride: null,
   isTypingHandCounts: false,
   countedHands: [],
 };
+
+export const NOT_PRESENTING = {
+  presenting: false,
+  isScreenBlank: false,
+  pointerRing: null,
+  isSpotlightOn: false,
+} as const;

@@ -2,6 +2,7 @@
 import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
 import type { SimulationApi } from '../../../workers/simulation/protocol.ts';
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
+import { FakePresentationEnvironment } from './presentation-environment.ts';
 
 export class FakeStorage implements StorageLike {
   readonly items = new Map<string, string>();
@@ -29,6 +30,7 @@ export class FakeEnvironment implements StoreEnvironment {
   clipboardText = '';
   /** The fake `localStorage`. Null simulates blocked storage. */
   localStorage: StorageLike | null = new FakeStorage();
+  readonly presentation = new FakePresentationEnvironment();
   readonly workers: FakeWorker<SimulationApi>[] = [];
   /** Creates the request handler for each new worker. With a null handler, the test replies by hand. */
   createRequestHandler: () => FakeWorker<SimulationApi>['serve'] = () => null;

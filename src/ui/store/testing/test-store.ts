@@ -21,7 +21,7 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
   // Each worker gets its own service, because real workers share no memory.
   environment.createRequestHandler = () => createSimulationService(() => environment.now);
   prepare(environment);
-  const appStore = createAppStore(environment);
+  const appStore = createAppStore(environment, environment.presentation);
   appStore.start();
   // Preload the module that the worker imports on demand to restore branches.
   await import('../../../workers/simulation/session/saved-branches.ts');

@@ -81,10 +81,11 @@ function Notes({ notes, connection, isConnected }: Props) {
     next: nextStepText,
     nextAsks: nextQuestion,
     question,
-    seen: observation,
+    detour: isOnDetour,
   } = notes;
   // In the `free` phase, no lesson is open, and the remote's buttons move between key events.
   const { headline, support: subtitle, clock, blank: isBlank } = notes;
+  const status = isOnDetour ? notesWindowText.detour : notesWindowText.phase[phase];
   return (
     <>
       <header className={styles.head}>
@@ -101,7 +102,7 @@ function Notes({ notes, connection, isConnected }: Props) {
             <p>
               <SubscriptText text={text || headline} />
             </p>
-            {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
+            {status !== '' && <p role="status">{status}</p>}
           </section>
           {stepNotes !== '' && (
             <section className={styles.stepNotes} aria-label={notesWindowText.stepNotes}>
@@ -136,7 +137,7 @@ function Notes({ notes, connection, isConnected }: Props) {
           )}
         </div>
         <div>
-          {question && <QuestionNotes {...{ question, seen: observation, phase, connection, isConnected }} />}
+          {question && <QuestionNotes {...{ question, phase, connection }} isConnected={isConnected && !isOnDetour} />}
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
@@ -158,7 +159,7 @@ function Notes({ notes, connection, isConnected }: Props) {
             ? notesWindowText.nextKeyEvent
             : phase === 'ended'
               ? notesWindowText.nextLesson
-              : notesWindowText.nextStep}
+              : notesWindowText.nextSlide}
         </Button>
         <Button aria-pressed={isBlank} unavailable={!isConnected} onClick={() => connection.sendCommand('blank')}>
           {isBlank ? notesWindowText.showScreen : notesWindowText.blankScreen}
@@ -214,7 +215,9 @@ function useNow(): number {
 
 const CLICKER_KEYS: Readonly<Record<string, 'next' | 'previous' | 'blank'>> = {
   PageDown: 'next',
+  ArrowRight: 'next',
   PageUp: 'previous',
+  ArrowLeft: 'previous',
   '.': 'blank',
 };
 
@@ -223,8 +226,9 @@ function useClicker(connection: NotesConnection): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const command = CLICKER_KEYS[event.key];
-      if (command === undefined || event.repeat || (event.target instanceof Element && event.target.closest('input')))
-        return;
+      // A field needs the arrow keys and the period, but the clicker must keep working after a count was typed.
+      const isForField = event.target instanceof HTMLInputElement && !event.key.startsWith('Page');
+      if (command === undefined || event.repeat || event.altKey || event.metaKey || isForField) return;
       event.preventDefault();
       connection.sendCommand(command);
     };

@@ -3,12 +3,12 @@ import { Button } from '../../kit/controls/index.ts';
 import type { SpeakerNotes } from '../../store/presentation/messages.ts';
 import type { NotesConnection } from '../../store/presentation/notes-connection.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
+import { questionText } from '../../components/question/text.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
-// `seen` is the follow-up question, which asks what the class saw happen.
-interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
+interface Props extends Pick<SpeakerNotes, 'phase'> {
   readonly question: NonNullable<SpeakerNotes['question']>;
   readonly connection: NotesConnection;
   /** Whether the presentation is open and accepts commands. */
@@ -17,29 +17,19 @@ interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
 
 type Options = Props['question']['options'];
 
-/** Names the options as the presentation does: short answers such as "S1" by their text, and others by letters. */
-const namesOf = (options: Options): readonly string[] => {
-  const areAllShort = options.every(({ text }) => text.length < 4);
-  return options.map(({ text }, i) => (areAllShort ? text : notesWindowText.optionLetter(i)));
-};
-
-/**
- * Shows the question with its correct answer, which the class can't see yet, the votes for each option, and the
- * follow-up question.
- */
+/** Shows the question with its correct answer and explanation, which the class can't see yet, and the hand counts. */
 export function QuestionNotes({
-  question: { ask: questionText, options, hands: voteCounts },
-  seen: followUp,
+  question: { ask, options, hands: voteCounts, because },
   phase,
   connection,
   isConnected,
 }: Props) {
-  const names = namesOf(options);
+  const names = options.map((_, i) => questionText.optionLetter(i));
   const isCounting = phase === 'asking' && isConnected;
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
       <h2>
-        <SubscriptText text={questionText} />
+        <SubscriptText text={ask} />
       </h2>
       <OptionList
         options={options}
@@ -57,13 +47,12 @@ export function QuestionNotes({
           </p>
         </>
       )}
-      {followUp && (
+      {because !== '' && (
         <>
-          <h2>{notesWindowText.followUp}</h2>
+          <h2>{notesWindowText.explanation}</h2>
           <p>
-            <SubscriptText text={followUp.ask} />
+            <SubscriptText text={because} />
           </p>
-          <OptionList options={followUp.options} names={null} voteCounts={null} />
         </>
       )}
     </section>
@@ -72,7 +61,7 @@ export function QuestionNotes({
 
 interface ListProps {
   readonly options: Options;
-  readonly names: readonly string[] | null;
+  readonly names: readonly string[];
   readonly voteCounts: readonly number[] | null;
 }
 
@@ -81,8 +70,8 @@ function OptionList({ options, names, voteCounts }: ListProps) {
     <ol className={styles.options}>
       {options.map(({ text, right: isCorrect }, i) => (
         <li key={i}>
-          {names && <b>{names[i]}</b>} {names?.[i] !== text && <SubscriptText text={text} />}
-          {voteCounts && `: ${notesWindowText.voteCount(voteCounts[i] ?? 0)}`}
+          <b>{names[i]}</b> <SubscriptText text={text} />
+          {voteCounts && `: ${notesWindowText.answerCount(voteCounts[i] ?? 0)}`}
           {isCorrect && <b className={styles.right}> ✓ {notesWindowText.correct}</b>}
         </li>
       ))}

@@ -1,4 +1,5 @@
 const pad = (n: number) => String(n).padStart(2, '0');
+const answerCount = (n: number) => `${n} ${n === 1 ? 'answer' : 'answers'}`;
 
 export const notesWindowText = {
   title: 'Speaker notes',
@@ -32,31 +33,29 @@ export const notesWindowText = {
   // `doing` is doing a task.
   phase: {
     free: '',
-    going: 'The simulation will run until it reaches the next step.',
+    going: 'The simulation is playing toward this step. Press Next to skip ahead.',
     reading: '',
     doing: '',
     asking: '',
-    watching:
-      'The simulation is running until it reaches the event that answers the question. The answer is not on screen yet.',
-    observing: 'The screen asks the students what they saw. Go to the next step to show the answer.',
-    replaying: 'The presentation is replaying the events in slow motion.',
-    explaining: 'The answer and the poll results are on screen.',
+    watching: 'The simulation is playing the outcome. The answer is not on screen yet. Press Next to skip to it.',
+    observing: '',
+    replaying: '',
+    explaining: 'The answer is on screen.',
     ended: 'The lesson is over.',
   },
-  followUp: 'Follow-up question',
-  voteCount: (n: number) => `${n} ${n === 1 ? 'vote' : 'votes'}`,
-  total: (n: number) =>
-    `${n} ${n === 1 ? 'vote' : 'votes'}. The class sees only this total until you reveal the answer.`,
+  detour: 'The slide is not on screen. Press Next or Previous to return to it.',
+  explanation: 'Explanation',
+  answerCount,
+  total: (n: number) => `${answerCount(n)}. The class sees only this total until you reveal the answer.`,
   remote: 'Presentation controls',
   previous: 'Previous',
-  nextStep: 'Next step',
+  nextSlide: 'Next',
   previousKeyEvent: 'Previous key event',
   nextKeyEvent: 'Next key event',
   nextLesson: 'Next lesson',
   blankScreen: 'Blank screen',
   showScreen: 'Show screen',
   qrCode: 'QR code',
-  optionLetter: (option: number) => String.fromCharCode(65 + option),
   /** Formats a duration as 0:05, 12:34 or 1:02:03. */
   elapsed(milliseconds: number): string {
     const seconds = Math.max(0, Math.floor(milliseconds / 1000));

@@ -17,6 +17,9 @@ export function PresenterButtons({ onOpenNotes }: { readonly onOpenNotes: () => 
             <icons.List />
           </IconButton>
         )}
+        <IconButton variant="headline" label={projectorText.playground} onClick={() => actions.startDetour('run')}>
+          <icons.Pentagon />
+        </IconButton>
         <IconButton variant="headline" className={styles.notes} label={projectorText.notes} onClick={onOpenNotes}>
           <icons.Book />
         </IconButton>

@@ -2,6 +2,7 @@
  * Hooks for presenting: full screen, a wake lock, hiding the idle pointer, and a guard against leaving by accident.
  */
 import { useEffect, useState } from 'react';
+import { useStore } from '../../store/index.ts';
 
 interface KeyboardLock {
   lock?(keys: readonly string[]): Promise<void>;
@@ -20,6 +21,13 @@ export function expectSecondWindow(): void {
   windowOpeningUntil = performance.now() + WINDOW_OPENING_MS;
 }
 
+const getKeyboardLock = () => (navigator as Navigator & { readonly keyboard?: KeyboardLock }).keyboard;
+
+export function exitFullScreen(): void {
+  getKeyboardLock()?.unlock?.();
+  if (document.fullscreenElement === document.documentElement) void document.exitFullscreen().catch(() => undefined);
+}
+
 /**
  * Enters full screen if the browser allows it. The browser exits full screen on Escape without sending a key event, so
  * `onEnd` is called instead. If a second window ends full screen, it is restored on the next key or click, because
@@ -27,15 +35,14 @@ export function expectSecondWindow(): void {
  */
 export function useFullScreen(onEnd: () => void): void {
   useEffect(() => {
-    const { keyboard } = navigator as Navigator & { readonly keyboard?: KeyboardLock };
     const page = document.documentElement;
-    let isFullScreen = false;
+    let isFullScreen = document.fullscreenElement === page;
     let lostToOtherWindow = false;
     const enterFullScreen = () =>
       page
         .requestFullscreen({ navigationUI: 'hide' })
         // With the keyboard lock, the page receives Escape and can close an open dialog first.
-        .then(() => keyboard?.lock?.(['Escape']))
+        .then(() => getKeyboardLock()?.lock?.(['Escape']))
         .catch(() => undefined);
     const onFullScreenChange = () => {
       if (document.fullscreenElement === page) isFullScreen = true;
@@ -58,8 +65,8 @@ export function useFullScreen(onEnd: () => void): void {
       document.removeEventListener('fullscreenchange', onFullScreenChange);
       window.removeEventListener('keydown', restore);
       window.removeEventListener('pointerdown', restore);
-      keyboard?.unlock?.();
-      if (document.fullscreenElement === page) void document.exitFullscreen().catch(() => undefined);
+      // A detour stays in full screen, so that the class doesn't see the presenter's desktop.
+      if (useStore.getState().detour === null) exitFullScreen();
     };
   }, [onEnd]);
 }

@@ -1,0 +1,25 @@
+/** The keys that move between slides, in a presentation or an embed. */
+import { actions } from '../../store/index.ts';
+import { type Shortcut, shortcutsInGroup } from './shortcuts.ts';
+
+export const clickerShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
+  { chords: ['PageDown'], action: 'presentNext', run: actions.presentNext },
+  { chords: ['PageUp'], action: 'presentPrevious', run: actions.presentPrevious },
+]);
+
+/** Some clickers send arrow keys. */
+export const slideArrowShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
+  { chords: ['ArrowRight', 'ArrowDown'], action: 'nextSlide', run: actions.presentNext },
+  { chords: ['ArrowLeft', 'ArrowUp'], action: 'previousSlide', run: actions.presentPrevious },
+]);
+
+export const slideSpaceShortcut: Shortcut = {
+  chords: ['Space'],
+  group: 'presentation',
+  action: 'pauseOrNextSlide',
+  run: ({ state: { lesson } }) => {
+    const isAnimating = lesson?.position.phase === 'movingToStep' || lesson?.position.phase === 'watching';
+    if (isAnimating) actions.togglePlay();
+    else actions.presentNext();
+  },
+};

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
+import { startTestStore } from '../testing/test-store.ts';
+
+test.each([
+  ['question', ''],
+  ['answer', '>>'],
+])('a detour returns to the same %s slide with its counts, whatever was done meanwhile', async (_, presses) => {
+  const testStore = await presentTestLesson('s3-is-asked-twice');
+  const { actions, state } = testStore;
+  actions.setHandCount(1, 7);
+  await pressClicker(testStore, presses);
+  const [slide, { eventCount, run, playbackLimit }] = [shownSlide(testStore), state()];
+
+  actions.startDetour('run');
+  await settle();
+  expect(state()).toMatchObject({ presenting: false, lesson: null, page: 'run', eventCount, playbackLimit: null });
+  expect(await actions.command('crash', { server: 1 })).toBe('');
+  await actions.openLesson('split-vote');
+  actions.setPage('learn');
+
+  actions.endDetour();
+  await settle();
+  expect(state()).toMatchObject({ presenting: true, detour: null, page: 'run', run, playbackLimit });
+  expect(shownSlide(testStore)).toEqual(slide);
+  expect(state().lesson!.handCounts[1]).toBe(7);
+});
+
+test('the notes window stays connected during a detour, and its Next button returns to the slide', async () => {
+  const testStore = await presentTestLesson('s3-is-asked-twice');
+  const { actions, state, environment } = testStore;
+  const slide = shownSlide(testStore);
+  actions.startDetour('modelChecker');
+  await settle();
+  expect(state().page).toBe('modelChecker');
+  environment.presentation.receive({ kind: 'ask', presentation: '' });
+  expect(environment.presentation.sentMessages.at(-1)).toMatchObject({ note: { detour: true, phase: 'asking' } });
+  environment.presentation.receive({ kind: 'act', presentation: 'me', act: 'next' });
+  await settle();
+  expect([state().presenting, shownSlide(testStore)]).toEqual([true, slide]);
+
+  actions.startDetour('run');
+  await settle();
+  actions.discardDetour();
+  expect(environment.presentation.sentMessages.at(-1)).toMatchObject({ kind: 'closed' });
+});
+
+test('a detour from a run without a lesson returns to the same run and moment', async () => {
+  const { actions, state } = await startTestStore();
+  actions.startPresentation();
+  actions.startDetour('run');
+  await settle();
+  const { run, eventCount } = state();
+  await actions.openScenario('figure-8', { playing: false });
+  actions.endDetour();
+  await settle();
+  expect(state()).toMatchObject({ presenting: true, lesson: null, run, eventCount });
+});

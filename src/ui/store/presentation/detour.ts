@@ -1,0 +1,51 @@
+/** A detour leaves the presentation for the Playground, and later returns to the same slide whatever has changed. */
+import type { LessonPlayer } from '../lessons/lesson-player.ts';
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { Player } from '../playback/player.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import { slidePosition } from './slide-positions.ts';
+import { NOT_PRESENTING, type PresentationState } from './state.ts';
+
+export interface Detour {
+  start(): void;
+  end(): Promise<void>;
+}
+
+interface Dependencies {
+  readonly store: SliceStore<ViewState & LessonState & PresentationState>;
+  readonly notices: Pick<Notices, 'show'>;
+  readonly player: Pick<Player, 'pause'>;
+  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runs: Pick<Runs, 'switchTo'>;
+  readonly lessons: LessonPlayer;
+}
+
+export function createDetour({ store, notices, player, capture, runs, lessons }: Dependencies): Detour {
+  const { getState, setState } = store;
+
+  function reopen(lesson: OpenLesson): Promise<string> {
+    const { step, phase } = lesson.position;
+    return lessons.open({ ...lesson, position: slidePosition(lesson, step, phase) }, 'keepHistoryEntry');
+  }
+
+  return {
+    start() {
+      player.pause();
+      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: capture.getCurrent() } });
+      lessons.actions.leaveLesson();
+    },
+    async end() {
+      const { detour, embedded } = getState();
+      if (detour === null) return;
+      const { lesson, run } = detour;
+      const opening = lesson ? reopen(lesson) : run && runs.switchTo(run, { playing: false, addHistoryEntry: false });
+      setState({ detour: null, presenting: !embedded, dialog: 'none' });
+      const problem = await opening;
+      if (problem) notices.show('problem', problem);
+    },
+  };
+}

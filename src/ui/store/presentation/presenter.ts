@@ -1,0 +1,158 @@
+/** Carries out what a presenter does, and connects the projector view to the notes window. It loads on demand. */
+import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
+import type { OpenLesson } from '../lessons/state.ts';
+import type { Syllabus } from '../lessons/syllabus.ts';
+import { createClicker } from './clicker.ts';
+import { createDetour } from './detour.ts';
+import type { PresentationEnvironment } from './environment.ts';
+import type { PresentationDependencies } from './presentation.ts';
+import { createProjectorConnection, type ProjectorCommand, type ProjectorConnection } from './projector-connection.ts';
+import { restorePlace, serializePlace } from './reload.ts';
+import { lastSlidePosition } from './slide-positions.ts';
+import { presentationText } from './text.ts';
+
+export interface Presenter {
+  /** Prepares a presentation that has just started. */
+  begin(): Promise<void>;
+  /** Returns to the place that was saved before a reload. */
+  restore(savedPlace: string): Promise<void>;
+  press(direction: 'next' | 'previous'): void;
+  startDetour(page: 'run' | 'modelChecker'): void;
+  endDetour(): void;
+  openNotesWindow(): string;
+}
+
+export function createPresenter(dependencies: PresentationDependencies, browser: PresentationEnvironment): Presenter {
+  const { store, environment, pages, capture, lessons, syllabusActions } = dependencies;
+  const { getState, setState } = store;
+  const clicker = createClicker(dependencies, openNextLesson);
+  const detour = createDetour(dependencies);
+  const id = browser.randomToken();
+  let connection: ProjectorConnection | null = null;
+  let syllabus: Syllabus | null = null;
+  let queue = Promise.resolve();
+
+  /** Each task waits for the run to catch up with the previous one, so rapid presses act on the slides in order. */
+  function enqueue(task: () => void | Promise<void>): Promise<void> {
+    const result = queue.then(lessons.whenSettled).then(task);
+    queue = result.catch(() => {});
+    return result;
+  }
+
+  const getNextLesson = ({ lesson }: OpenLesson) =>
+    syllabus && findNextLesson(syllabus, lesson.id, getState().progress.plan ?? '').next;
+
+  async function loadSyllabus(): Promise<void> {
+    syllabus ??= await syllabusActions.fetchSyllabus();
+  }
+
+  async function openNextLesson(currentLesson: OpenLesson): Promise<void> {
+    await loadSyllabus();
+    const nextLesson = getNextLesson(currentLesson);
+    if (nextLesson) await lessons.actions.openLesson(nextLesson.id, nextLesson.steps[0]?.id);
+  }
+
+  function getNextLessonTitle(): string {
+    const { lesson } = getState();
+    if (lesson !== null && syllabus === null) void loadSyllabus();
+    return (lesson && getNextLesson(lesson)?.title) ?? '';
+  }
+
+  const isOnDetour = (): boolean => getState().detour !== null && !getState().presenting;
+  const isTalking = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
+
+  function press(direction: 'next' | 'previous'): void {
+    void enqueue(() => (isOnDetour() ? detour.end() : clicker[direction]()));
+  }
+
+  function runCommand(command: ProjectorCommand): void {
+    const { isScreenBlank, dialog } = getState();
+    // While the screen is blank, a command only shows the presentation again, as any key on the projector does. The
+    // exception is `code`, which toggles the QR code.
+    if (isScreenBlank && command !== 'code') return setState({ isScreenBlank: false });
+    switch (command) {
+      case 'next':
+      case 'previous':
+        return press(command);
+      case 'blank':
+        return void enqueue(async () => {
+          if (isOnDetour()) await detour.end();
+          setState({ isScreenBlank: true });
+        });
+      case 'code':
+        return setState({ dialog: dialog === 'qrCode' ? 'none' : 'qrCode' });
+      case 'reveal':
+        return lessons.actions.revealAnswer();
+    }
+  }
+
+  /** The notes window stays connected during a detour. */
+  function updateConnection(): void {
+    if (!isTalking()) return disconnect();
+    const channel = connection === null ? browser.openChannel(browser.presentationName()) : null;
+    if (channel === null) return;
+    connection = createProjectorConnection({
+      channel,
+      id,
+      store,
+      environment: { ...browser, setTimer: environment.setTimer },
+      runCommand,
+      setHandCount: lessons.actions.setHandCount,
+      setNotesWindowOpen: (open) => getState().notesWindowOpen !== open && setState({ notesWindowOpen: open }),
+      getNextLessonTitle,
+    });
+  }
+
+  function disconnect(): void {
+    const closingConnection = connection;
+    connection = null;
+    closingConnection?.close();
+  }
+
+  store.subscribe((state, previousState) => {
+    if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
+  });
+  browser.onShow(updateConnection);
+  browser.onHide(() => {
+    const { lesson, detour: detourPlace } = getState();
+    if (isTalking())
+      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: capture.getCurrent() }));
+    disconnect();
+  });
+
+  async function begin(): Promise<void> {
+    const { presenting, lesson, scenario } = getState();
+    if (!presenting) return;
+    updateConnection();
+    if (lesson === null) return scenario?.story.length ? lessons.actions.openScenarioAsLesson() : undefined;
+    // Presenting another lesson of the syllabus moves the talk on, so there is no earlier slide to return to.
+    if (!lesson.isFromScenario) setState({ detour: null });
+    const { step, phase } = lesson.position;
+    // Only self-study has these phases.
+    if (phase === 'observing' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));
+  }
+
+  return {
+    begin: () => enqueue(begin),
+    restore: (savedPlace) =>
+      enqueue(() =>
+        restorePlace(dependencies, savedPlace, () => {
+          setState({ presenting: true });
+          return begin();
+        }),
+      ),
+    press,
+    startDetour: (page) =>
+      void enqueue(() => {
+        if (isOnDetour()) return;
+        detour.start();
+        if (page === 'modelChecker') pages.openModelChecker();
+      }),
+    endDetour: () => void enqueue(detour.end),
+    openNotesWindow() {
+      const name = browser.presentationName();
+      if (connection === null) return presentationText.unsupported;
+      return browser.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
+    },
+  };
+}

@@ -1,0 +1,34 @@
+/** The lesson positions that show a slide immediately, without an animation. */
+import { type LessonPhase, type LessonPosition, startLesson } from '../../../content/lessons/player.ts';
+import { slideAt, slidesOf } from '../../../content/lessons/slides.ts';
+import type { OpenLesson } from '../lessons/state.ts';
+
+/** Returns the position of the step's last slide, which is its answer if it has one. */
+export function lastSlidePosition({ lesson, earlierHandCounts }: OpenLesson, step: number): LessonPosition {
+  const position = startLesson(lesson, step);
+  const { question } = lesson.steps[position.step]!;
+  if (question === undefined || question.isUngraded) return position;
+  const voteCounts = earlierHandCounts?.[position.step] ?? [];
+  return { ...position, phase: 'explaining', answer: { kind: 'classPoll', voteCounts } };
+}
+
+/** Returns the position of the slide that a step shows in this phase. */
+export function slidePosition(openLesson: OpenLesson, step: number, phase: LessonPhase): LessonPosition {
+  if (phase === 'explaining') return lastSlidePosition(openLesson, step);
+  const position = startLesson(openLesson.lesson, step);
+  return phase === 'ended' ? { ...position, phase } : position;
+}
+
+/** Returns null on the first slide. While a question's outcome plays, the previous slide is the question. */
+export function previousSlidePosition(openLesson: OpenLesson): LessonPosition | null {
+  const { step, phase } = openLesson.position;
+  if (phase === 'ended') return lastSlidePosition(openLesson, step);
+  if (phase === 'explaining' || phase === 'watching') return startLesson(openLesson.lesson, step);
+  return step === 0 ? null : lastSlidePosition(openLesson, step - 1);
+}
+
+/** Whether the lesson's last slide is complete, so that only the ending can follow. */
+export function isOnLastSlide({ lesson, position }: OpenLesson): boolean {
+  const isAnimating = position.phase === 'movingToStep' || position.phase === 'watching';
+  return !isAnimating && slideAt(lesson, position) === slidesOf(lesson).at(-1);
+}

@@ -1,0 +1,31 @@
+/** A fake of the browser features that a presentation uses. The test plays the part of the notes window. */
+import type { PresentationChannel } from '../presentation/channel.ts';
+import type { PresentationEnvironment } from '../presentation/environment.ts';
+import type { ProjectorMessage } from '../presentation/messages.ts';
+
+export class FakePresentationEnvironment implements PresentationEnvironment {
+  allowsPopups = true;
+  savedPosition = '';
+  readonly sentMessages: ProjectorMessage[] = [];
+  readonly openedUrls: string[] = [];
+  /** Delivers a message from the notes window. */
+  receive = (_: unknown): void => {};
+  closePage = (): void => {};
+  private talkTimer = '';
+
+  openChannel = (): PresentationChannel => ({
+    send: (message) => void this.sentMessages.push(message as ProjectorMessage),
+    listen: (listener) => void (this.receive = listener),
+    close: () => void (this.receive = () => {}),
+  });
+  presentationName = (): string => 'mytalk';
+  loadTalkTimer = (): string => this.talkTimer;
+  saveTalkTimer = (timer: string): void => void (this.talkTimer = timer);
+  takePosition = (): string => this.savedPosition;
+  savePosition = (position: string): void => void (this.savedPosition = position);
+  randomToken = (): string => 'me';
+  wallClockTime = (): number => 0;
+  openWindow = (url: string): boolean => (this.openedUrls.push(url), this.allowsPopups);
+  onHide = (callback: () => void): void => void (this.closePage = callback);
+  onShow = (): void => {};
+}

@@ -1,0 +1,33 @@
+/** Helpers for testing a presentation in a full store. */
+import { vi } from 'vitest';
+import { slideAt, slidesOf } from '../../../content/lessons/slides.ts';
+import { flushPromises } from './environment.ts';
+import { openTestLesson } from './lessons.ts';
+import type { TestStore } from './test-store.ts';
+
+/** Lets the store finish everything that needs no animation frame. */
+export async function settle(): Promise<void> {
+  await vi.dynamicImportSettled();
+  await flushPromises();
+}
+
+export async function presentTestLesson(step = ''): Promise<TestStore> {
+  const testStore = await openTestLesson(step);
+  testStore.actions.startPresentation();
+  await settle();
+  return testStore;
+}
+
+/** Presses the clicker without waiting between the presses: `>` is Next and `<` is Previous. */
+export async function pressClicker({ actions }: TestStore, presses: string): Promise<void> {
+  for (const press of presses) (press === '>' ? actions.presentNext : actions.presentPrevious)();
+  await settle();
+}
+
+/** Returns the index of the slide on screen, and whether the run is at that slide's moment. */
+export function shownSlide({ state }: TestStore): { readonly index: number; readonly isAtMoment: boolean } {
+  const { lesson, position, runs } = state().lesson!;
+  const slide = slideAt(lesson, position);
+  const isAtMoment = runs[slide.runName]!.momentOf(slide.marker)!.events === state().eventCount;
+  return { index: slidesOf(lesson).indexOf(slide), isAtMoment };
+}
