@@ -185,7 +185,7 @@ function newCommands(sent: SentState, { run: { commands } }: World): Frame['comm
 /**
  * Returns [setAt, deadline] for each server's election timer. A paused server's times move along with the current time.
  */
-function timersOf({ nodes, now }: World): Float64Array {
+export function timersOf({ nodes, now }: World): Float64Array {
   const timers = new Float64Array(2 * nodes.length).fill(NaN);
   nodes.forEach(({ status, statusChangedAt: pausedAt, electionTimer: { setAt, deadline, remaining } }, i) => {
     const isPaused = status === 'paused';

@@ -14,6 +14,7 @@ import type { LogWindow, ServerState } from '../frame/types.ts';
 import { logDetails } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
 import { recentEvents } from './recent-events.ts';
+import { serverActivity } from './server-activity.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
@@ -25,6 +26,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
   const { world } = history;
   const logs = logsOf(world, focus);
   const earlierWorld = since.events < world.events ? worldAt(history, since) : world;
+  const messages = sceneMessages(history, focus, since);
   return {
     focus,
     now: world.now,
@@ -32,7 +34,8 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     earlierServers: serverStates(earlierWorld),
     logs,
     logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, recentEvents(history, since), logs) : [],
-    messages: sceneMessages(history, focus, since),
+    messages,
+    activity: serverActivity(history, since, messages),
     network: networkState(world, REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),

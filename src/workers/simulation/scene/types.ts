@@ -7,6 +7,7 @@ import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
 import type { LogDetails } from './log-details.ts';
 import type { SceneMessage } from './messages.ts';
+import type { ServerActivity } from './server-activity.ts';
 
 export interface SceneQuery {
   readonly focus: Focus;
@@ -29,6 +30,8 @@ export interface Scene {
   readonly logDetails: readonly LogDetails[];
   /** The messages that the focus selects. */
   readonly messages: readonly SceneMessage[];
+  /** In the same order as `servers`. */
+  readonly activity: readonly ServerActivity[];
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly clientOperations: readonly ClientOperationState[];

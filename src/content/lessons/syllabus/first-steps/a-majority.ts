@@ -22,13 +22,23 @@ export const majorities: Lesson = {
     {
       id: 'all-five',
       text: 'S1 is the leader of this five-server cluster. Each write becomes one entry in the log, and all five servers have stored entry 1, x=1. Once enough servers have stored an entry, the entry is committed, which makes the write permanent.',
+      slide: {
+        headline: 'Each write becomes an entry in the log',
+        caption:
+          'All five servers have stored entry 1, x=1. Once enough servers have stored an entry, it is committed, which makes the write permanent.',
+        focus: { views: ['logs'] },
+      },
       startMarker: 'all-five',
-      view: 'logs',
       speakerNotes: 'Point out that each of the five logs has one entry.',
     },
     {
       id: 'two-down',
       text: 'S4 and S5 have crashed, and S1 appends a new write, x=2, to its log as entry 2. S1’s commitIndex, the number of the last entry that S1 knows to be committed, is still 1.',
+      slide: {
+        headline: 'S4 and S5 have crashed, and S1 appends x=2',
+        caption: 'S1’s commitIndex is still 1.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['commitIndex'] },
+      },
       startMarker: 'taken-2',
       question: {
         text: 'S4 and S5 stay down. Which servers must store x=2 for it to be committed? Select all that apply.',
@@ -85,18 +95,37 @@ export const majorities: Lesson = {
         },
         because:
           'An entry is committed once the leader that created it has replicated it on a majority of the servers (§5.3), and S1, S2 and S3 are three out of five. A group of servers that is large enough to make a decision is called a quorum, and in Raft a quorum is any majority.',
+        answerSlide: {
+          headline: 'An entry is committed once a majority stores it',
+          caption: 'S1, S2 and S3 are three of the five servers. Such a majority is called a quorum.',
+          focus: { views: ['replicas'], entries: [{ server: 1, index: 2 }] },
+        },
       },
       claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'two-survived',
       text: 'S1 tells the client that the write succeeded. A five-server cluster keeps working with two servers down (§5.1).',
+      slide: {
+        headline: 'The cluster keeps working with two servers down',
+        caption: 'S1 tells the client that the write x=2 succeeded.',
+        focus: {
+          views: ['cluster'],
+          clients: [1],
+          messages: [{ type: 'AppendEntriesResponse', to: 1, only: 'delivered' }, { type: 'ClientResponse' }],
+        },
+      },
       startMarker: 'done-2',
       claims: ['majority-stays-available'],
     },
     {
       id: 'three-down',
       text: 'Now S3 has crashed too, leaving only S1 and S2. S1 receives another write, x=3.',
+      slide: {
+        headline: 'S3 has crashed too, and S1 appends x=3',
+        caption: 'Only S1 and S2 are still up.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 3 }] },
+      },
       startMarker: 'taken-3',
       question: {
         text: 'What happens to x=3 while only S1 and S2 are up?',
@@ -141,6 +170,11 @@ export const majorities: Lesson = {
         because:
           'A majority is three of the five servers, no matter how many are up. S1 keeps waiting for a third copy of x=3, so the client gets no response yet.',
         proof: 'two-copies',
+        answerSlide: {
+          headline: 'Two of five servers are not a majority',
+          caption: 'A majority is three servers, no matter how many are up. S1 keeps waiting for a third copy.',
+          focus: { views: ['replicas'], entries: [{ server: 1, index: 3 }] },
+        },
       },
       speakerNotes:
         'Expect most students to choose the first option. Ask what would happen if S3, S4 and S5 were still running but disconnected from S1 and S2.',
@@ -149,12 +183,21 @@ export const majorities: Lesson = {
     {
       id: 'third-copy',
       text: 'S3 restarts and stores x=3. Three of the five servers now have x=3, so the entry is committed.',
+      slide: {
+        headline: 'S3 restarts, and its copy commits x=3',
+        caption: 'Three of the five servers have now stored x=3, which is a majority.',
+        focus: { views: ['replicas'], entries: [{ server: 1, index: 3 }] },
+      },
       startMarker: 'committed-3',
-      highlight: [{ kind: 'entry', server: 3, index: 3 }],
     },
     {
       id: 'why-a-majority',
       text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry.',
+      slide: {
+        headline: 'Any two majorities share at least one server',
+        caption: 'S1, S2 and S3 stored x=3. Later, S3, S4 and S5 form the majority, and S3 still has x=3.',
+        focus: { views: ['replicas', 'votes'], entries: [{ server: 3, index: 3 }] },
+      },
     },
   ],
   quizItemIds: [],

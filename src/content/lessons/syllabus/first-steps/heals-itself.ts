@@ -21,12 +21,23 @@ export const failureRecovery: Lesson = {
     {
       id: 'all-well',
       text: 'S1 is the leader, and all five servers have stored x=1. In this lesson, the cluster has to recover from several failures in a row.',
+      slide: {
+        headline: 'All five servers are up and have stored x=1',
+        caption: 'S1 is the leader. This cluster will have to recover from several failures in a row.',
+        focus: { views: ['logs'] },
+      },
       startMarker: 'all-well',
       jumpsToMarker: true,
     },
     {
       id: 'the-leader-crashes',
       text: 'S1, the leader, has crashed.',
+      slide: {
+        headline: 'S1, the leader, has crashed',
+        caption: 'The other four servers are still followers in term 1.',
+        focus: { views: ['cluster'] },
+        since: 'leader-crashes',
+      },
       startMarker: 'leader-crashes',
       question: {
         text: 'What has to happen before another server can become leader?',
@@ -73,6 +84,12 @@ export const failureRecovery: Lesson = {
         because:
           'S4 received no more heartbeats, so its election timer expired. S4 then sent RequestVote to the other servers and won the election for term 2 (§5.2).',
         proof: 'first-candidate',
+        answerSlide: {
+          headline: 'A follower times out and wins an election',
+          caption: 'No more heartbeats arrived, so S4’s election timer expired. S4 then won the election for term 2.',
+          focus: { views: ['timeline'], messages: [{ type: 'RequestVote', from: 4 }] },
+          since: 'all-well',
+        },
       },
       speakerNotes: 'Point to the clock and ask how long the cluster was without a leader.',
       claims: [],
@@ -80,13 +97,23 @@ export const failureRecovery: Lesson = {
     {
       id: 'writes-again',
       text: 'A client sends x=2 to S1 and gets no response. The client then retries with S4, the new leader, and the write succeeds.',
+      slide: {
+        headline: 'The client finds the new leader by retrying',
+        caption: 'The client sends x=2 to S1 and gets no response. It then retries with S4, and the write succeeds.',
+        focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }] },
+        since: 'next-leader',
+      },
       startMarker: 'writes-again',
     },
     {
       id: 'the-old-leader',
       text: 'S1, which was the leader before it crashed, has restarted.',
+      slide: {
+        headline: 'S1, the old leader, has restarted',
+        caption: 'S1 was the leader of term 1 before it crashed.',
+        focus: { views: ['logs'] },
+      },
       startMarker: 'back',
-      highlight: [{ kind: 'server', server: 1 }],
       question: {
         text: 'Which server will be the leader from now on?',
         hint: 'In which term was S1 the leader?',
@@ -123,13 +150,30 @@ export const failureRecovery: Lesson = {
         },
         because:
           'S1 restarts as a follower. When S4’s AppendEntries arrives, S1 moves to term 2 and stores the missing entry, x=2.',
+        answerSlide: {
+          headline: 'The old leader follows S4 and catches up',
+          caption: 'S4’s AppendEntries moves S1 to term 2 and brings the missing entry, x=2.',
+          focus: {
+            views: ['logs'],
+            entries: [{ server: 1, index: 2 }],
+            messages: [{ type: 'AppendEntries', from: 4, to: 1, only: 'entries' }],
+          },
+        },
       },
     },
     {
       id: 'lost-messages',
       text: 'From now on, the network drops each message with a probability of 25%. S4 has appended x=3 to its log and is sending the entry to the followers.',
+      slide: {
+        headline: 'The network now loses 25% of all messages',
+        caption: 'S4 is sending its new entry, x=3, to the followers.',
+        focus: {
+          views: ['cluster', 'logs'],
+          messages: [{ type: 'AppendEntries', from: 4, only: 'entries' }],
+          entries: [{ index: 3 }],
+        },
+      },
       startMarker: 'lossy',
-      view: 'logs',
       question: {
         text: 'Which servers will eventually store x=3? Select all that apply.',
         hint: 'What does a leader do when a follower does not reply?',
@@ -160,6 +204,15 @@ export const failureRecovery: Lesson = {
           answers: [{ text: 'One.', right: true }, { text: 'Three.' }, { text: 'All four.' }],
         },
         because: 'S4 keeps retrying AppendEntries until each follower replies that it has stored the entry (§5.5).',
+        answerSlide: {
+          headline: 'The leader resends lost messages',
+          caption: 'Three of the first four AppendEntries were lost. S4 retries until each follower replies.',
+          focus: {
+            views: ['timeline', 'logs'],
+            messages: [{ type: 'AppendEntries', from: 4, only: 'entries' }],
+            entries: [{ index: 3 }],
+          },
+        },
       },
       speakerNotes:
         'Remind the class that a duplicate AppendEntries does no harm, as the lesson “The replicated log” showed.',
@@ -168,14 +221,22 @@ export const failureRecovery: Lesson = {
     {
       id: 'all-agree',
       text: 'All five logs are identical again, even though the network kept dropping messages.',
+      slide: {
+        headline: 'All five logs are identical again',
+        caption: 'The network kept losing messages, but the leader’s retries made up for each loss.',
+        focus: { views: ['logs'] },
+      },
       startMarker: 'all-agree',
     },
     {
       id: 'your-turn',
       text: 'Now cause a failure yourself: crash the leader, and see which server takes over.',
+      slide: {
+        headline: 'Your turn: crash the leader',
+        caption: 'Crash S4, and see which server takes over.',
+        focus: { views: ['cluster'] },
+      },
       startMarker: 'end',
-      view: 'timeline',
-      highlight: [{ kind: 'server', server: 4 }],
       task: {
         instruction: 'Select S4, the leader, and choose Crash.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
@@ -185,6 +246,13 @@ export const failureRecovery: Lesson = {
     {
       id: 'healed',
       text: 'Election timeouts, votes and retries let the cluster recover from all of these failures automatically. An operator has to step in when a majority of the servers stays down or a server loses its disk.',
+      slide: {
+        headline: 'The cluster recovers without an operator',
+        caption:
+          'Timeouts, votes and retries handled every failure. An operator must step in only if a majority stays down or a server loses its disk.',
+        focus: { views: ['timeline'] },
+        since: 'all-well',
+      },
     },
   ],
   quizItemIds: [],

@@ -21,12 +21,28 @@ export const unreachableLeader: Lesson = {
     {
       id: 'heartbeats',
       text: 'S1 is the leader of term 3, and all five servers have stored x=7. Each follower runs an election timer and starts an election if the timer expires. S1 prevents elections by sending regular heartbeats, which reset the followers’ timers (§5.2).',
+      slide: {
+        headline: 'Heartbeats keep the followers from timing out',
+        caption:
+          'A follower starts an election if its election timer expires. Each heartbeat from S1, the leader of term 3, resets that timer.',
+        focus: {
+          views: ['cluster'],
+          fields: ['electionTimer'],
+          messages: [{ type: 'AppendEntries', from: 1, only: 'delivered' }],
+        },
+      },
       startMarker: 'committed-7',
       jumpsToMarker: true,
     },
     {
       id: 'the-cut',
       text: 'A network failure splits the cluster into two groups that cannot reach each other. This kind of failure is called a network partition. S1 and S2 are on one side, and S3, S4 and S5 are on the other.',
+      slide: {
+        headline: 'A partition splits the cluster into two groups',
+        caption: 'No message can cross the partition.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+        since: 'cut',
+      },
       startMarker: 'cut',
       question: {
         text: 'Which followers no longer receive the heartbeats that reset their election timers? Select all that apply.',
@@ -68,26 +84,59 @@ export const unreachableLeader: Lesson = {
           answers: [{ text: 'None of them.' }, { text: 'Only S2.', right: true }, { text: 'All four.' }],
         },
         because: 'The partition separates S3, S4 and S5 from the leader, so no heartbeat resets their election timers.',
+        answerSlide: {
+          headline: 'S1’s heartbeats now reach only S2',
+          caption: 'Nothing resets the election timers of S3, S4 and S5.',
+          focus: { views: ['cluster'], fields: ['electionTimer'], messages: [{ type: 'AppendEntries', from: 1 }] },
+        },
       },
       claims: [],
     },
     {
       id: 'first-timeout',
       text: 'S4’s election timer expires first. S4 becomes a candidate in term 4, votes for itself and sends RequestVote to the other servers.',
+      slide: {
+        headline: 'S4 times out and starts an election for term 4',
+        caption:
+          'S4 votes for itself and sends RequestVote to the other servers. The partition stops two of the four requests.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 4, fields: ['term'] }] },
+        since: 'one-round',
+      },
       startMarker: 's4-starts',
-      highlight: [{ kind: 'server', server: 4 }],
       speakerNotes:
         'Two of S4’s four RequestVote messages are lost because of the partition. Ask the class whether S4 can still win.',
     },
     {
       id: 'first-vote',
       text: 'S3 votes for S4, and S4’s RequestVote is about to reach S5. S1 knows nothing about this election.',
+      slide: {
+        headline: 'S3 votes for S4, but S1 knows nothing about it',
+        caption: 'S4’s RequestVote is about to reach S5. S1 and S2 are still in term 3.',
+        focus: {
+          views: ['cluster'],
+          messages: [
+            { type: 'RequestVote', from: 4, to: 5 },
+            { type: 'RequestVoteResponse', from: 3, to: 4 },
+          ],
+        },
+      },
       startMarker: 'one-vote',
-      highlight: [{ kind: 'message', message: { type: 'RequestVoteResponse', from: 3, to: 4 } }],
     },
     {
       id: 'a-write-to-s1',
       text: 'S4 is about to win the election for term 4, while S1 is still the leader of term 3.',
+      slide: {
+        headline: 'S4 is about to win, while S1 is still a leader',
+        caption: 'S1 is in term 3, and S4 is in term 4.',
+        focus: {
+          views: ['cluster'],
+          clients: [1],
+          messages: [
+            { type: 'RequestVote', from: 4, to: 5 },
+            { type: 'RequestVoteResponse', from: 3, to: 4 },
+          ],
+        },
+      },
       startMarker: 'one-vote',
       question: {
         text: 'After S4 wins, a client sends the write x=8 to S1. What happens to x=8?',
@@ -130,6 +179,11 @@ export const unreachableLeader: Lesson = {
         },
         because:
           'S1 has no way of knowing that it has been replaced, so it accepts x=8. The entry reaches only two of the five servers, so it is not committed.',
+        answerSlide: {
+          headline: 'The old leader can store x=8 but not commit it',
+          caption: 'S1 doesn’t know that it has been replaced. Its entry reaches only two of the five servers.',
+          focus: { views: ['logs'], entries: [{ index: 2 }] },
+        },
       },
       speakerNotes:
         'The cluster now has two leaders, but in different terms. Ask whether this is split brain. It would be split brain if the two leaders could get different entries committed at the same index.',
@@ -143,13 +197,25 @@ export const unreachableLeader: Lesson = {
     {
       id: 'the-other-side',
       text: 'A client sends x=9 to S4, which replicates the entry to S3 and S5. Three of the five servers have stored x=9, so it is committed.',
+      slide: {
+        headline: 'The new leader commits x=9 with its majority',
+        caption:
+          'S3, S4 and S5 have stored x=9, which makes three of the five servers. On the other side, x=8 is still not committed.',
+        focus: { views: ['logs'], entries: [{ server: 4, index: 2 }] },
+      },
       startMarker: 'committed-9',
-      view: 'logs',
-      highlight: [{ kind: 'entry', server: 4, index: 2 }],
     },
     {
       id: 'whole-again',
       text: 'The partition heals. The servers in term 4 reject S1’s messages because term 3 is out of date, or stale. S1 learns about term 4 from their replies and steps down, which means that it becomes a follower (§5.1).',
+      slide: {
+        headline: 'The partition heals, and S1 steps down',
+        caption: 'A reply tells S1 about term 4, so S1 becomes a follower.',
+        focus: {
+          views: ['logs'],
+          messages: [{ type: 'AppendEntriesResponse', to: 1, only: 'rejected', fields: ['term'] }],
+        },
+      },
       startMarker: 's1-steps-down',
       question: {
         text: 'What will S1’s log be after S4’s entries arrive? Enter the term of each entry.',
@@ -192,6 +258,16 @@ export const unreachableLeader: Lesson = {
         },
         because:
           'Two entries conflict when they have the same index but different terms, and the follower then deletes its own entry (§5.3). Raft is allowed to discard x=8 because it was never committed, whereas the committed entry x=9 is permanent.',
+        answerSlide: {
+          headline: 'S1 replaces its uncommitted x=8 with x=9',
+          caption:
+            'The entries at index 2 conflict, so S1 deletes its own. That is safe, because x=8 was never committed.',
+          focus: {
+            views: ['logs'],
+            entries: [{ server: 1, index: 2 }],
+            messages: [{ type: 'AppendEntries', from: 4, to: 1 }],
+          },
+        },
       },
       speakerNotes:
         'S1 tells the client that the outcome of x=8 is unknown. The client was never told that x=8 succeeded.',
@@ -200,6 +276,13 @@ export const unreachableLeader: Lesson = {
     {
       id: 'at-most-one',
       text: 'A cluster can have two leaders at the same time, as long as they are in different terms. Only the newer leader can get new writes committed.',
+      slide: {
+        headline: 'Two leaders can coexist in different terms',
+        caption:
+          'During the partition, S1 was the leader of term 3 and S4 the leader of term 4. Only S4 could get a new write committed.',
+        focus: { views: ['timeline'], servers: [1, 4], clients: [1] },
+        since: 'cut',
+      },
       startMarker: 'whole-again',
       claims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],
     },

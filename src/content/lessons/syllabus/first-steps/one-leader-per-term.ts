@@ -21,24 +21,39 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'followers',
       text: 'Raft divides time into numbered periods called terms, and each term begins with an election (§5.1). These five servers have just started, so they are all followers in term 0 and there is no leader.',
+      slide: {
+        headline: 'Every server starts as a follower in term 0',
+        caption:
+          'Raft divides time into numbered terms, and each term begins with an election. The small circle shows each server’s current term.',
+        focus: { views: ['cluster'] },
+      },
       startMarker: 'ready',
     },
     {
       id: 'candidates',
       text: 'A follower that waits too long without hearing from a leader times out and becomes a candidate, a server that is trying to get elected. S1 times out, and then S5 does too. Each candidate moves to term 1, votes for itself and sends a RequestVote message to every other server (§5.2).',
+      slide: {
+        headline: 'S1 and S5 time out and become candidates',
+        caption: 'Each candidate moves to term 1, votes for itself and sends RequestVote to every other server.',
+        focus: { views: ['cluster'], fields: ['votedFor'], messages: [{ type: 'RequestVote' }] },
+      },
       startMarker: 'two-candidates',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 5 },
-      ],
       speakerNotes: 'Point out that a server’s term only increases. S1 and S5 have each gone from term 0 to term 1.',
       claims: ['terms-only-grow'],
     },
     {
       id: 's3-is-asked-twice',
       text: 'S2 has voted for S1, while S3 and S4 have voted for S5. Now S1’s RequestVote is about to reach S3.',
+      slide: {
+        headline: 'S1’s RequestVote is about to reach S3',
+        caption: 'S2 has voted for S1. S3 and S4 have voted for S5.',
+        focus: {
+          views: ['cluster'],
+          fields: ['votedFor'],
+          messages: [{ type: 'RequestVote', from: 1, to: 3, fields: ['term'] }],
+        },
+      },
       startMarker: 's3-votes',
-      highlight: [{ kind: 'message', message: { type: 'RequestVote', from: 1, to: 3 } }],
       question: {
         text: 'Will S3 vote for S1?',
         hint: 'S1 and S5 are both requesting votes for term 1.',
@@ -76,12 +91,33 @@ export const oneLeaderPerTerm: Lesson = {
         },
         because:
           'A server votes for at most one candidate per term, and it records that vote in a variable called votedFor. S3’s votedFor is already S5, so S3 denies its vote to S1.',
+        answerSlide: {
+          headline: 'A server votes only once in each term',
+          caption: 'S3’s votedFor is already S5, so S3 denies its vote to S1.',
+          focus: {
+            views: ['cluster'],
+            fields: ['votedFor'],
+            messages: [
+              { type: 'RequestVote', from: 1, to: 3, fields: ['term'] },
+              { type: 'RequestVoteResponse', from: 3, to: 1 },
+            ],
+          },
+        },
       },
       claims: ['one-vote-per-term', 'one-leader-per-term'],
     },
     {
       id: 'who-leads',
       text: 'Every server has now voted: S1 and S2 for S1, and S3, S4 and S5 for S5. The RequestVote replies have not reached the candidates yet.',
+      slide: {
+        headline: 'All five servers have voted in term 1',
+        caption: 'The replies have not reached the candidates yet.',
+        focus: {
+          views: ['cluster'],
+          fields: ['votedFor'],
+          messages: [{ type: 'RequestVoteResponse', only: 'accepted' }],
+        },
+      },
       startMarker: 's3-refuses',
       question: {
         text: 'Which servers will become leader in term 1? Select all that apply.',
@@ -119,6 +155,12 @@ export const oneLeaderPerTerm: Lesson = {
         },
         because:
           'S5 has three of the five votes, which leaves only two for any other candidate in term 1. Raft’s guarantee of at most one leader per term is called Election Safety (§5.2).',
+        answerSlide: {
+          headline: 'Only one candidate can win a majority',
+          caption:
+            'S5 has three of the five votes, so at most two are left for S1. This guarantee is called Election Safety.',
+          focus: { views: ['votes'] },
+        },
       },
       speakerNotes:
         'Draw five servers on the board and circle two groups of three. The groups always overlap, and a server that is in both groups has only one vote.',
@@ -127,12 +169,24 @@ export const oneLeaderPerTerm: Lesson = {
     {
       id: 'all-follow',
       text: 'S5 announces that it is the leader of term 1 by sending heartbeats, which are AppendEntries messages with no entries. When S1 receives the heartbeat, S1 goes back to being a follower.',
+      slide: {
+        headline: 'S5’s heartbeats end the election',
+        caption:
+          'A heartbeat is an AppendEntries message with no entries. When S1 receives one, S1 goes back to being a follower.',
+        focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 5, only: 'delivered' }] },
+        since: 's5-leads',
+      },
       startMarker: 'all-follow',
-      highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'leader-crashes',
       text: 'S5 has crashed, and S1 will be the first follower to time out.',
+      slide: {
+        headline: 'S5, the leader of term 1, has crashed',
+        caption: 'S1 will be the first follower to time out.',
+        focus: { views: ['cluster'], fields: ['votedFor'] },
+        since: 's5-crashes',
+      },
       startMarker: 's5-crashes',
       question: {
         text: 'In which term will S1 request votes?',
@@ -170,12 +224,31 @@ export const oneLeaderPerTerm: Lesson = {
         },
         because:
           'To start an election, a server increments its term, which it keeps in a variable called currentTerm. All the votes for term 1 have been cast, so term 1 cannot have a second leader.',
+        answerSlide: {
+          headline: 'A new election always starts a new term',
+          caption: 'All the votes for term 1 have been cast, so S1 increments its currentTerm to 2.',
+          focus: {
+            views: ['cluster'],
+            fields: ['votedFor'],
+            messages: [{ type: 'RequestVote', from: 1, only: 'inFlight', fields: ['term'] }],
+          },
+        },
       },
       claims: ['one-leader-per-term', 'terms-only-grow'],
     },
     {
       id: 'new-votes',
       text: 'Every server can vote again in a new term. S2 and S3 vote for S1, so S1 becomes the leader of term 2.',
+      slide: {
+        headline: 'Every server can vote again in a new term',
+        caption: 'S2 and S3 vote for S1. With its own vote, S1 has three of five and becomes the leader of term 2.',
+        focus: {
+          views: ['cluster'],
+          fields: ['votedFor'],
+          messages: [{ type: 'RequestVoteResponse', to: 1, only: 'delivered', fields: ['term'] }],
+        },
+        since: 'next-term',
+      },
       startMarker: 's1-leads',
     },
   ],

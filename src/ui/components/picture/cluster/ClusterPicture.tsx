@@ -1,5 +1,94 @@
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { newPath } from '../../../geometry/paths.ts';
+import { CLIENT_SIZE, type ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
+import { lineHeightOf } from '../../../geometry/picture/text.ts';
+import { boxCenter, type Point } from '../../../geometry/plane.ts';
+import { Description } from '../parts/Description.tsx';
+import { Dimmed } from '../parts/Dimmed.tsx';
+import { isServerInFocus } from '../parts/focus.ts';
+import { PictureServer } from '../parts/PictureServer.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
 import type { PictureViewProps } from '../types.ts';
+import styles from './cluster.module.css';
+import { describeCluster } from './description.ts';
+import { type ClusterDrawing, drawCluster } from './drawing.ts';
+import { MessageArrow } from './MessageArrow.tsx';
+import { Network } from './Network.tsx';
 
-export function ClusterPicture({ width, height }: PictureViewProps) {
-  return <rect width={width} height={height} fill="none" />;
+/** The servers, the clients and the network between them, with the focus's messages as labeled arrows. */
+export function ClusterPicture(props: PictureViewProps) {
+  const { scene, width, height } = props;
+  const drawing = drawCluster(props);
+  return (
+    <>
+      <Description text={describeCluster(props, drawing)} width={width} height={height} />
+      <Network scene={scene} drawing={drawing} />
+      {scene.servers.map((server) => (
+        <Server key={server.id} scene={scene} server={server} layout={drawing.layout} />
+      ))}
+      {[...drawing.clients].map(([id, position]) => (
+        <Client key={id} id={id} {...position} />
+      ))}
+      {drawing.messages.map((drawn) => (
+        <MessageArrow key={drawn.message.id} {...drawn} />
+      ))}
+      {drawing.labels.map((label, i) => (
+        <Label key={i} label={label} />
+      ))}
+    </>
+  );
+}
+
+interface ServerProps {
+  readonly scene: Scene;
+  readonly server: ServerState;
+  readonly layout: ClusterLayout;
+}
+
+function Server({ scene: { focus, activity }, server, layout }: ServerProps) {
+  const position = layout.positions[server.id - 1]!;
+  const isInFocus = isServerInFocus(focus, server.id);
+  const timer = isInFocus && focus.fields?.includes('electionTimer') ? activity[server.id - 1]!.electionTimer : null;
+  const timerRadius = (server.role === 'follower' ? 1.22 : 1.42) * layout.radius;
+  return (
+    <Dimmed when={!isInFocus}>
+      {timer && <TimerRing {...position} radius={timerRadius} shareLeft={timer.timeLeft / timer.timeout} />}
+      <PictureServer server={server} {...position} radius={layout.radius} hidesTerm={!layout.hasRoomForTerms} />
+    </Dimmed>
+  );
+}
+
+/** The arc starts at the top and shrinks as the election timer runs down. */
+function TimerRing({ x, y, radius, shareLeft }: Point & { readonly radius: number; readonly shareLeft: number }) {
+  const arc = newPath();
+  arc.arc(x, y, radius, -Math.PI / 2, (2 * shareLeft - 0.5) * Math.PI);
+  return (
+    <>
+      <circle className={styles.timerTrack} cx={x} cy={y} r={radius} />
+      <path className={styles.timer} d={arc.toString()} />
+    </>
+  );
+}
+
+function Client({ id, x, y }: Point & { readonly id: number }) {
+  const { width, height } = CLIENT_SIZE;
+  return (
+    <g data-draws={`client:${id}`}>
+      <rect className={styles.client} x={x - width / 2} y={y - height / 2} width={width} height={height} rx={8} />
+      <PictureText x={x} y={y} text={`C${id}`} size={28} anchor="middle" isBold />
+    </g>
+  );
+}
+
+function Label({ label: { box, anchor, size, lines, term } }: { readonly label: ClusterDrawing['labels'][number] }) {
+  const x = { start: box.left, middle: boxCenter(box).x, end: box.right }[anchor];
+  return (
+    <TermColor term={term}>
+      {lines.map((line, i) => (
+        <PictureText key={i} {...line} x={x} y={box.top + (i + 0.5) * lineHeightOf(size)} size={size} anchor={anchor} />
+      ))}
+    </TermColor>
+  );
 }

@@ -1,0 +1,38 @@
+/** Describes the cluster picture for screen readers. */
+import { describeMessage } from '../parts/message-text.ts';
+import { isServerInFocus } from '../parts/focus.ts';
+import { describeServer } from '../parts/server-text.ts';
+import type { PictureViewProps } from '../types.ts';
+import type { ClusterDrawing } from './drawing.ts';
+import { networkFaults, partitionText } from './faults.ts';
+import { clientLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
+
+const FAULT_TEXT = {
+  cut: (from: string, to: string) => `The link between ${from} and ${to} is cut`,
+  oneWayCut: (from: string, to: string) => `The link from ${from} to ${to} is cut`,
+  degraded: (from: string, to: string, label: string) => `The link from ${from} to ${to} has ${label}`,
+} as const;
+
+export function describeCluster(
+  { scene, hidesVerdicts }: PictureViewProps,
+  { layout, clients }: ClusterDrawing,
+): string {
+  const withLines = (name: string, lines: readonly ClusterLabelLine[]): string =>
+    [name, ...lines.map(({ text }) => text)].join(', ');
+  const { bands, links, notes } = networkFaults(scene.network, layout);
+  const sentences = [
+    'Cluster',
+    ...scene.servers.map((server) =>
+      withLines(
+        describeServer(server),
+        isServerInFocus(scene.focus, server.id) ? serverDetailLines(scene, server) : [],
+      ),
+    ),
+    ...[...clients.keys()].map((id) => withLines(`C${id}`, clientLines(scene, id, hidesVerdicts))),
+    ...(bands.length > 0 ? [partitionText(scene.network)] : []),
+    ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
+    ...notes,
+    ...scene.messages.map(describeMessage),
+  ];
+  return `${sentences.join('. ')}.`;
+}

@@ -1,0 +1,111 @@
+/** Decides how the cluster picture shows network faults: a band for a partition, and marks on single links. */
+import { cross, groups, least } from 'd3';
+import { formatDuration, formatPerMille, serversText } from '../../../../narration/index.ts';
+import type { ServerId } from '../../../../raft/core/types.ts';
+import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
+import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
+import { distance } from '../../../geometry/plane.ts';
+import { type PartitionBand, separatingBand } from '../../../geometry/stage/partition.ts';
+
+export interface LinkFault {
+  readonly kind: 'cut' | 'oneWayCut' | 'degraded';
+  readonly from: ServerId;
+  readonly to: ServerId;
+  /** Faults with the same label share it. */
+  readonly label: string;
+}
+
+export interface NetworkFaults {
+  readonly bands: readonly PartitionBand[];
+  readonly links: readonly LinkFault[];
+  /** The faults that have no mark, as text. */
+  readonly notes: readonly string[];
+}
+
+const MAX_MARKED_LINKS = 12;
+
+export const partitionText = ({ sides }: NetworkState): string => `Partition: ${sides.map(serversText).join(' | ')}`;
+
+export function networkFaults(network: NetworkState, layout: ClusterLayout): NetworkFaults {
+  const { sides, cuts, settings } = network;
+  const bands = partitionBands(sides, layout);
+  const sideOf = (id: ServerId): number => sides.findIndex((side) => side.includes(id));
+  const isAcrossPartition = ([from, to]: readonly ServerId[]): boolean => sideOf(from!) !== sideOf(to!);
+  const links = [
+    ...cutFaults(bands.length > 0 ? cuts.filter((cut) => !isAcrossPartition(cut)) : cuts),
+    ...degradedFaults(network),
+  ];
+  const canMarkLinks = layout.shape !== 'grid' && links.length <= MAX_MARKED_LINKS;
+  const hasOtherFaults = links.some(({ from, to }) => !isAcrossPartition([from, to]));
+  const notes = [
+    sides.length > 0 && bands.length === 0 ? partitionText(network) : '',
+    hasOtherFaults && !canMarkLinks ? 'Some links are cut, slow or flaky' : '',
+    settings.loss > 0 ? `The network loses ${formatPerMille(settings.loss)} of messages` : '',
+  ];
+  return { bands, links: canMarkLinks ? links : [], notes: notes.filter(Boolean) };
+}
+
+/** Returns one band around each side but the largest, or none at all if straight bands can't separate the sides. */
+function partitionBands(
+  sides: NetworkState['sides'],
+  { positions, radius, frame, shape }: ClusterLayout,
+): readonly PartitionBand[] {
+  if (shape === 'grid' || sides.length > 3) return [];
+  const largestSide = least(sides, (side) => -side.length);
+  const bands = sides
+    .filter((side) => side !== largestSide)
+    .map((side) => {
+      const [inside, outside] = [true, false].map((wanted) =>
+        positions.filter((_, i) => side.includes(i + 1) === wanted),
+      );
+      const band = separatingBand(inside!, outside!, 1.25 * radius, frame);
+      // Servers in a row give the band no length, so it spans the picture's height instead.
+      return band && shape === 'row' ? { a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } } : band;
+    });
+  return bands.every((band) => band !== null && distance(band.a, band.b) > 0)
+    ? bands.filter((band) => band !== null)
+    : [];
+}
+
+function cutFaults(cuts: NetworkState['cuts']): readonly LinkFault[] {
+  const keys = new Set(cuts.map((cut) => cut.join()));
+  const oneWayCuts = cuts.filter(([from, to]) => !keys.has(`${to},${from}`));
+  const twoWayCuts = cuts.filter(([from, to]) => from < to && keys.has(`${to},${from}`));
+  const commonEnd = (end: 0 | 1): boolean =>
+    oneWayCuts.length > 1 && groups(oneWayCuts, (cut) => cut[end]).length === 1;
+  const oneWayLabel = (from: ServerId, to: ServerId): string =>
+    commonEnd(1)
+      ? `Cut toward S${to}`
+      : commonEnd(0)
+        ? `Cut from S${from}`
+        : oneWayCuts.length > 1
+          ? 'Cut one way'
+          : `Cut from S${from} to S${to}`;
+  return [
+    ...twoWayCuts.map(([from, to]) => ({
+      kind: 'cut' as const,
+      from,
+      to,
+      label: twoWayCuts.length > 1 ? 'Cut links' : 'Cut link',
+    })),
+    ...oneWayCuts.map(([from, to]) => ({ kind: 'oneWayCut' as const, from, to, label: oneWayLabel(from, to) })),
+  ];
+}
+
+/** A link that is degraded in both directions gets one mark. */
+function degradedFaults({ degradedLinks }: NetworkState): readonly LinkFault[] {
+  return groups(degradedLinks, ({ from, to }) => String([from, to].sort((a, b) => a - b))).map(([, [link]]) => {
+    const { from, to, loss, delay } = link!;
+    const effects = [loss > 0 ? `${loss}% loss` : '', delay > 0 ? `${formatDuration(delay)} delay` : ''];
+    return { kind: 'degraded', from, to, label: effects.filter(Boolean).join(', ') };
+  });
+}
+
+/** Lists the pairs of servers that have a working link in at least one direction. */
+export function workingLinks(
+  { cuts }: NetworkState,
+  ids: readonly ServerId[],
+): readonly (readonly [ServerId, ServerId])[] {
+  const keys = new Set(cuts.map((cut) => cut.join()));
+  return cross(ids, ids).filter(([a, b]) => a < b && !(keys.has(`${a},${b}`) && keys.has(`${b},${a}`)));
+}

@@ -1,0 +1,109 @@
+/** Chooses the text next to the servers and clients of the cluster picture. */
+import type { EventOutcome } from '../../../../history/index.ts';
+import { configurationKnownTo, formatDuration, quorumRows, serverNames } from '../../../../narration/index.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import type { LabelLine } from '../../../geometry/picture/cluster/labels.ts';
+import { clientLabel } from '../parts/client-text.ts';
+import { outcomeLabel } from '../parts/outcome-text.ts';
+import { roleLabel } from '../parts/server-text.ts';
+import type { Tone } from '../parts/tones.ts';
+import { FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
+
+export interface ClusterLabelLine extends LabelLine {
+  readonly tone?: Tone;
+  /** The value of `data-draws`. */
+  readonly draws?: string;
+}
+
+/** These happen all the time, so a server's label mentions them only if nothing else has happened. */
+const ROUTINE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
+  'receivesHeartbeat',
+  'alreadyHasEntries',
+  'ignores',
+]);
+/** A longer value is replaced by its shorter form, if it has one. */
+const MAX_VALUE_LENGTH = 40;
+
+/** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
+export function serverDetailLines(scene: Scene, server: ServerState): readonly ClusterLabelLine[] {
+  const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
+  return [
+    ...fieldLines(scene, server),
+    ...timerLines(scene, server),
+    ...actionLines(scene, server),
+    ...voteLines(scene, server),
+    ...clockLines.map((text) => ({ text, tone: 'danger' as const })),
+  ];
+}
+
+export const roleLine = (server: ServerState): ClusterLabelLine => ({
+  text: roleLabel(server),
+  isBold: true,
+  tone: server.status === 'up' ? 'ink' : 'danger',
+});
+
+function fieldLines(scene: Scene, server: ServerState): readonly ClusterLabelLine[] {
+  return printedFields(scene).flatMap((field) => {
+    const { texts, isEmpty } = fieldValue(scene, server, field);
+    const isLeadersField = field === 'nextIndex' || field === 'matchIndex';
+    if (isEmpty && (isLeadersField || field === 'pendingReads')) return [];
+    const value = texts.find((text) => text.length <= MAX_VALUE_LENGTH) ?? texts.at(-1);
+    return { text: `${FIELD_TITLES[field]}: ${value}`, draws: `field:${field}:${server.id}` };
+  });
+}
+
+function timerLines({ focus, activity }: Scene, { id, status }: ServerState): readonly ClusterLabelLine[] {
+  const { electionTimer } = activity[id - 1]!;
+  if (!focus.fields?.includes('electionTimer') || electionTimer === null) return [];
+  const { timeLeft } = electionTimer;
+  const text =
+    status === 'paused' ? 'Timer paused' : timeLeft < 50 ? 'Timeout is due' : `Timeout in ${formatDuration(timeLeft)}`;
+  return [{ text, draws: `field:electionTimer:${id}` }];
+}
+
+function actionLines({ focus, activity }: Scene, { id, role, status }: ServerState): readonly ClusterLabelLine[] {
+  if (status === 'down') return [];
+  const isWorthSaying = (outcome: EventOutcome): boolean => {
+    if (outcome.what === 'votes') return !focus.fields?.includes('votedFor');
+    // The bullet shows a follower's new term, and a leader has obviously won its election.
+    if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
+    return outcome.what !== 'becomesLeader' && outcomeLabel(outcome) !== '';
+  };
+  const allEvents = activity[id - 1]!.recentOutcomes;
+  // The steps of an election are no longer news once the server has won it.
+  const winPosition = allEvents.findIndex((outcomes) => outcomes.some(({ what }) => what === 'becomesLeader'));
+  const events = allEvents
+    .slice(0, winPosition < 0 ? undefined : winPosition)
+    .map((outcomes) => outcomes.filter(isWorthSaying));
+  const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
+  const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
+  return outcomes.slice(0, 2).map((outcome) => ({ text: outcomeLabel(outcome) }));
+}
+
+/** Counts the votes that a candidate has received, if the picture is about votes. */
+function voteLines(
+  { focus, messages, membership, servers }: Scene,
+  { id, role, votes }: ServerState,
+): readonly ClusterLabelLine[] {
+  const isAboutVotes = focus.fields?.includes('votedFor') || messages.some(({ type }) => type.endsWith('VoteResponse'));
+  if (votes.length === 0 || !isAboutVotes) return [];
+  const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
+  const voters = servers.filter((server) => votes[server.id] === 1).map((server) => server.id);
+  const noun = role === 'candidate' ? 'Votes' : 'Pre-votes';
+  return quorumRows(configuration, voters).map(({ group, members, agreeingServers }) => ({
+    text: `${noun} received: ${agreeingServers.length} of ${members.length}${group === 'all' ? '' : ` in C_${group}`}`,
+  }));
+}
+
+export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
+  const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+  const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
+  const lines: readonly ClusterLabelLine[] = [
+    { text: 'Client', isBold: true },
+    { text: status },
+    { text: verdict, isBold: true, tone: 'danger' },
+    { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
+  ];
+  return lines.filter(({ text }) => text !== '');
+}

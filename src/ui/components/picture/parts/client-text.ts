@@ -1,0 +1,20 @@
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { clientStatusLine, selectLatestOperation, wrongResponseLine } from '../../clients/client-status.ts';
+import { capitalize } from '../../text/as-sentence.ts';
+
+export interface ClientLabel {
+  /** The client's latest operation and its result, or '' if it has none. */
+  readonly status: string;
+  /** What is wrong with that result, such as "Stale", or '' if nothing is. */
+  readonly verdict: string;
+}
+
+export function clientLabel(scene: Scene, client: number, hidesVerdicts: boolean): ClientLabel {
+  const { linearizability } = scene;
+  const operation = selectLatestOperation(scene, client);
+  const conflict = linearizability?.kind === 'notLinearizable' && !hidesVerdicts ? linearizability.conflict : undefined;
+  return {
+    status: capitalize(operation ? clientStatusLine(operation)[0]! : ''),
+    verdict: capitalize(wrongResponseLine(conflict, operation)?.[0] ?? ''),
+  };
+}

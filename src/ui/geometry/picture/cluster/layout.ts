@@ -1,0 +1,96 @@
+/**
+ * Positions the servers and clients of the cluster picture. The positions depend only on the number of servers and on
+ * the size of the picture, so they stay the same from slide to slide.
+ */
+import { range } from 'd3';
+import type { Box, Point } from '../../plane.ts';
+import { serverBox } from '../server.ts';
+import { MIN_TEXT_SIZE } from '../text.ts';
+
+export interface ClusterLayout {
+  readonly shape: 'ring' | 'row' | 'grid';
+  /** Everything stays inside this box. */
+  readonly frame: Box;
+  readonly center: Point;
+  /** The radius of a server's symbol. */
+  readonly radius: number;
+  /** S1 comes first. */
+  readonly positions: readonly Point[];
+  readonly textSize: number;
+  /** False if the servers are too close together for the bullets of their terms. */
+  readonly hasRoomForTerms: boolean;
+}
+
+export const CLIENT_SIZE = { width: 68, height: 52 } as const;
+
+const MAX_RING_SERVERS = 9;
+const MIN_RING_HEIGHT = 200;
+const MIN_RADIUS = 20;
+/** The width that a server and the bullet of its term need in a row or a grid. */
+const MIN_CELL_WITH_TERM = 78;
+
+export function layOutCluster(serverCount: number, width: number, height: number): ClusterLayout {
+  const isLarge = width >= 1000 && height >= 340;
+  const margin = isLarge ? 28 : 10;
+  const frame = { left: margin, top: 4, right: width - margin, bottom: height - 4 };
+  const shared = { frame, center: { x: width / 2, y: height / 2 }, textSize: isLarge ? 26 : MIN_TEXT_SIZE };
+  if (serverCount > MAX_RING_SERVERS) return { ...shared, ...grid(serverCount, frame) };
+  const fitsInRow = width / serverCount >= MIN_CELL_WITH_TERM;
+  if (serverCount < 3 || (height < MIN_RING_HEIGHT && fitsInRow))
+    return { ...shared, ...row(serverCount, width, height) };
+  if (height < (serverCount > 6 ? 280 : MIN_RING_HEIGHT)) return { ...shared, ...grid(serverCount, frame) };
+  return { ...shared, ...ring(serverCount, width, height) };
+}
+
+type Arrangement = Pick<ClusterLayout, 'shape' | 'radius' | 'positions' | 'hasRoomForTerms'>;
+
+function ring(serverCount: number, width: number, height: number): Arrangement {
+  const crowding = serverCount <= 5 ? 1 : serverCount <= 7 ? 0.86 : 0.74;
+  const radius = Math.round(Math.max(26, crowding * Math.min(46, width / 18, height / 9.4)));
+  const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
+  // A narrow picture has no room for labels beside its lowest servers, so they go below.
+  const labelSpace = width < 1000 && height >= 380 ? 0.11 * height : 0;
+  const top = 1.5 * radius + 6;
+  const bottom = height - Math.max(1.5 * radius, serverBox({ x: 0, y: 0 }, radius).bottom) - 6 - labelSpace;
+  const radiusY = (bottom - top) / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
+  const halfWidth = Math.min((width < 1000 ? 0.29 : 0.235) * width, 2.6 * radiusY);
+  const radiusX = halfWidth / Math.max(...angles.map(Math.sin));
+  const positions = angles.map((angle) => ({
+    x: width / 2 + radiusX * Math.sin(angle),
+    y: top + radiusY * (1 - Math.cos(angle)),
+  }));
+  return { shape: 'ring', radius, positions, hasRoomForTerms: true };
+}
+
+function row(serverCount: number, width: number, height: number): Arrangement {
+  const spacing = Math.min(width / serverCount, 480);
+  const radius = Math.round(Math.max(MIN_RADIUS, Math.min(56, spacing / 4.4, height / 6)));
+  const positions = range(serverCount).map((i) => ({
+    x: width / 2 + (i - (serverCount - 1) / 2) * spacing,
+    y: height / 2,
+  }));
+  return { shape: 'row', radius, positions, hasRoomForTerms: true };
+}
+
+function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangement {
+  const [width, height] = [right - left, bottom - top];
+  const rows = Math.max(1, Math.round(Math.sqrt((serverCount * height) / width)));
+  const columns = Math.ceil(serverCount / rows);
+  const [cellWidth, cellHeight] = [width / columns, height / rows];
+  const hasRoomForTerms = cellWidth >= MIN_CELL_WITH_TERM + 12 && cellHeight >= MIN_CELL_WITH_TERM + 12;
+  const positions = range(serverCount).map((i) => ({
+    x: left + cellWidth * ((i % columns) + 0.5),
+    y: top + cellHeight * (Math.floor(i / columns) + 0.5),
+  }));
+  const radius = Math.max(MIN_RADIUS, Math.min(30, Math.min(cellWidth, cellHeight) / 2.9));
+  return { shape: 'grid', radius, positions, hasRoomForTerms };
+}
+
+/** Clients sit in the corners: C1 at the top left, C2 at the top right, and the next two at the bottom. */
+export function clientPosition({ frame }: ClusterLayout, corner: number): Point {
+  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 10];
+  return {
+    x: corner % 2 === 0 ? frame.left + insetX : frame.right - insetX,
+    y: corner < 2 ? frame.top + insetY : frame.bottom - insetY,
+  };
+}

@@ -1,0 +1,88 @@
+/** Finds the way for an arrow between two symbols. A route is a list of closely spaced points. */
+import { least, range } from 'd3';
+import { type Box, distance, distanceToBox, type Point, pointBetween } from '../../plane.ts';
+
+export type Route = readonly Point[];
+
+/** A round area that arrows stay out of, such as a server or the bullet of its term. */
+export interface Disc extends Point {
+  readonly radius: number;
+}
+
+const POINT_SPACING = 6;
+/** The sideways distances of a curve's control point that are tried, in order. */
+const BENDS = [0, 50, -50, 90, -90, 130, -130, 180, -180, 240, -240];
+
+interface RouteQuery {
+  readonly from: Point;
+  readonly to: Point;
+  /** Shifts the route to its right, so that several arrows between the same symbols run side by side. */
+  readonly offset: number;
+  /** The areas of the two symbols, which are cut off the route's ends. */
+  readonly ends: readonly Disc[];
+  readonly obstacles: readonly Disc[];
+  readonly frame: Box;
+}
+
+const isInside = (point: Point, discs: readonly Disc[]): boolean =>
+  discs.some((disc) => distance(point, disc) < disc.radius);
+
+/** Returns the straightest route that avoids the obstacles, or else the one that touches them least. */
+export function findRoute({ from, to, offset, ends, obstacles, frame }: RouteQuery): Route {
+  const length = distance(from, to);
+  const shift = ({ x, y }: Point, by: number): Point => ({
+    x: x - ((to.y - from.y) / length) * by,
+    y: y + ((to.x - from.x) / length) * by,
+  });
+  const [start, end] = [shift(from, offset), shift(to, offset)];
+  const steps = Math.ceil(length / POINT_SPACING);
+  const curve = (bend: number): Route => {
+    const control = shift(pointBetween(start, end, 0.5), bend);
+    const points = range(steps + 1).map((step) =>
+      pointBetween(pointBetween(start, control, step / steps), pointBetween(control, end, step / steps), step / steps),
+    );
+    const first = points.findLastIndex((point, i) => i < steps / 2 && isInside(point, ends)) + 1;
+    const afterLast = points.findIndex((point, i) => i > steps / 2 && isInside(point, ends));
+    const visiblePoints = points.slice(first, afterLast < 0 ? undefined : afterLast);
+    return visiblePoints.length < 2
+      ? points.slice(Math.floor(steps / 2) - 1, Math.floor(steps / 2) + 2)
+      : visiblePoints;
+  };
+  const collisions = (route: Route): number =>
+    route.filter((point) => isInside(point, obstacles) || distanceToBox(point, frame) > 0).length;
+  const straight = curve(0);
+  return collisions(straight) === 0 ? straight : least(BENDS.map(curve), collisions)!;
+}
+
+export const pointOnRoute = (route: Route, fraction: number): Point =>
+  route[Math.round(fraction * (route.length - 1))]!;
+
+/** Returns the part of a route up to a fraction of its length. */
+export const routeUpTo = (route: Route, fraction: number): Route =>
+  route.slice(0, Math.max(2, Math.round(fraction * (route.length - 1)) + 1));
+
+/** Splits a line into the pieces that stay clear of the boxes, so that it never runs through text. */
+export function piecesOutside(
+  a: Point,
+  b: Point,
+  boxes: readonly Box[],
+  margin: number,
+): readonly { a: Point; b: Point }[] {
+  const pieces: { a: Point; b: Point }[] = [];
+  let wasFree = false;
+  for (const point of pointsAlong(a, b)) {
+    const isFree = boxes.every((box) => distanceToBox(point, box) > margin);
+    if (isFree && wasFree) pieces.at(-1)!.b = point;
+    else if (isFree) pieces.push({ a: point, b: point });
+    wasFree = isFree;
+  }
+  return pieces.filter((piece) => distance(piece.a, piece.b) > 2 * POINT_SPACING);
+}
+
+export function pointsAlong(a: Point, b: Point): Route {
+  const steps = Math.max(1, Math.ceil(distance(a, b) / POINT_SPACING));
+  return range(steps + 1).map((step) => pointBetween(a, b, step / steps));
+}
+
+export const routePath = (route: Route): string =>
+  `M${route.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join('L')}`;

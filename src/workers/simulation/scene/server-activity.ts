@@ -1,0 +1,48 @@
+/** What the cluster view says about each server besides its state: its election timer, and what it did recently. */
+import { describeRecordedEvent, type EventOutcome, type History, type Moment } from '../../../history/index.ts';
+import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
+import { timersOf } from '../frame/builder.ts';
+import type { SceneMessage } from './messages.ts';
+import { recentEvents } from './recent-events.ts';
+
+export interface ServerActivity {
+  /** Null if the timer is not running. */
+  readonly electionTimer: { readonly timeLeft: Micros; readonly timeout: Micros } | null;
+  /**
+   * The outcomes of the latest events since `since`, newest first, in which the server changed its role, started an
+   * election or handled one of the scene's messages.
+   */
+  readonly recentOutcomes: readonly (readonly EventOutcome[])[];
+}
+
+const MAX_EVENTS_PER_SERVER = 4;
+
+/** Returns the activity of each server, S1 first. */
+export function serverActivity(
+  history: History,
+  since: Moment,
+  messages: readonly SceneMessage[],
+): readonly ServerActivity[] {
+  const { nodes, now } = history.world;
+  const timers = timersOf(history.world);
+  const deliveredIds = new Set(messages.filter(({ status }) => status === 'delivered').map(({ id }) => id));
+  const isRelevant = ({ marks, kind, envelope }: SimEvent): boolean =>
+    (marks & EventMark.roleChange) !== 0 ||
+    (kind === 'timeout' && (marks & EventMark.termChange) !== 0) ||
+    (envelope !== null && deliveredIds.has(envelope.id));
+  const events = recentEvents(history, since).filter(isRelevant);
+  return nodes.map(({ id, statusChangedAt }, i) => {
+    const [setAt, deadline] = [timers[2 * i]!, timers[2 * i + 1]!];
+    return {
+      // Under the manual clock, a timer can be overdue.
+      electionTimer: Number.isNaN(deadline)
+        ? null
+        : { timeLeft: Math.max(0, deadline - now), timeout: deadline - setAt },
+      recentOutcomes: events
+        // What a server did before it crashed or restarted no longer explains its state.
+        .filter(({ server, at }) => server === id && at >= statusChangedAt)
+        .slice(0, MAX_EVENTS_PER_SERVER)
+        .map((event) => describeRecordedEvent(history, event).outcomes),
+    };
+  });
+}
