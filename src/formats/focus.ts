@@ -2,7 +2,7 @@
  * The focus of a step in a lesson or a scenario: the part of the simulator's state that the step's picture shows.
  * Everything else is dimmed or hidden.
  */
-import type { Index, ServerId } from '../raft/core/types.ts';
+import type { Index, ServerId, Term } from '../raft/core/types.ts';
 
 export const FOCUS_VIEWS = [
   /** The servers and their links, with the chosen messages as labeled arrows. */
@@ -48,6 +48,8 @@ export interface Focus {
   readonly messages?: readonly MessagePattern[];
   /** The log entries to point out. */
   readonly entries?: readonly EntryPattern[];
+  /** The elections that the `votes` view tallies. By default, it tallies the latest one. */
+  readonly elections?: readonly { readonly candidate: ServerId; readonly term?: Term }[];
   readonly fields?: readonly FocusField[];
 }
 
@@ -96,3 +98,6 @@ export interface EntryPattern {
   readonly index: Index;
   readonly server?: ServerId;
 }
+
+/** The limits for a focus in a scenario file or a link: the length of its lists, and of the name of a message field. */
+export const FOCUS_LIMITS = { views: 2, items: 20, fieldName: 30 } as const;

@@ -4,7 +4,8 @@ import { readScenario, runScenarioWithHistory } from '../../formats/scenario/ind
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import type { Moment } from '../../history/index.ts';
 import { isBefore } from '../../history/record/moment.ts';
-import { stepMarker, lessonFromScenario } from './from-scenario.ts';
+import { lessonFromScenario } from './from-scenario.ts';
+import { stepMarker } from './step-marker.ts';
 
 // Converts a library scenario to the lesson that is used to present it, and resolves the lesson's markers to moments.
 

@@ -4,27 +4,27 @@
  * A story is the list of a scenario's steps that have a note or a question. A marker names a point in a run.
  */
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
-import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts';
+import type { ScenarioResult } from '../../formats/scenario/index.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import type { Run } from '../../sim/index.ts';
-import type { Lesson, LessonStep, RunMarker, LessonQuestion } from './types.ts';
+import { type NarratedStep, slidesOfStory } from './scenario-slides.ts';
+import { stepMarker } from './step-marker.ts';
+import type { Lesson, LessonStep, RunMarker, LessonQuestion, SlideContent } from './types.ts';
 import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 
-/** Returns the marker of a step, counting from 0. It can't clash with a scenario's labels, which contain no spaces. */
-export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
-
-type PlayedStory = Pick<ScenarioResult, 'story' | 'markers'>;
+type PlayedStory = Pick<ScenarioResult, 'run' | 'story' | 'markers' | 'end'>;
 
 /** A question that is shared as a link. The question is the last step of `story`, and the run ends there. */
 export interface LinkedQuestion {
   readonly title: string;
   readonly run: Run;
-  readonly story: readonly Pick<StoryStep, 'moment' | 'note' | 'question'>[];
+  readonly story: readonly NarratedStep[];
 }
 
 export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesson {
   const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
+  const slides = slidesOfStory(story, run, { title, shows: defaultViewFor(run) });
   return {
     id: 'question',
     topic: 'first-steps',
@@ -35,19 +35,20 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
     sections: [],
     instructorNotes: '',
     runs: { asked: { title, run, markers } },
-    steps: story.map((step, i) => withoutGrading(toLessonStep(step, i, stepMarker(i), defaultViewFor(run)))),
+    steps: story.map((step, i) => ({
+      ...toLessonStep(step, i, slides[i]!),
+      ...(step.question && { question: { ...toLessonQuestion(step.question, stepMarker(i)), isUngraded: true } }),
+    })),
     quizItemIds: [],
   };
 }
 
-const withoutGrading = (step: LessonStep): LessonStep =>
-  step.question === undefined ? step : { ...step, question: { ...step.question, isUngraded: true } };
-
 /** Returns null if the scenario has no notes and no questions. */
 export function lessonFromScenario(metadata: ScenarioMetadata, text: string, playedStory: PlayedStory): Lesson | null {
-  const { story } = playedStory;
+  const { story, run } = playedStory;
   if (story.length === 0) return null;
-  const { title, goal, misconception, minutes, sections, instructorNotes, shows: view } = metadata;
+  const { title, goal, misconception, minutes, sections, instructorNotes } = metadata;
+  const slides = slidesOfStory(story, run, metadata);
   return {
     id: 'scenario',
     topic: 'first-steps',
@@ -58,9 +59,15 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
     sections,
     instructorNotes,
     runs: { scenario: { text } },
-    steps: story.flatMap((step, i) =>
-      isSkipped(i, playedStory) ? [] : toLessonStep(step, i, findDecidingMarker(i, playedStory), view),
-    ),
+    steps: story.flatMap((step, i) => {
+      if (isSkipped(i, playedStory)) return [];
+      const lessonStep = toLessonStep(step, i, slides[i]!);
+      if (step.question === null) return lessonStep;
+      const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
+      // The answer slide shows the moment that decides the question, so it looks like the slide of that moment.
+      const { headline, focus } = slides[findDecidingStep(i, playedStory)] ?? { ...slides[i]!, headline: title };
+      return { ...lessonStep, question: { ...question, answerSlide: { headline, caption: question.because, focus } } };
+    }),
     quizItemIds: [],
   };
 }
@@ -73,6 +80,13 @@ function findDecidingMarker(i: number, { story, markers }: PlayedStory): RunMark
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
+/** Returns the index of the step at the moment that decides the question of step `i`, or -1 if no step is there. */
+function findDecidingStep(i: number, { story, markers, end }: PlayedStory): number {
+  const until = story[i]!.question!.until;
+  const moment = markers[until] ?? (until === '' ? story[i + 1]?.moment : undefined) ?? end;
+  return story.findLastIndex((step) => step.moment.events === moment.events && step.moment.now === moment.now);
+}
+
 /**
  * Whether step `i` is a note between a question and its deciding event. Playback passes such a note without stopping.
  */
@@ -83,14 +97,8 @@ function isSkipped(i: number, { story, markers }: PlayedStory): boolean {
   return question === null && decidingPoint !== undefined && isBefore(moment, decidingPoint);
 }
 
-function toLessonStep(
-  { note, question }: Pick<StoryStep, 'note' | 'question'>,
-  i: number,
-  decidingPoint: RunMarker,
-  view: ScenarioMetadata['shows'],
-): LessonStep {
-  const step: LessonStep = { id: stepMarker(i), text: note, startMarker: stepMarker(i), view };
-  return question === null ? step : { ...step, question: toLessonQuestion(question, decidingPoint) };
+function toLessonStep({ note }: NarratedStep, i: number, slide: SlideContent): LessonStep {
+  return { id: stepMarker(i), text: note, slide, startMarker: stepMarker(i) };
 }
 
 function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
@@ -103,3 +111,5 @@ function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMa
     because: correctExplanation(question),
   };
 }
+
+export { stepMarker };

@@ -25,7 +25,8 @@ export {
 } from './player.ts';
 export { markerOfStep, runNameOfStep } from './player.ts';
 export { isCompleteAnswer, normalizeLogAnswer, gradeAnswer } from './grading.ts';
-export { stepMarker, lessonFromScenario } from './from-scenario.ts';
+export { lessonFromScenario } from './from-scenario.ts';
+export { stepMarker } from './step-marker.ts';
 export { type NextLesson, findNextLesson } from './next-lesson.ts';
 export { SYLLABUS_TOPICS, tour };
 

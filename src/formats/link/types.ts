@@ -1,4 +1,5 @@
 /** The contents of a link: what to open, at which moment, and in which view. */
+import type { SlideFields } from '../scenario/slide-fields.ts';
 import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
@@ -86,7 +87,7 @@ export interface SharedRun {
 }
 
 /** The note and question for one moment of a run. */
-export interface SharedStep {
+export interface SharedStep extends SlideFields {
   readonly moment: Moment;
   readonly note: string;
   /**

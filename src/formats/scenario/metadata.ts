@@ -13,7 +13,7 @@ export interface ScenarioMetadata {
   readonly minutes: number;
   /** The relevant sections of the paper or dissertation, such as "§5.4.2". */
   readonly sections: readonly string[];
-  /** Whether a presentation of the scenario shows the timeline or the logs. */
+  /** Whether the scenario's slides show the logs by default. */
   readonly shows: 'timeline' | 'logs';
 }
 

@@ -3,6 +3,7 @@
  * Times are integer microseconds of simulated time.
  */
 import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';
+import type { SlideFields } from './slide-fields.ts';
 import type { ScenarioMetadata } from './metadata.ts';
 import type { Moment } from '../../history/index.ts';
 import type { CommandArgs, EventId, Micros, Run } from '../../sim/index.ts';
@@ -18,7 +19,7 @@ export interface Scenario extends ScenarioMetadata {
 }
 
 /** A step waits, runs its action, shows its note and question, and checks its expectations. Each part is optional. */
-export interface ScenarioStep {
+export interface ScenarioStep extends SlideFields {
   /** Null if the step runs immediately after the previous one. */
   readonly wait: StepWait | null;
   readonly action: StepAction | null;
@@ -72,7 +73,7 @@ export interface MessageRef {
 export interface ScenarioQuestion extends MultipleChoiceQuestion {
   readonly answers: readonly ScenarioAnswer[];
   /**
-   * The label of the later step that reveals the answer, or `end`. '' means the next step with a note or a question.
+   * The label of the step that reveals the answer, or `end`. '' means the next step with a note or a question.
    */
   readonly until: string;
 }
@@ -98,7 +99,7 @@ export interface ScenarioResult {
 }
 
 /** A step that has a note or a question, with its moment in the run. */
-export interface StoryStep {
+export interface StoryStep extends SlideFields {
   /** The index in `steps`. */
   readonly index: number;
   /** The moment just after the step ran. */

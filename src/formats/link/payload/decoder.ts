@@ -1,8 +1,8 @@
 /**
  * Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. It is an array
  * with these positions: 0 simulator version, 1 seed, 2 server count, 3 manual clock flag, 4 options, 5 settings, 6
- * initial server states, 7 commands, 8 linked moment and end, 9 view state, 10 title, 11 branches, 12 story. An empty
- * field is 0.
+ * initial server states, 7 commands, 8 linked moment and end, 9 view state, 10 title, 11 branches, 12 story, 13 the
+ * story's slides. An empty field is 0.
  */
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';
@@ -13,12 +13,13 @@ import { requireKnownKeys, decodeDiff } from './settings-diff.ts';
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { cleanTitle } from '../view-state.ts';
 import { decodeViewState } from '../view-state-reader.ts';
+import { withDecodedSlides } from './slides.ts';
 import { decodeStory } from './story.ts';
 import type { SharedRun } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
-const FIELD_COUNT = 13;
+const FIELD_COUNT = 14;
 
 /** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
@@ -26,6 +27,7 @@ export function decodePayload(text: string): SharedRun {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   if (raw.length > FIELD_COUNT) throw new NewerLinkError(linkMessages.unknownFields);
   const field = (position: number): unknown => raw[position] ?? 0;
+  if (field(12) === 0 && field(13) !== 0) throw new InvalidLinkError(linkMessages.invalidRun);
   const version = requireInteger(field(0));
   const run = readRun(field);
   // The end of the run is stored as an offset from the linked moment, in events and in time.
@@ -45,7 +47,7 @@ export function decodePayload(text: string): SharedRun {
     viewState: decodeViewState(field(9)),
     title: field(10) === 0 ? '' : cleanTitle(field(10)),
     // The story is the run's notes and questions.
-    ...(field(12) !== 0 && { story: decodeStory(field(12)) }),
+    ...(field(12) !== 0 && { story: withDecodedSlides(decodeStory(field(12)), field(13)) }),
   };
 }
 

@@ -10,13 +10,14 @@ import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
 import { encodeCommands } from './commands.ts';
 import { encodeDiff } from './settings-diff.ts';
 import { cleanTitle, encodeViewState } from '../view-state.ts';
+import { encodeSlides } from './slides.ts';
 import { encodeStory } from './story.ts';
 import type { SharedRun } from '../types.ts';
 
 /**
  * The fields, in order: simulator version, seed, server count, 1 for the manual clock, options, settings, initial
  * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
- * state, title, branches, story. An empty field is 0, and trailing zeros are omitted.
+ * state, title, branches, story, the story's slides. An empty field is 0, and trailing zeros are omitted.
  */
 export function encodePayload({ run, branches, moment, end, viewState, title, story }: SharedRun): string {
   const { servers, dials: settings, ...options } = run.options;
@@ -36,6 +37,7 @@ export function encodePayload({ run, branches, moment, end, viewState, title, st
     cleanTitle(title) || 0,
     branches === null ? 0 : encodeBranches(branches),
     story === undefined ? 0 : encodeStory(story),
+    story === undefined ? 0 : encodeSlides(story),
   ];
   while (fields.at(-1) === 0) fields.pop();
   return JSON.stringify(fields);

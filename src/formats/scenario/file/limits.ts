@@ -4,6 +4,7 @@
  */
 export const STORY_LIMITS = {
   title: 120,
+  headline: 80,
   note: 2000,
   question: 500,
   answerCount: 8,

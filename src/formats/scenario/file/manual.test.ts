@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { OPTIONS, SETTINGS } from '../../../sim/index.ts';
+import { FOCUS_FIELDS, FOCUS_VIEWS, MESSAGE_CONDITIONS } from '../../focus.ts';
 import { STANDARD_NAMES, standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import { runScenario } from '../runner/runner.ts';
@@ -25,7 +26,7 @@ function toStep(fragment: string): string {
 const compactPage = manualPage.replaceAll(/ +/g, ' ');
 
 test('finds the complete files and the inline examples', () => {
-  expect(manualExamples.length).toBe(5);
+  expect(manualExamples.length).toBe(6);
   expect(fragments.length).toBeGreaterThan(100);
 });
 
@@ -57,6 +58,11 @@ describe('the reference', () => {
     const names = [...OPTIONS.map(({ id }) => id), ...MUTANT_IDS].map(standardName);
     const [reference = ''] = manualPage.split('## Compatibility');
     expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
+  });
+
+  test('lists every view, field and message condition of a focus', () => {
+    const names = [...FOCUS_VIEWS, ...FOCUS_FIELDS, ...MESSAGE_CONDITIONS];
+    expect(names.filter((name) => !manualPage.includes(`\`${name}\``))).toEqual([]);
   });
 
   test.each(SETTINGS)('gives the range and the default of the setting $id', (setting) => {

@@ -1,5 +1,6 @@
 /** Converts an interactive run to a scenario, with one step for each command at its exact position. */
 import type { Micros, Run } from '../../../sim/index.ts';
+import type { SlideFields } from '../slide-fields.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 
 /** A position in a run: the time, and the number of events already processed at exactly that time. */
@@ -14,7 +15,10 @@ export interface ScenarioRecording {
   readonly end: RunPosition;
   readonly title: string;
   /** Notes and questions to show at given positions. */
-  readonly notes?: readonly (RunPosition & Pick<ScenarioStep, 'note'> & Partial<Pick<ScenarioStep, 'question'>>)[];
+  readonly notes?: readonly (RunPosition &
+    Pick<ScenarioStep, 'note'> &
+    Partial<Pick<ScenarioStep, 'question'>> &
+    SlideFields)[];
 }
 
 /** Running the returned scenario reproduces the run, with the same commands and the same final state. */
@@ -23,7 +27,10 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
   const commandSteps = commands.map(({ at, after, name, args }) =>
     stepAt({ at, after }, { action: { verb: name, args } }),
   );
-  const noteSteps = notes.map(({ at, after, note, question = null }) => stepAt({ at, after }, { note, question }));
+  const noteSteps = notes.map(({ at, after, ...fields }) =>
+    // A file can have a headline or a focus only where it has a note or a question.
+    stepAt({ at, after }, fields.note !== '' || fields.question ? fields : {}),
+  );
   return {
     title,
     goal: '',

@@ -3,13 +3,14 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import { format } from 'oxfmt';
 import { describe, expect, test } from 'vitest';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
+import { focusSchema } from './focus.ts';
 import { readScenario } from './reader.ts';
 import { askSchema, STEP_KINDS, expectSchema, fileSchema, stepSchema, whenSchema } from './schema.ts';
 
 // To regenerate the schema, run `npx vitest run src/formats/scenario/file/schema.test.ts -u`.
 test('the published JSON Schema matches the schema that the reader uses', async () => {
   // `when` is the condition that a step waits for, and `ask` is its question for the reader.
-  const definitions = { step: stepSchema, when: whenSchema, ask: askSchema, expect: expectSchema };
+  const definitions = { step: stepSchema, when: whenSchema, ask: askSchema, focus: focusSchema, expect: expectSchema };
   // Skip constraints that JSON Schema cannot express, such as at most three decimals. The reader still enforces them.
   const schema = toJsonSchema(fileSchema, { definitions, errorMode: 'ignore' });
   const { code } = await format('scenario.schema.json', JSON.stringify(schema), { printWidth: 120 });
@@ -20,7 +21,21 @@ test('the published JSON Schema matches the schema that the reader uses', async 
 test.each([...STEP_KINDS, ...CONDITIONS].map((definition) => [definition.id, definition] as const))(
   'no parameter of %s has the name of a step field',
   (_, { params }) => {
-    const stepFields = ['at', 'n', 'after', 'when', 'do', 'note', 'ask', 'label', 'expect', 'condition', 'within'];
+    const stepFields = [
+      'at',
+      'n',
+      'after',
+      'when',
+      'do',
+      'note',
+      'ask',
+      'headline',
+      'focus',
+      'label',
+      'expect',
+      'condition',
+      'within',
+    ];
     expect(params.map(({ name }) => name).filter((name) => stepFields.includes(name))).toEqual([]);
   },
 );

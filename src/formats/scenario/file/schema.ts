@@ -17,6 +17,7 @@ import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';
 import { VERBS } from '../verbs/index.ts';
 import { argumentSchemas, type ParameterizedDefinition } from './args.ts';
+import { focusSchema } from './focus.ts';
 import { STORY_LIMITS } from './limits.ts';
 import { logSchema, withLogForCurrentTerm } from '../values/log-terms.ts';
 import { unknownNameMessage } from '../values/suggestions.ts';
@@ -132,7 +133,7 @@ export const askSchema = withDescription(
     answers: listSchema('“answers”', answerSchema, STORY_LIMITS.answerCount),
     until: optional(
       withDescription(
-        'The label of the step that reveals the answer. Default: the next step with a note or a question.',
+        'The label of the step that reveals the answer, which may be this step. Default: the next step with a note or a question.',
         labelSchema('“until”'),
       ),
     ),
@@ -145,6 +146,13 @@ const commonFields = {
     withDescription('A note that is shown after this step.', multilineTextSchema('A note', STORY_LIMITS.note)),
   ),
   ask: optional(askSchema),
+  headline: optional(
+    withDescription(
+      'The headline of this step’s slide. By default, it is taken from the note.',
+      singleLineTextSchema('A headline', STORY_LIMITS.headline),
+    ),
+  ),
+  focus: optional(focusSchema),
   label: optional(
     withDescription(
       'A name for the point just after this step, such as "third-vote". You can use this name in a lesson or in the “until” field of a question.',
@@ -327,7 +335,7 @@ export const fileSchema = v.pipe(
     teacher: optional(withDescription('Notes for the teacher.', longTextSchema('“teacher”'))),
     shows: optional(
       withDescription(
-        'Whether a presentation of the scenario shows the timeline or the logs.',
+        'Whether the slides of the scenario show the logs by default.',
         keywordSchema('“shows”', ['timeline', 'logs']),
       ),
     ),

@@ -17,8 +17,11 @@ import type {
   ScenarioStep,
   StepWait,
 } from '../types.ts';
+import type { SlideFields } from '../slide-fields.ts';
+import { unknownServerProblem } from '../values/servers.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import { type ParameterizedDefinition, readArgs } from './args.ts';
+import { readFocus } from './focus.ts';
 import type { FileExpect, FileQuestion, FileStep } from './types.ts';
 import { checkNewServers, mayNameNewServers, serverCountAfter } from './new-servers.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
@@ -58,12 +61,12 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
     }
     // `until` is the label of the step that reveals the answer.
     const until = step.ask?.until ?? 'end';
-    if (until !== 'end' && !steps.some(({ label }, otherIndex) => otherIndex > i && label === until)) {
+    if (until !== 'end' && !steps.some(({ label }, otherIndex) => otherIndex >= i && label === until)) {
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
     }
     const scenarioStep = readStep(step, serverCount, path, report);
     serverCount = serverCountAfter(scenarioStep.action, serverCount);
-    return scenarioStep;
+    return { ...scenarioStep, ...readSlideFields(step, serverCount, path, report) };
   });
 }
 
@@ -87,6 +90,22 @@ function readStep(step: FileStep, servers: number, path: JsonPath, report: Probl
     question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
     label: step.label ?? '',
     expect: readExpect(step.expect),
+  };
+}
+
+function readSlideFields(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): SlideFields {
+  const { headline, focus, note = '', ask } = step;
+  for (const field of ['headline', 'focus']) {
+    if (field in step && note === '' && ask === undefined)
+      report(
+        [...path, field],
+        `“${field}” has no effect, because only a step with “note” or “ask” has a slide.`,
+        'key',
+      );
+  }
+  return {
+    ...(headline !== undefined && { headline }),
+    ...(focus !== undefined && { focus: readFocus(focus, servers, [...path, 'focus'], report) }),
   };
 }
 
@@ -155,8 +174,7 @@ function readValidArgs(
 
 function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
   const unknownServer = serversIn(param, value).find((id) => id > servers);
-  if (unknownServer !== undefined)
-    return `There is no S${unknownServer}: the cluster has ${servers === 1 ? 'only S1' : `servers S1 to S${servers}`}.`;
+  if (unknownServer !== undefined) return unknownServerProblem(unknownServer, servers);
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 

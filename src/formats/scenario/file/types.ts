@@ -7,6 +7,7 @@ import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
 import type { OptionId, PresetId } from '../../../sim/index.ts';
 import type { FileMetadata } from '../metadata.ts';
 import type { FileArgs } from './args.ts';
+import type { FileFocus } from './focus.ts';
 
 export interface ScenarioFile extends FileMetadata {
   readonly cluster?: FileCluster;
@@ -57,6 +58,8 @@ export interface FileStep extends FileArgs {
   readonly do?: string;
   readonly note?: string;
   readonly ask?: FileQuestion;
+  readonly headline?: string;
+  readonly focus?: FileFocus;
   readonly label?: string;
   readonly expect?: FileExpect;
 }

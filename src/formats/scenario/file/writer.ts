@@ -3,6 +3,7 @@ import { standardName } from '../../former-names.ts';
 import type { ScenarioExpectation, ScenarioQuestion, Scenario, ScenarioStep } from '../types.ts';
 import { writeArgs } from './args.ts';
 import { writeCluster } from './cluster.ts';
+import { writeFocus } from './focus.ts';
 import type { FileExpect, FileQuestion } from './types.ts';
 import { printJson } from './json-printer.ts';
 import { CONDITION_BY_NAME, STEP_KIND_BY_NAME } from './steps.ts';
@@ -28,14 +29,15 @@ export function writeScenario(scenario: Scenario): string {
   });
 }
 
-function writeStep({ wait, action, note, question, label, expect }: ScenarioStep): object {
+function writeStep({ wait, action, note, question, headline = '', focus, label, expect }: ScenarioStep): object {
   return {
     ...writeWait(wait),
     ...(action === null
       ? {}
       : { do: standardName(action.verb), ...writeArgs(STEP_KIND_BY_NAME.get(action.verb)!, action.args) }),
-    ...nonEmptyFields({ note }),
+    ...nonEmptyFields({ headline, note }),
     ...(question === null ? {} : { ask: writeQuestion(question) }),
+    ...(focus === undefined ? {} : { focus: writeFocus(focus) }),
     ...nonEmptyFields({ label }),
     ...writeExpect(expect),
   };

@@ -10,6 +10,7 @@ import type {
   Scenario,
   ScenarioStep,
 } from '../types.ts';
+import { slideFieldsOf } from '../slide-fields.ts';
 import { runAction } from './actions.ts';
 import { advanceUntilBooted, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
 import { waitForStep } from './waits.ts';
@@ -54,7 +55,8 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
       break;
     }
     if (step.note !== '' || step.question !== null) {
-      story.push({ index: i, moment: currentMoment(history), note: step.note, question: step.question });
+      const { note, question } = step;
+      story.push({ index: i, moment: currentMoment(history), note, question, ...slideFieldsOf(step) });
     }
     if (step.label !== '') markers[step.label] = currentMoment(history);
     checkExpectations(i, step.expect);

@@ -70,3 +70,6 @@ function rangeOf(token: string): readonly string[] | null {
 
 const concatOrNull = (lists: readonly (readonly string[] | null)[]): readonly string[] | null =>
   lists.includes(null) ? null : lists.flatMap((list) => list!);
+
+export const unknownServerProblem = (id: number, serverCount: number): string =>
+  `There is no S${id}: the cluster has ${serverCount === 1 ? 'only S1' : `servers S1 to S${serverCount}`}.`;

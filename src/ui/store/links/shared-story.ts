@@ -1,8 +1,10 @@
 /**
  * Prepares a scenario's notes and questions for a link, either with the answers or as a question for the recipient.
  */
+import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
+import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
 import { hasLeftScenario, getCurrentStoryStepIndex, getBranchStory } from '../run/story.ts';
@@ -21,12 +23,14 @@ export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
 }
 
 /** Links don't include step labels, so a question that plays until a labeled step plays until the end instead. */
-function toSharedStep({ moment, note, question }: StoryStep): SharedStep {
+function toSharedStep(step: StoryStep): SharedStep {
+  const { moment, note, question } = step;
   const completeQuestion = toCompleteQuestion(question);
   return {
     moment,
     note,
     question: completeQuestion && { ...completeQuestion, until: completeQuestion.until === '' ? '' : 'end' },
+    ...slideFieldsOf(step),
   };
 }
 
@@ -40,26 +44,26 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
   const steps = state.scenario?.story.slice(0, stepIndex + 1) ?? [];
   const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
   if (question === null || hasLeftScenario(state)) return null;
-  const { moment, note } = steps.at(-1)!;
   const earlierNotes = steps.slice(0, -1).filter((step) => step.note !== '');
   return [
-    ...earlierNotes.map((step) => ({ moment: step.moment, note: step.note, question: null })),
-    { moment, note, question: withoutSolution(question.text, question.answers) },
+    ...earlierNotes.map((step) => ({ ...toSharedStep(step), question: null })),
+    { ...toSharedStep(steps.at(-1)!), question: withoutSolution(question.text, question.answers) },
   ];
 }
 
 /** During a presentation, the scenario's questions are part of a lesson. */
 function getLessonQuestion(
   { eventCount, clock }: State,
-  { isFromScenario, lesson, position }: OpenLesson,
+  { isFromScenario, sourceScenario, lesson, position }: OpenLesson,
 ): readonly SharedStep[] | null {
-  const { text: note, question } = lesson.steps[position.step]!;
+  const { id, text: note, question } = lesson.steps[position.step]!;
   if (!isFromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
   return [
     {
       moment: { events: eventCount, now: clock },
       note,
       question: withoutSolution(question.text, question.prompt.answers),
+      ...slideFieldsOf(sourceScenario?.story.find((_, i) => stepMarker(i) === id) ?? {}),
     },
   ];
 }

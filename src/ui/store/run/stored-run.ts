@@ -1,4 +1,5 @@
 /** A run together with everything needed to reopen it, and the validation of one that was read from storage. */
+import type { Focus } from '../../../formats/focus.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchId, Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
@@ -99,11 +100,14 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
 
 /** The first release stored the story as `beats`, and a step's `index` as `step`. */
 function readStoryStep(value: unknown): StoryStep | null {
-  const { step, index = step, moment, note, question } = (value ?? {}) as Record<string, unknown>;
+  const { step, index = step, moment, note, question, headline, focus } = (value ?? {}) as Record<string, unknown>;
   const at = readMoment(moment);
   if (!isNonNegativeInteger(index) || at === null || typeof note !== 'string' || !isQuestion(question)) return null;
-  return { index, moment: at, note, question };
+  const slideFields = { ...(typeof headline === 'string' && { headline }), ...(isFocus(focus) && { focus }) };
+  return { index, moment: at, note, question, ...slideFields };
 }
+
+const isFocus = (value: unknown): value is Focus => Array.isArray((value as Partial<Focus> | null)?.views);
 
 function isQuestion(value: unknown): value is StoryStep['question'] {
   if (value === null) return true;
