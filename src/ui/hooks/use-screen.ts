@@ -7,7 +7,7 @@ import {
   type WindowSize,
 } from '../geometry/frame-layout.ts';
 import type { ScreenClass } from '../geometry/row-layout.ts';
-import { useStore } from '../store/index.ts';
+import { type State, useStore } from '../store/index.ts';
 
 /**
  * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
@@ -36,13 +36,17 @@ export const useLayout = (): Layout => useWindowValue(() => layoutOf(readWindowS
 /** Whether the timeline shows its rows. Until the user chooses, that depends on the window's height. */
 export function useIsTimelineOpen(): boolean {
   const startsOpen = useWindowValue(() => startsWithTimelineOpen(readWindowSize()), true);
-  return useStore((state) => state.isTimelineExpanded) ?? startsOpen;
+  return useStore((state) => isTimelineOpen(state, startsOpen));
 }
+
+/** A lesson's picture gets the timeline's room too. */
+const isTimelineOpen = ({ isTimelineExpanded, lesson, isPictureShown }: State, startsOpen: boolean): boolean =>
+  isTimelineExpanded ?? (startsOpen && !(lesson !== null && isPictureShown));
 
 /** Whether the user can open the timeline's rows. Presentations always show them, and embeds never do. */
 export function isTimelineCollapsed(): boolean {
-  const { presenting, embedded, isTimelineExpanded } = useStore.getState();
-  return !presenting && !embedded && !(isTimelineExpanded ?? startsWithTimelineOpen(readWindowSize()));
+  const state = useStore.getState();
+  return !state.presenting && !state.embedded && !isTimelineOpen(state, startsWithTimelineOpen(readWindowSize()));
 }
 
 /** Returns the height that is available for the timeline, in pixels. */

@@ -5,6 +5,21 @@ export function termColorSlot(term: number): number {
   return term === 0 ? 0 : ((term - 1) % 8) + 1;
 }
 
+/**
+ * Like `termColorSlot`, but avoids the colors of the earlier terms in `lastingTerms`, as long as another color is free.
+ * Later terms have no influence, so a term keeps its color from one slide to the next.
+ * @param lastingTerms The terms that had a leader or are in a log, in ascending order.
+ */
+export function distinctTermColorSlot(term: number, lastingTerms: readonly number[]): number {
+  const usedSlots = new Set<number>();
+  // The search continues halfway around, because pictures often show the terms that directly follow a lasting one.
+  const slotOf = (someTerm: number) =>
+    [0, 4, 5, 6, 7, 1, 2, 3].map((offset) => termColorSlot(someTerm + offset)).find((slot) => !usedSlots.has(slot)) ??
+    termColorSlot(someTerm);
+  for (const lastingTerm of lastingTerms) if (lastingTerm < term) usedSlots.add(slotOf(lastingTerm));
+  return slotOf(term);
+}
+
 /** Returns the number of rims: none for terms up to 8, one for 9 to 16, and two for all higher terms. */
 export function termRimCount(term: number): 0 | 1 | 2 {
   if (term <= 8) return 0;

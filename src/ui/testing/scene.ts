@@ -309,6 +309,7 @@ export const sampleState: State = {
   panelTab: 'events',
   panelOpen: true,
   singleView: 'cluster',
+  isPictureShown: false,
   theme: 'system',
   reducedMotion: false,
   characterShortcutsEnabled: true,

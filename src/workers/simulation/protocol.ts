@@ -4,7 +4,7 @@
  */
 import type { ScenarioResult, TextProblem } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
-import type { ScenarioQuestion } from '../../formats/scenario/types.ts';
+import type { StoryStep } from '../../formats/scenario/types.ts';
 import type {
   CheckedTimeRange,
   LinearizabilityResult,
@@ -138,14 +138,7 @@ export interface QueryApi {
   /** All branches in their stored form, regardless of a hold. The reply grows with the number of commands. */
   exportBranches(): StoredBranches;
   /** The shown branch as a scenario file, with notes and questions. The reply grows with the number of commands. */
-  exportScenario(params: {
-    readonly title: string;
-    readonly notes: readonly {
-      readonly moment: Moment;
-      readonly note: string;
-      readonly question: ScenarioQuestion | null;
-    }[];
-  }): string;
+  exportScenario(params: { readonly title: string; readonly notes: readonly Omit<StoryStep, 'index'>[] }): string;
   /** About `limit` characters of the trace, from line `from` (line 0 is the run). `next` is null after the last part. */
   exportTrace(params: { readonly from: number; readonly limit: number }): {
     readonly lines: string;

@@ -26,6 +26,8 @@ const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime
 interface Props extends HTMLAttributes<HTMLDivElement> {
   readonly headline: ReactNode;
   readonly panel: ReactNode;
+  /** The picture of a step, which replaces the cluster and the logs. */
+  readonly picture: ReactNode;
   /** The playback controls. */
   readonly transport: ReactNode;
   /**
@@ -39,7 +41,17 @@ interface Props extends HTMLAttributes<HTMLDivElement> {
  * The grid that the Playground and the lessons share. It draws the cluster, the logs and the timeline, or the
  * space-time diagram that replaces all three.
  */
-export function PlaygroundFrame({ headline, panel, transport, panelKind, className, style, children, ...rest }: Props) {
+export function PlaygroundFrame({
+  headline,
+  panel,
+  picture,
+  transport,
+  panelKind,
+  className,
+  style,
+  children,
+  ...rest
+}: Props) {
   const windowSize = useWindowSize();
   const layout = layoutOf(windowSize);
   const { historyView, singleView } = useStoreFields('historyView', 'singleView');
@@ -57,13 +69,14 @@ export function PlaygroundFrame({ headline, panel, transport, panelKind, classNa
       ? COLLAPSED_SHEET_HEIGHT
       : halfSheetHeight(windowSize, panelKind === 'lesson' || hasQuestion);
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0);
-  const hidesLogs = showsSpaceTime || (layout === 'phone' && panelKind === 'welcome');
+  const hidesLogs = showsSpaceTime || Boolean(picture) || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
   const canSwitchView = logsPlacement === 'instead' && !isCovered;
 
   function chooseViews(): FrameRegions {
     if (isLoading) return {};
     if (showsSpaceTime) return { stage: <SpaceTime /> };
+    if (picture) return { stage: picture };
     if (logsPlacement === 'instead' && singleView === 'logs') return { stage: <Logs /> };
     return { stage: <Stage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
   }

@@ -6,6 +6,8 @@ import { selectShowsVerdicts, selectLessonPhase } from '../../components/questio
 import { TourPointer } from '../../components/tour/TourPointer.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
+import { LessonPicture } from '../../views/lesson-player/LessonPicture.tsx';
+import { selectShownSlide } from '../../views/lesson-player/shown-slide.ts';
 import { useLessonKeys } from '../../views/lesson-player/use-lesson-keys.ts';
 import { lessonPlayerText } from '../../views/lesson-player/text.ts';
 import { Transport } from '../../views/transport/Transport.tsx';
@@ -22,10 +24,12 @@ export function LessonLayout() {
   }, []);
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
+  const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
   return (
     <PlaygroundFrame
       className={cx(styles.lesson, styles.spoilerFree)}
       headline={<LessonHeadline />}
+      picture={slide && <LessonPicture slide={slide} />}
       panelKind="lesson"
       panel={<LessonPanel />}
       transport={<Transport />}

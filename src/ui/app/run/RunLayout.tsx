@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { useStore } from '../../store/index.ts';
+import { getCurrentStoryStepIndex, hasLeftScenario, type State, useStore } from '../../store/index.ts';
 import { RunHeadline } from '../../views/headline/RunHeadline.tsx';
 import { applyStoredPanelWidth } from '../../views/side-panel/panel-width.ts';
 import { Transport } from '../../views/transport/Transport.tsx';
@@ -14,9 +14,17 @@ const SidePanel = lazyComponent(
   afterFirstPaint,
 );
 
+const ScenarioPicture = lazyComponent(
+  async () => (await import('../../views/scenario/ScenarioPicture.tsx')).ScenarioPicture,
+);
+
+const selectShowsPicture = (state: State): boolean =>
+  state.isPictureShown && getCurrentStoryStepIndex(state) >= 0 && !hasLeftScenario(state);
+
 /** The Playground: the run with its headline, the side panel and all playback controls. */
 export function RunLayout() {
   const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
+  const showsPicture = useStore(selectShowsPicture);
   // The panel's column has its final width before the panel loads, so that the cluster doesn't move.
   useLayoutEffect(applyStoredPanelWidth, []);
   // The panel replaces the welcome as soon as the user selects a server.
@@ -24,6 +32,7 @@ export function RunLayout() {
   return (
     <PlaygroundFrame
       headline={<RunHeadline />}
+      picture={showsPicture && <ScenarioPicture />}
       panelKind={isWelcomeOpen ? 'welcome' : 'tabs'}
       panel={isWelcomeOpen ? <Welcome /> : <SidePanel />}
       transport={<Transport />}

@@ -1,2 +1,10 @@
 /** Shown in place of the headline until the run has loaded. */
 export const LOADING_TEXT = 'Preparing the run…';
+
+/** The headline while the cluster's status could give away an answer. */
+export const HIDDEN_STATUS_TEXT = {
+  playing: 'Watch the cluster',
+  asking: 'Make a prediction',
+  observing: 'What happened?',
+  reason: 'The summary is hidden, because it could give away the answer.',
+} as const;

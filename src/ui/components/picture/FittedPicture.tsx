@@ -1,7 +1,9 @@
-import { useRef } from 'react';
+import { useContext, useRef } from 'react';
 import { fitPicture } from '../../geometry/picture/picture-size.ts';
 import type { FetchedScene } from '../../hooks/use-scene.ts';
 import { useSize } from '../../hooks/use-size.ts';
+import { moveRovingFocus } from '../../kit/focus/roving-focus.ts';
+import { TargetContext } from './parts/Target.tsx';
 import { Picture } from './Picture.tsx';
 import styles from './Picture.module.css';
 import type { PictureViewProps } from './types.ts';
@@ -13,6 +15,7 @@ type Props = FetchedScene & Pick<PictureViewProps, 'hidesVerdicts'>;
 /** Fills its parent with a picture whose text stays readable. If the parent is too small for that, the picture scrolls. */
 export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
   const root = useRef<HTMLDivElement>(null);
+  const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
   const { width, height, scale } = fitPicture(box, scene?.focus.views.length ?? 1);
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
@@ -24,7 +27,11 @@ export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
       role="group"
       aria-label="Picture"
       aria-busy={isOutdated}
-      tabIndex={scrolls ? 0 : undefined}
+      tabIndex={scrolls || hasTargets ? 0 : undefined}
+      aria-description={
+        hasTargets ? 'Press the Down Arrow key to move through its servers, entries and messages.' : undefined
+      }
+      onKeyDown={hasTargets ? (event) => moveRovingFocus(event, '[role=button]', 'vertical') : undefined}
     >
       <div style={sizeOnScreen}>
         {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} />}

@@ -5,7 +5,7 @@
 import { chosenOptionText } from '../../../content/lessons/poll-choices.ts';
 import { correctOptions, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
-import type { MessageInFlight } from '../../store/index.ts';
+import type { LogWindow, MessageInFlight } from '../../store/index.ts';
 import { asSentence } from '../text/as-sentence.ts';
 import { questionText } from './text.ts';
 
@@ -59,6 +59,10 @@ export function selectableMessages(messages: readonly MessageInFlight[]): readon
   const earliestMessages = messages.filter((candidate) => findMessage(messages, messageRefOf(candidate)) === candidate);
   return earliestMessages.sort((a, b) => a.from - b.from || a.to - b.to || a.id - b.id);
 }
+
+/** Each of `rows` is one server's log, as positions in the shared `entries` list. */
+export const entriesOfServer = ({ rows, entries }: LogWindow, server: number): LogWindow['entries'] =>
+  [...(rows[server] ?? [])].flatMap((entryIndex) => entries[entryIndex] ?? []);
 
 /** This is longer than any log that a lesson asks for. */
 export const MAX_ANSWER_LOG_LENGTH = 12;

@@ -1,5 +1,4 @@
-/** Shows the views that a lesson's step asks for, and restores the user's own choice of views afterward. */
-import { viewOfStep } from '../../../content/lessons/player.ts';
+/** Shows the views that a lesson's step needs, and restores the user's own choice of views afterward. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { BranchActions } from '../commands/branches.ts';
 import type { SliceStore } from '../slice.ts';
@@ -15,29 +14,25 @@ export function createStepView(
   { getState, setState }: SliceStore<ViewState>,
   branchActions: Pick<BranchActions, 'compareWithBranch'>,
 ): StepView {
-  let userViews: Pick<ViewState, 'historyView' | 'isTimelineExpanded' | 'singleView'> | null = null;
-  let hasOpenedTimeline = false;
+  let userViews: Pick<ViewState, 'historyView' | 'singleView' | 'isPictureShown'> | null = null;
   return {
     show(lesson, step) {
-      const { historyView, isTimelineExpanded, singleView, comparedBranch } = getState();
-      userViews ??= { historyView, isTimelineExpanded, singleView };
-      const view = viewOfStep(lesson, step);
-      const { opensTimeline = false } = lesson.steps[step]!;
+      const { historyView, singleView, isPictureShown, comparedBranch } = getState();
+      userViews ??= { historyView, singleView, isPictureShown };
+      const { slide, task, pointsAt } = lesson.steps[step]!;
+      const isAboutLogs = pointsAt === 'logs' || (task === undefined && slide?.focus.views[0] === 'logs');
       setState({
-        historyView: view === 'spaceTime' ? 'spaceTime' : 'timeline',
-        singleView: view === 'logs' ? 'logs' : 'cluster',
+        historyView: 'timeline',
+        singleView: isAboutLogs ? 'logs' : 'cluster',
+        // A task needs the Playground's own views, in which the student can act.
+        isPictureShown: slide !== undefined && task === undefined,
         selection: { kind: 'none' },
-        ...((opensTimeline || hasOpenedTimeline) && {
-          isTimelineExpanded: opensTimeline || userViews.isTimelineExpanded,
-        }),
       });
-      hasOpenedTimeline = opensTimeline;
       if (comparedBranch !== 0) branchActions.compareWithBranch(0);
     },
     restore() {
       if (userViews !== null) setState(userViews);
       userViews = null;
-      hasOpenedTimeline = false;
     },
   };
 }

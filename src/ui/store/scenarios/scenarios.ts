@@ -1,5 +1,6 @@
 /** Opens scenarios from the library, from text or at random. The worker parses and simulates them. */
 import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
+import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
 import { isFault } from '../catalog.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -153,10 +154,11 @@ export function createScenarios({
       )
         return scenario.text;
       const notes = [
-        ...getBranchStory(state).map(({ moment, note, question }) => ({
-          moment,
-          note,
-          question: withoutStepLabel(toCompleteQuestion(question)),
+        ...getBranchStory(state).map((step) => ({
+          moment: step.moment,
+          note: step.note,
+          question: withoutStepLabel(toCompleteQuestion(step.question)),
+          ...slideFieldsOf(step),
         })),
         ...bookmarksWithNotes.map(({ moment, note }) => ({ moment, note, question: null })),
       ];

@@ -66,6 +66,8 @@ export interface ViewState {
   readonly explanationQuery: ExplanationQuery | null;
   /** The view that is shown where there is no room for both, as in an embed or on a small phone. */
   readonly singleView: 'cluster' | 'logs';
+  /** Whether the picture of a lesson's or scenario's step replaces the cluster and the logs, if there is such a step. */
+  readonly isPictureShown: boolean;
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;
   /** Whether shortcuts that consist of a single character key are enabled. */
@@ -151,6 +153,7 @@ export const initialViewState: ViewState = {
   requestedSetting: null,
   explanationQuery: null,
   singleView: 'cluster',
+  isPictureShown: false,
   theme: 'system',
   reducedMotion: false,
   characterShortcutsEnabled: true,

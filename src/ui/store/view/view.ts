@@ -34,6 +34,7 @@ export interface ViewActions {
   /** Opens Why? with this question; null returns to the selection. */
   askWhy(question: ExplanationQuery | null): void;
   setSingleView(view: ViewState['singleView']): void;
+  setPictureShown(isShown: boolean): void;
   setTheme(theme: ViewState['theme']): void;
   setReducedMotion(on: boolean): void;
   setCharacterShortcutsEnabled(on: boolean): void;
@@ -114,6 +115,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       if (explanationQuery !== null) openPanel('why');
     },
     setSingleView: (singleView) => setState({ singleView }),
+    setPictureShown: (isPictureShown) => setState({ isPictureShown }),
     setTheme: (theme) => setState({ theme }),
     setReducedMotion: (reducedMotion) => setState({ reducedMotion }),
     setCharacterShortcutsEnabled: (characterShortcutsEnabled) => setState({ characterShortcutsEnabled }),

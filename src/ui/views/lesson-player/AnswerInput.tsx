@@ -10,6 +10,7 @@ import { termColorSlot } from '../../kit/term-colors.ts';
 import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, type Selection, useStore, type State } from '../../store/index.ts';
 import {
+  entriesOfServer,
   isSameMessageRef,
   selectableMessages,
   messageRefOf,
@@ -165,10 +166,6 @@ function Messages() {
   );
 }
 
-/** Each of `rows` is one server's log, as positions in the shared `entries` list. */
-const entriesOf = ({ rows, entries }: State['logs'], server: number) =>
-  [...(rows[server] ?? [])].flatMap((entryIndex) => entries[entryIndex] ?? []);
-
 /** A button for each log entry, with one row per server. */
 function Entries() {
   const size = useStore(selectSize);
@@ -179,7 +176,7 @@ function Entries() {
       {range(1, size + 1).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>
-          {entriesOf(logs, server).map(({ index, term, command }) => (
+          {entriesOfServer(logs, server).map(({ index, term, command }) => (
             <button
               key={index}
               type="button"

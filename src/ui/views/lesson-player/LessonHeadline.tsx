@@ -1,9 +1,24 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
-import { useStore } from '../../store/index.ts';
+import { Button } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { lessonHeadline } from './headlines.ts';
+import styles from './LessonHeadline.module.css';
+import { selectShownSlide } from './shown-slide.ts';
+import { lessonPlayerText } from './text.ts';
 
-/** The headline during a lesson, which withholds the cluster's status whenever it could give away an answer. */
+/** The headline during a lesson, and the button that switches between the step's picture and the full cluster. */
 export function LessonHeadline() {
-  return <StatusHeadline {...useStore(useShallow(lessonHeadline))} />;
+  const hasPicture = useStore(selectShownSlide) !== null;
+  const isPictureShown = useStore((state) => state.isPictureShown);
+  return (
+    <>
+      <StatusHeadline {...useStore(useShallow(lessonHeadline))} />
+      {hasPicture && (
+        <Button className={styles.pictureSwitch} onClick={() => actions.setPictureShown(!isPictureShown)}>
+          {isPictureShown ? lessonPlayerText.showCluster : lessonPlayerText.showPicture}
+        </Button>
+      )}
+    </>
+  );
 }

@@ -1,11 +1,15 @@
 /** The headline text for lessons and presentations. */
+import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
 import { selectLessonPhase, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
+import type { LessonPhase } from '../../../content/lessons/player.ts';
 import { headlineOf } from '../../../narration/index.ts';
 import type { State } from '../../store/index.ts';
-import { lessonPlayerText } from './text.ts';
+import { isRunAtSlide, selectShownSlide } from './shown-slide.ts';
 
 type HeadlineText = State['headline'];
+
+const SLIDE_PHASES: ReadonlySet<LessonPhase | null> = new Set(['reading', 'asking', 'explaining', 'ended']);
 
 /**
  * Describes only the state of the cluster. Notes about the manual clock and the recording are omitted, because an
@@ -24,19 +28,23 @@ export function runStatusHeadline(state: State): HeadlineText {
 }
 
 /**
- * The headline next to the lesson panel. While an answer's outcome plays, it reports the status without the supporting
- * sentence, unless the status is a violation that has not been explained yet.
+ * The headline next to the lesson panel: the slide's headline while the run rests at the slide, and otherwise the status.
+ * While an answer's outcome plays, the status has no supporting sentence, and a violation is withheld until it is explained.
  */
 export function lessonHeadline(state: State): HeadlineText {
   const status = runStatusHeadline(state);
   // The supporting sentence uses terms that the tour has not introduced.
   if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: '' };
-  if (selectShowsVerdicts(state)) return status;
   const phase = selectLessonPhase(state);
+  const slide = selectShownSlide(state);
+  if (slide !== null && SLIDE_PHASES.has(phase) && isRunAtSlide(state, slide)) {
+    const isViolation = status.isViolation && selectShowsVerdicts(state);
+    return { term: latestTerm(state), text: slide.headline, detail: isViolation ? status.text : '', isViolation };
+  }
+  if (selectShowsVerdicts(state)) return status;
   if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
-  const { hiddenStatus } = lessonPlayerText;
-  const text = phase === 'asking' || phase === 'observing' ? hiddenStatus[phase] : hiddenStatus.playing;
-  return { term: latestTerm(state), text, detail: hiddenStatus.reason, isViolation: false };
+  const text = phase === 'asking' || phase === 'observing' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;
+  return { term: latestTerm(state), text, detail: HIDDEN_STATUS_TEXT.reason, isViolation: false };
 }
 
 const latestTerm = ({ servers }: State): number =>

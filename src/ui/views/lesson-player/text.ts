@@ -18,13 +18,8 @@ export const lessonPlayerText = {
     ended: 'Lesson complete',
   } satisfies Record<LessonPhase, string>,
 
-  /** The headline while the cluster's status could give away an answer. */
-  hiddenStatus: {
-    playing: 'Watch the cluster',
-    asking: 'Make a prediction',
-    observing: 'What happened?',
-    reason: 'The summary is hidden, because it could give away the answer.',
-  },
+  showCluster: 'Full cluster',
+  showPicture: 'Step picture',
 
   place: (topic: string, number: number) => `${topic}, lesson ${number}`,
   stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
@@ -59,12 +54,10 @@ export const lessonPlayerText = {
   predictFirst: 'Predict first',
 
   servers: (several: boolean) =>
-    several
-      ? 'Select one or more servers, here or in the cluster view.'
-      : 'Select a server, here or in the cluster view.',
-  messages: 'Select a message, here or in the cluster view.',
+    several ? 'Select one or more servers, here or in the picture.' : 'Select a server, here or in the picture.',
+  messages: 'Select a message, here or in the picture.',
   noMessages: 'No messages are in flight.',
-  entries: 'Select an entry, either here or in the logs. Each box shows an entry’s index (#) and its term.',
+  entries: 'Select an entry, here or in the picture. Each box shows an entry’s index (#) and its term.',
   noEntries: 'The logs are empty.',
   entry: (id: number, index: number, term: number, command: string) =>
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,

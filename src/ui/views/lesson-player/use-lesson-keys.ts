@@ -11,7 +11,8 @@ import { requestPanelFocus } from './pending-focus.ts';
  */
 const HANDLES_OWN_KEYS =
   'input:not([type=radio]), select, textarea, [contenteditable], dialog, [role=dialog], [role=menu], [popover]';
-const ACTIVATABLE = 'button, a, summary, [role=gridcell], [role=row], [role=columnheader], [role=rowheader]';
+const ACTIVATABLE =
+  'button, a, summary, [role=button], [role=gridcell], [role=row], [role=columnheader], [role=rowheader]';
 
 /**
  * Handles the lesson shortcuts: `1` to `9` choose an option, Enter submits or continues, and Backspace goes back. They

@@ -6,7 +6,7 @@ import {
   useScenarioStory,
 } from '../../hooks/use-scenario-story.ts';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
-import { useStore } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { AboutScenario } from './AboutScenario.tsx';
 import styles from './ScenarioPanel.module.css';
 import { StepQuestion } from './StepQuestion.tsx';
@@ -31,6 +31,7 @@ export function ScenarioPanel() {
         {hasSteps && <StepButtons {...story} />}
       </div>
       {hasSteps && <StepContent {...story} />}
+      {story.step && !story.isOffScenario && <PictureSwitch />}
       <AboutScenario key={scenario.name} name={scenario.name} />
       <Announcement {...story} />
     </section>
@@ -75,6 +76,11 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
   return (
     <>
       {isWhatIfReplay && <p className={styles.quiet}>{scenarioPanelText.replayNotice}</p>}
+      {step.headline !== undefined && (
+        <b>
+          <SubscriptText text={step.headline} />
+        </b>
+      )}
       {step.note !== '' && (
         <p>
           <SubscriptText text={step.note} />
@@ -82,6 +88,20 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
       )}
       {step.question && <StepQuestion key={`${step.index} ${step.question.text}`} question={step.question} />}
     </>
+  );
+}
+
+function PictureSwitch() {
+  const isPictureShown = useStore((state) => state.isPictureShown);
+  return (
+    <label className={styles.pictureSwitch}>
+      <input
+        type="checkbox"
+        checked={isPictureShown}
+        onChange={({ currentTarget }) => actions.setPictureShown(currentTarget.checked)}
+      />
+      {scenarioPanelText.showPicture}
+    </label>
   );
 }
 

@@ -14,6 +14,8 @@ export const scenarioPanelText = {
   next: 'Next step',
   back: 'Back to the scenario',
 
+  showPicture: 'Show only what this step is about',
+
   show: 'Show answer',
   hide: 'Hide answer',
   incorrect: 'Incorrect',

@@ -39,7 +39,8 @@ export function Target({ target, label, box, children }: TargetProps) {
   };
   const buttonProps = canPick && {
     role: 'button',
-    tabIndex: 0,
+    // A picture can have dozens of targets, so it is one tab stop, and the arrow keys move within it.
+    tabIndex: -1,
     'aria-label': label,
     'aria-pressed': isPicked,
     onClick: () => handler.pick(target),

@@ -1,0 +1,24 @@
+/** Chooses the slide whose picture and headline a student sees next to the lesson panel. */
+import type { LessonPhase } from '../../../content/lessons/player.ts';
+import { type Slide, slideAt } from '../../../content/lessons/slides.ts';
+import type { LessonStep } from '../../../content/lessons/types.ts';
+import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
+import type { State } from '../../store/index.ts';
+
+/** The student watches the outcome of a question in the picture of its answer, which draws the deciding event. */
+const OUTCOME_PHASES: ReadonlySet<LessonPhase> = new Set(['watching', 'observing', 'replaying']);
+
+/** A task needs the Playground's own views, in which the student can act. */
+const hasPicture = ({ slide, task }: LessonStep): boolean => slide !== undefined && task === undefined;
+
+/** Returns null if no lesson is open, or if its step has no picture. */
+export function selectShownSlide({ lesson }: State): Slide | null {
+  if (lesson === null || !hasPicture(currentLessonStep(lesson))) return null;
+  const { step, phase } = lesson.position;
+  return slideAt(lesson.lesson, { step, phase: OUTCOME_PHASES.has(phase) ? 'explaining' : phase });
+}
+
+/** Whether the run is at the moment that the slide describes. The student may have moved it elsewhere. */
+export function isRunAtSlide({ lesson, eventCount, branches }: State, { runName, marker }: Slide): boolean {
+  return branches.length < 2 && lesson?.runs[runName]?.momentOf(marker)?.events === eventCount;
+}
