@@ -17,6 +17,8 @@ export const FOCUS_VIEWS = [
   'replicas',
   /** Roles, terms, leases and client operations over time. */
   'timeline',
+  /** A quorum tally of the replies to a leader: for a read's heartbeat round, or else since its last quorum check. */
+  'acknowledgments',
 ] as const;
 export type FocusView = (typeof FOCUS_VIEWS)[number];
 
@@ -38,7 +40,7 @@ export const FOCUS_FIELDS = [
 export type FocusField = (typeof FOCUS_FIELDS)[number];
 
 export interface Focus {
-  /** One view, or two views side by side. */
+  /** One view, or two views side by side. Two tallies share their columns instead. */
   readonly views: readonly FocusView[];
   /** The servers that matter. By default, all of them do. */
   readonly servers?: readonly ServerId[];

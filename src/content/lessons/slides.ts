@@ -1,7 +1,7 @@
 /** Lists the slides of a lesson. A step has one slide, and a step with a question has a second one for the answer. */
 import type { Focus } from '../../formats/focus.ts';
 import { type LessonPosition, markerOfStep, runNameOfStep } from './player.ts';
-import type { Lesson, LessonQuestion, RunMarker } from './types.ts';
+import type { Lesson, LessonQuestion, RunMarker, SlideComparison } from './types.ts';
 
 export interface Slide {
   /** The index in the lesson's `steps`. */
@@ -17,6 +17,7 @@ export interface Slide {
   readonly marker: RunMarker;
   /** The picture shows the messages and the timeline from this moment on. */
   readonly since: RunMarker;
+  readonly comparison?: SlideComparison;
 }
 
 const DEFAULT_FOCUS: Focus = { views: ['cluster', 'logs'] };

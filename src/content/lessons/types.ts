@@ -8,7 +8,7 @@ import type { MultipleChoiceQuestion, WrongAnswerFeedback } from '../../formats/
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { Moment } from '../../history/index.ts';
-import type { CommandArgs, OptionId, Run, SettingId } from '../../sim/index.ts';
+import type { CommandArgs, OptionId, ReadModeId, Run, SettingId } from '../../sim/index.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { MessageRef } from '../../formats/scenario/index.ts';
 
@@ -116,7 +116,23 @@ export interface SlideContent {
    * or of the run. On an answer slide, it is the moment of the question.
    */
   readonly since?: RunMarker;
+  /** Splits the picture. The step's run and `caption` are on the left, so that run must be the one without the feature. */
+  readonly comparison?: SlideComparison;
 }
+
+/** The right half of a split view. */
+export type SlideComparison = { readonly caption: string } &
+  /** A replay of the step's run with an option, a read mode or the disabled rule turned on. */
+  (
+    | { readonly enabled: 'rule' | OptionId | ReadModeId }
+    /** Another run of the lesson. If both runs have the same settings, `names` supplies the titles of the halves. */
+    | {
+        readonly run: string;
+        readonly marker: RunMarker;
+        readonly since?: RunMarker;
+        readonly names?: readonly [string, string];
+      }
+  );
 
 export type LessonView = 'timeline' | 'spaceTime' | 'logs';
 

@@ -27,6 +27,10 @@ const GifDialog = lazyComponent(async () => (await import('../views/range-export
 const MermaidDialog = lazyComponent(
   async () => (await import('../views/range-export/MermaidDialog.tsx')).MermaidDialog,
 );
+const TallyDialog = lazyComponent(async () => (await import('../views/picture-dialogs/TallyDialog.tsx')).TallyDialog);
+const SplitViewDialog = lazyComponent(
+  async () => (await import('../views/picture-dialogs/SplitViewDialog.tsx')).SplitViewDialog,
+);
 
 const dialogs = {
   search: SearchWithActions,
@@ -40,6 +44,8 @@ const dialogs = {
   branches: BranchesDialog,
   membershipChange: MembershipChangeDialog,
   readModes: ReadModesDialog,
+  quorumTally: TallyDialog,
+  splitView: SplitViewDialog,
   intervalCheck: IntervalCheckDialog,
   historyFile: HistoryDialog,
   share: ShareDialog,

@@ -103,6 +103,12 @@ const otherActions: readonly SearchableAction[] = [
     run: openDialog('branches'),
   },
   {
+    id: 'quorumTally',
+    title: 'Quorum tally',
+    help: 'Count the votes of the latest election, or the replicas of an entry.',
+    run: openDialog('quorumTally'),
+  },
+  {
     id: 'randomScenario',
     title: 'Play a random scenario',
     help: 'Open a surprise run with random faults.',

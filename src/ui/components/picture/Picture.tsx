@@ -4,6 +4,7 @@ import { stacksViews } from '../../geometry/picture/picture-size.ts';
 import { ClusterPicture } from './cluster/ClusterPicture.tsx';
 import { LogsPicture } from './logs/LogsPicture.tsx';
 import styles from './Picture.module.css';
+import { SplitPicture } from './split/SplitPicture.tsx';
 import { StatePicture } from './state/StatePicture.tsx';
 import { TallyPicture } from './tally/TallyPicture.tsx';
 import { TimelinePicture } from './timeline/TimelinePicture.tsx';
@@ -15,25 +16,41 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   state: StatePicture,
   votes: TallyPicture,
   replicas: TallyPicture,
+  acknowledgments: TallyPicture,
   timeline: TimelinePicture,
 };
 
 /** Draws a scene as one SVG that scales to fit its parent. It reads no state, so it can show any moment of any run. */
-export function Picture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
-  const { views } = scene.focus;
-  const isStacked = stacksViews(width);
-  const box = isStacked ? { width, height: height / views.length } : { width: width / views.length, height };
+export function Picture(props: PictureViewProps) {
+  const { scene, width, height } = props;
   return (
     <svg className={styles.picture} viewBox={`0 0 ${width} ${height}`} data-picture="">
-      {views.map((view, i) => {
-        const View = VIEWS[view];
-        const offset = isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`;
-        return (
-          <g key={view} transform={`translate(${offset})`}>
-            <View scene={scene} {...box} hidesVerdicts={hidesVerdicts} />
-          </g>
-        );
-      })}
+      {scene.comparison ? (
+        <SplitPicture {...props} comparison={scene.comparison} Views={Views} />
+      ) : (
+        <Views {...props} />
+      )}
     </svg>
   );
+}
+
+/** Below another view in a low box, the timeline gets this share of the height. */
+const TIMELINE_SHARE = 0.37;
+const MAX_LOW_HEIGHT = 560;
+
+function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
+  // The views that are quorum tallies share one tally.
+  const views = [...new Set(scene.focus.views.map((view) => VIEWS[view]))];
+  const isStacked = stacksViews(width);
+  const hasLowTimeline = isStacked && height <= MAX_LOW_HEIGHT && views[1] === TimelinePicture;
+  const shares = hasLowTimeline ? [1 - TIMELINE_SHARE, TIMELINE_SHARE] : views.map(() => 1 / views.length);
+  return views.map((View, i) => {
+    const [start, share] = [i * shares[0]!, shares[i]!];
+    const box = isStacked ? { width, height: share * height } : { width: share * width, height };
+    return (
+      <g key={i} transform={`translate(${isStacked ? `0 ${start * height}` : `${start * width} 0`})`}>
+        <View scene={scene} {...box} hidesVerdicts={hidesVerdicts} />
+      </g>
+    );
+  });
 }

@@ -92,6 +92,8 @@ export interface ViewState {
     | 'mermaidExport'
     | 'membershipChange'
     | 'readModes'
+    | 'quorumTally'
+    | 'splitView'
     | 'historyFile'
     // Checks the linearizability of a time range.
     | 'intervalCheck';

@@ -14,7 +14,8 @@ test('covers the range in order, and pauses at each key event', () => {
 });
 
 test('limits the number of frames, and rejects a range with too many key events', () => {
-  const writes = (count: number) => Array.from({ length: count }, () => [{ do: 'write', key: 'x', value: '1' }, { after: 300 }]).flat();
+  const writes = (count: number) =>
+    Array.from({ length: count }, () => [{ do: 'write', key: 'x', value: '1' }, { after: 300 }]).flat();
   expect(planAnimation(sequenceOfSteps([...ELECTION, ...writes(7)]))!.length).toBeLessThanOrEqual(160);
   expect(planAnimation(sequenceOfSteps([...ELECTION, ...writes(15)]))).toBeNull();
 });

@@ -40,6 +40,7 @@ export function transportMenuItems(state: State, context: MenuContext): readonly
     ...(isWaitingForChoice && !visible.randomEvent ? [menuItem('randomEvent', '', actions.takeRandomEvent)] : []),
     ...(visible.nextKeyEvent ? [] : [menuItem('nextKeyEvent', 'Shift + →', actions.nextKeyEvent)]),
     ...viewItems,
+    menuItem('quorumTally', '', () => actions.openDialog('quorumTally')),
     ...navigationItems(),
     ...(showsSpaceTime ? [undoItem(state)] : []),
     ...editingItems(state),

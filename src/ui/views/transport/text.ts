@@ -44,6 +44,7 @@ export const transportText = {
     hideTimeline: 'Hide the timeline',
     spaceTime: 'Space-time diagram',
     backToCluster: 'Back to cluster',
+    quorumTally: 'Quorum tally…',
     previousKeyEvent: 'Previous key event',
     nextMessage: 'Next message',
     previousMessage: 'Previous message',

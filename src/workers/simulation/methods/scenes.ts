@@ -1,19 +1,42 @@
 /** The methods that supply the data for pictures. */
+import { branchById, type History, type Moment } from '../../../history/index.ts';
+import type { Run } from '../../../sim/index.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { SceneApi } from '../protocol.ts';
 import { buildScene } from '../scene/builder.ts';
+import { type ComparedRun, type ComparisonQuery, replayWithFeature, stopAtSameEvent } from '../scene/comparison.ts';
+import { outcomeOf } from '../scene/outcome.ts';
 import { currentHistory } from '../session/session.ts';
 import { openHistoryAt } from '../session/stop-conditions.ts';
 import { MAX_REPLAY_MS, type MethodContext, requireSession } from './context.ts';
 
 export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi> {
+  function open(run: Run, { now, events }: Moment): History {
+    return openHistoryAt(run, { at: now, events }, context.startDeadline(MAX_REPLAY_MS), context.historyOptions);
+  }
+
+  function secondRunOf(first: ComparedRun, query: ComparisonQuery): ComparedRun | null {
+    if ('enabled' in query) return replayWithFeature(first, query.enabled, context.startDeadline(MAX_REPLAY_MS));
+    if ('run' in query) return { history: open(query.run, query.moment), since: query.since };
+    const branch = branchById(requireSession(context).branches, query.branch);
+    return branch === undefined ? null : stopAtSameEvent(first, branch.history);
+  }
+
   return {
     getScene({ query }) {
-      if (query.source === undefined) return buildScene(currentHistory(requireSession(context)), query);
-      const { run, moment } = query.source;
-      const position = { at: moment.now, events: moment.events };
-      const isOutOfTime = context.startDeadline(MAX_REPLAY_MS);
-      return buildScene(openHistoryAt(run, position, isOutOfTime, context.historyOptions), query);
+      const { source, since, comparison } = query;
+      const history = source ? open(source.run, source.moment) : currentHistory(requireSession(context));
+      const scene = buildScene(history, query);
+      const second = comparison && secondRunOf({ history, since }, comparison);
+      if (!second) return scene;
+      return {
+        ...scene,
+        comparison: {
+          scene: buildScene(second.history, { ...query, since: second.since }),
+          outcomes: [outcomeOf({ history, since }), outcomeOf(second)],
+          names: comparison.names ?? null,
+        },
+      };
     },
   };
 }

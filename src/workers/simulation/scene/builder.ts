@@ -15,6 +15,7 @@ import { logDetails } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
 import { recentEvents } from './recent-events.ts';
 import { serverActivity } from './server-activity.ts';
+import { buildTally } from './tally/builder.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
@@ -36,6 +37,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, recentEvents(history, since), logs) : [],
     messages,
     activity: serverActivity(history, since, messages),
+    tally: buildTally(history, focus, since),
     network: networkState(world, REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),

@@ -8,6 +8,9 @@ import type { ClientOperationState, LogWindow, MembershipState, NetworkState, Se
 import type { LogDetails } from './log-details.ts';
 import type { SceneMessage } from './messages.ts';
 import type { ServerActivity } from './server-activity.ts';
+import type { ComparisonQuery } from './comparison.ts';
+import type { RunOutcome } from './outcome.ts';
+import type { Tally } from './tally/types.ts';
 
 export interface SceneQuery {
   readonly focus: Focus;
@@ -15,6 +18,8 @@ export interface SceneQuery {
   readonly since: Moment;
   /** The run and the moment to show. The default is the current moment of the open run. */
   readonly source?: { readonly run: Run; readonly moment: Moment };
+  /** A second run to show next to the first. */
+  readonly comparison?: ComparisonQuery;
 }
 
 export interface Scene {
@@ -32,6 +37,7 @@ export interface Scene {
   readonly messages: readonly SceneMessage[];
   /** In the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
+  readonly tally: Tally;
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly clientOperations: readonly ClientOperationState[];
@@ -39,4 +45,14 @@ export interface Scene {
   readonly linearizability: LinearizabilityResult | null;
   readonly violations: readonly Violation[];
   readonly disabledRules: readonly MutantId[];
+  /** Set for a split view. */
+  readonly comparison?: SceneComparison;
+}
+
+export interface SceneComparison {
+  /** The second run, with the same focus. */
+  readonly scene: Scene;
+  /** The outcomes and the names of the first and the second run. */
+  readonly outcomes: readonly [RunOutcome, RunOutcome];
+  readonly names: readonly [string, string] | null;
 }

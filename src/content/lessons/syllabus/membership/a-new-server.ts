@@ -29,9 +29,12 @@ export const addingAServer: Lesson = {
       run: 'withCatchUp',
       startMarker: 's3-down',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
-      highlight: [{ kind: 'log', server: 4 }],
+      slide: {
+        headline: 'S3 crashes while the new server is catching up',
+        caption: 'S1 has been asked to add S4. A client is about to send the write y=1 to S1.',
+        focus: { views: ['logs'], fields: ['configuration'] },
+      },
       question: {
         text: 'Besides S1, which server must store y=1 before it is committed? Click that server.',
         prompt: {
@@ -65,13 +68,22 @@ export const addingAServer: Lesson = {
         },
         because:
           'The leader does not add a server to the configuration until that server has caught up (dissertation §4.2.1, MC-7). The configuration is still {S1, S2, S3}, and {S1, S2} is a majority of it.',
+        answerSlide: {
+          headline: 'S4 does not count until it has caught up',
+          caption: 'The configuration is still {S1, S2, S3}, and {S1, S2} is a majority of it.',
+          focus: { views: ['logs', 'replicas'], entries: [{ index: 10 }] },
+        },
       },
     },
     {
       id: 'becomes-a-member',
       startMarker: 'four',
       text: 'Once S4 had caught up, S1 appended a configuration entry for {S1, S2, S3, S4}, which made S4 a voter. That entry is now committed, because three of the four servers have it: S1, S2 and S4.',
-      highlight: [{ kind: 'log', server: 4 }],
+      slide: {
+        headline: 'Once S4 has caught up, it becomes a voter',
+        caption: 'Entry 11 is the configuration {S1, S2, S3, S4}. A majority is now three of four servers.',
+        focus: { views: ['replicas'], entries: [{ index: 11 }] },
+      },
     },
     {
       id: 'counts-at-once',
@@ -79,7 +91,11 @@ export const addingAServer: Lesson = {
       startMarker: 'waits',
       jumpsToMarker: true,
       text: 'In this run, the leader does not wait for a new server to catch up, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
-      highlight: [{ kind: 'log', server: 4 }],
+      slide: {
+        headline: 'Without catch-up, S4 is a voter with an empty log',
+        caption: 'S3 has crashed. S1 and S2 have y=1, but they are only two of four voters.',
+        focus: { views: ['logs'], entries: [{ index: 11 }], fields: ['configuration'] },
+      },
       question: {
         text: 'How many entries must S4 store before y=1 is committed?',
         prompt: {
@@ -112,6 +128,10 @@ export const addingAServer: Lesson = {
         },
         because:
           'A majority is now three of four servers, and S3 is down. No new entry could be committed until S4 had stored that entry and all the earlier ones. The catch-up phase exists to avoid this loss of availability.',
+        answerSlide: {
+          headline: 'No entry is committed until S4 has the whole log',
+          caption: 'A log has no gaps, so S4 needed all 11 entries. The cluster was unavailable until then.',
+        },
       },
       claims: [],
     },
@@ -121,7 +141,11 @@ export const addingAServer: Lesson = {
       startMarker: 'two-copies',
       jumpsToMarker: true,
       text: 'A server can also stay in the cluster as a non-voting member, called a learner (dissertation §4.2.1). In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'S4 is a learner: a member that does not vote',
+        caption: 'S1, S2 and S3 are the voters. So far, S1 and S4 have stored x=1.',
+        focus: { views: ['replicas'] },
+      },
       question: {
         text: 'How many servers will have x=1 when it becomes committed?',
         prompt: {
@@ -149,6 +173,10 @@ export const addingAServer: Lesson = {
         },
         because:
           'The write x=1 was committed when S2 stored it, because S1 and S2 are two of the three voters. The replica on S4 did not count, because learners are not part of any majority (dissertation §4.2.1, LN-1).',
+        answerSlide: {
+          headline: 'A learner’s replica does not count',
+          caption: 'Two of the three voters must store x=1. With the learner, that makes three servers.',
+        },
       },
     },
     {
@@ -157,7 +185,12 @@ export const addingAServer: Lesson = {
       startMarker: 's2-leads',
       jumpsToMarker: true,
       text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. The candidate’s configuration decides whether a vote counts (dissertation §4.1).',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'The candidate’s configuration decides who counts',
+        caption:
+          'S1 promoted S3 and crashed before S3 received that entry. S3 still thinks that it is a learner, but its vote elects S2.',
+        focus: { views: ['votes'] },
+      },
     },
     {
       id: 'your-turn',
@@ -165,7 +198,11 @@ export const addingAServer: Lesson = {
       startMarker: 'four',
       jumpsToMarker: true,
       text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'Add a fifth server to tolerate two crashes',
+        caption: 'Four servers need a majority of three, so they tolerate only one crash, the same as three servers.',
+        focus: { views: ['replicas'] },
+      },
       task: {
         instruction: 'Open Tools and choose “Membership”, or press Shift+I. Then choose “Add a server”.',
         completedWhen: { condition: 'commits', args: { server: 2, index: 4 } },
@@ -176,7 +213,16 @@ export const addingAServer: Lesson = {
     },
     {
       id: 'summary',
+      run: 'learner',
+      startMarker: 'four-voters',
+      jumpsToMarker: true,
       text: 'A new server first catches up with the leader’s log, and then a configuration entry makes it a voter. A learner receives the log too, but it does not count toward majorities unless it is promoted to voter.',
+      slide: {
+        headline: 'A server counts only after it becomes a voter',
+        caption:
+          'S4 received x=1 as a learner, so its replica did not count. The configuration entry that promoted S4 needed three of four voters.',
+        focus: { views: ['replicas'], entries: [{ index: 3 }, { index: 4 }] },
+      },
     },
   ],
   quizItemIds: ['q21'],

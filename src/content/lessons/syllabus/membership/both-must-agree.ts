@@ -28,15 +28,23 @@ export const jointConsensus: Lesson = {
       run: 'main',
       startMarker: 'both',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: under this configuration, winning an election or committing an entry requires separate majorities of C_old and C_new.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'C_old,new needs a majority of each configuration',
+        caption:
+          'S1 is changing from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}. Entry 2 is the joint configuration, C_old,new.',
+        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+      },
     },
     {
       id: 'three-of-five',
       startMarker: 'three-of-five',
       text: 'S1 has replicated C_old,new to S2 and S3 with AppendEntries. Three of the five servers now have entry 2.',
-      highlight: [{ kind: 'entry', server: 3, index: 2 }],
+      slide: {
+        headline: 'Three of the five servers have C_old,new',
+        caption: 'S1 has replicated entry 2 to S2 and S3.',
+        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+      },
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
@@ -64,6 +72,10 @@ export const jointConsensus: Lesson = {
         },
         because:
           'When S4 stored entry 2, majorities of both C_old and C_new had the entry, so it was committed. Once C_old,new is committed, the leader appends C_new (§6, JC-2).',
+        answerSlide: {
+          headline: 'One more replica completes the majority of C_new',
+          caption: 'With S4, both configurations have a majority. S1 then appends C_new and starts to use it.',
+        },
       },
       claims: [],
     },
@@ -71,7 +83,11 @@ export const jointConsensus: Lesson = {
       id: 'not-a-member',
       startMarker: 'one-of-three',
       text: 'Entry 3 is C_new, the configuration {S3, S4, S5}. A server uses a configuration as soon as the entry is in its log, even before the entry is committed. S1 is still the leader, and so far S1 and S4 have entry 3.',
-      highlight: [{ kind: 'entry', server: 1, index: 3 }],
+      slide: {
+        headline: 'S1 has appended C_new and is still the leader',
+        caption: 'Entry 3 is C_new. So far, S1 and S4 have stored it.',
+        focus: { views: ['replicas'], entries: [{ index: 3 }] },
+      },
       question: {
         text: 'How many of the servers that have entry 3 count toward committing it?',
         prompt: {
@@ -100,6 +116,10 @@ export const jointConsensus: Lesson = {
         },
         because:
           'At first, only S4’s replica counted toward the majority. When S5 also stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down once C_new is committed (§6, MC-9).',
+        answerSlide: {
+          headline: 'S1 is not in C_new, so its replica does not count',
+          caption: 'Only S4 counted. With S5, C_new is committed, and S1 steps down.',
+        },
       },
       claims: [],
     },
@@ -109,7 +129,11 @@ export const jointConsensus: Lesson = {
       startMarker: 'crashed',
       jumpsToMarker: true,
       text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'The leader crashes during joint consensus',
+        caption: 'S2’s log ends with C_old,new, and S2 is about to start an election.',
+        focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
+      },
       question: {
         text: 'S4 and S5 will vote for S2, giving it three of five votes. Will those votes make S2 the leader?',
         prompt: {
@@ -133,6 +157,10 @@ export const jointConsensus: Lesson = {
         },
         because:
           'S2 has three of the five votes in C_new, but only one of the three votes in C_old. Because S1 is down, S2 also needs S3’s vote.',
+        answerSlide: {
+          headline: 'S2 is not elected: it has no majority of C_old',
+          caption: 'Under C_old,new, an election also needs a majority of each configuration.',
+        },
       },
       claims: [],
     },
@@ -140,7 +168,12 @@ export const jointConsensus: Lesson = {
       id: 'finishes',
       startMarker: 'finishes',
       text: 'S2 tries again in term 3 and wins with votes from S3 and S4. The latest configuration in S2’s log is C_old,new, so S2 completes the membership change by appending C_new as entry 4.',
-      highlight: [{ kind: 'entry', server: 2, index: 4 }],
+      slide: {
+        headline: 'S2 wins both majorities and completes the change',
+        caption:
+          'In term 3, S3’s vote gives S2 a majority of C_old. S2 finds C_old,new in its log, so it appends C_new as entry 4.',
+        focus: { views: ['votes', 'logs'], entries: [{ server: 2, index: 4 }] },
+      },
     },
     {
       id: 'earlier',
@@ -148,7 +181,11 @@ export const jointConsensus: Lesson = {
       startMarker: 's1-back',
       jumpsToMarker: true,
       text: 'In this run, S1 crashed earlier, before it had replicated C_old,new to any other server. S2 was elected under C_old and is the leader of term 2. S1 has now restarted, and it still has the uncommitted C_old,new as entry 2.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'S1 restarts with an uncommitted C_old,new',
+        caption: 'S1 crashed before it had replicated entry 2, and S2 was elected under C_old.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
+      },
       question: {
         text: 'What will S1’s log be after S1 accepts AppendEntries from S2? Enter the term of each entry.',
         prompt: {
@@ -182,12 +219,25 @@ export const jointConsensus: Lesson = {
         },
         because:
           'S1 deletes the C_old,new entry because it conflicts with S2’s entry 2. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
+        answerSlide: {
+          headline: 'C_old,new is overwritten, so S1 returns to C_old',
+          caption: 'S1’s entry 2 conflicted with the leader’s, so S1 deleted it.',
+        },
       },
       claims: [],
     },
     {
       id: 'summary',
+      run: 'main',
+      startMarker: 's1-leaves',
+      jumpsToMarker: true,
       text: 'Joint consensus moves a cluster from C_old to C_old,new and then to C_new, so there is no point at which both C_old and C_new can make decisions on their own (§6). If the leader crashes partway through, the next leader either overwrites the change or completes it. Keep the old servers running until C_new is committed, because an election may still need their votes.',
+      slide: {
+        headline: 'First C_old decides, then both, then C_new',
+        caption:
+          'Entry 2 is C_old,new, and entry 3 is C_new. At no point can both configurations make decisions on their own.',
+        focus: { views: ['replicas'], entries: [{ index: 1 }, { index: 2 }, { index: 3 }] },
+      },
     },
   ],
   quizItemIds: ['q20'],

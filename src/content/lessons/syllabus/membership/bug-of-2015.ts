@@ -26,20 +26,32 @@ export const bugOf2015: Lesson = {
       run: 'main',
       startMarker: 's2-removed',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'A single-server change adds or removes one server, so that every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). This run follows the algorithm as it was published in 2014. S1, the leader of four servers, removes S2 by appending the configuration {S1, S3, S4}. No other server has received that entry.',
-      highlight: [{ kind: 'entry', server: 1, index: 1 }],
+      slide: {
+        headline: 'S1 removes S2, but no other server hears of it',
+        caption:
+          'This run follows single-server changes as they were published in 2014. S1 has appended {S1, S3, S4} and already uses that configuration.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 1 }], fields: ['configuration'] },
+      },
     },
     {
       id: 'second-change',
       startMarker: 'x-committed',
       text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1.',
-      highlight: [
-        { kind: 'log', server: 2 },
-        { kind: 'log', server: 4 },
-      ],
+      slide: {
+        headline: 'S2 wins term 2 and removes S1',
+        caption: 'The write x=1 is committed under {S2, S3, S4}.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 2, index: 2 },
+            { server: 4, index: 2 },
+          ],
+          fields: ['configuration'],
+        },
+      },
       question: {
-        text: 'S1 still uses the configuration {S1, S3, S4} and is about to start an election. Which other server will vote for S1? Click that server.',
+        text: 'S1 still uses {S1, S3, S4} and is about to start an election. Which other server will vote for S1? Click that server.',
         prompt: {
           kind: 'server',
           correctAnswer: [3],
@@ -65,22 +77,44 @@ export const bugOf2015: Lesson = {
         },
         because:
           'S3’s log is empty, so S3 votes for S1, and {S1, S3} is a majority of {S1, S3, S4}. S1 becomes the leader without the committed write x=1, which violates Leader Completeness.',
+        answerSlide: {
+          headline: 'S3 elects S1, which lacks the committed x=1',
+          caption: 'S3’s log is empty, and {S1, S3} is a majority of {S1, S3, S4}.',
+          focus: {
+            views: ['logs', 'votes'],
+            entries: [
+              { server: 2, index: 2 },
+              { server: 4, index: 2 },
+            ],
+          },
+        },
       },
     },
     {
       id: 'siblings',
-      view: 'timeline',
       text: 'The write x=1 was committed because it was stored on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 2 },
-      ],
+      slide: {
+        headline: 'The two new configurations have disjoint majorities',
+        caption:
+          'Each new configuration differs from the original by one server, but they differ from each other by two.',
+        focus: { views: ['replicas', 'votes'], entries: [{ server: 2, index: 2 }] },
+      },
     },
     {
       id: 'overwrites',
-      view: 'logs',
       text: 'S1 is now the leader of term 3. A client is about to send the write x=3 to S1, which will then replicate its log to S3 and S4 with AppendEntries.',
-      highlight: [{ kind: 'log', server: 4 }],
+      slide: {
+        headline: 'S1 leads term 3 and is about to append x=3',
+        caption: 'S1 will replicate its log to S3 and S4.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 4, index: 1 },
+            { server: 4, index: 2 },
+          ],
+          fields: ['configuration'],
+        },
+      },
       question: {
         text: 'S4’s log has two entries, both from term 2. What will S4’s log be after S1 replicates x=3? Enter the term of each entry.',
         prompt: {
@@ -115,6 +149,10 @@ export const bugOf2015: Lesson = {
         },
         because:
           'S1 overwrites both of S4’s entries. The write x=1 is lost, even though the client received a success response for it.',
+        answerSlide: {
+          headline: 'S1 overwrites the committed write x=1',
+          caption: 'The write is lost, although its client received a success response.',
+        },
       },
       claims: ['latest-leader-has-committed-entries'],
     },
@@ -124,7 +162,11 @@ export const bugOf2015: Lesson = {
       startMarker: 'asked',
       jumpsToMarker: true,
       text: 'The fix, announced in 2015, adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, and it has just been asked to remove S1.',
-      highlight: [{ kind: 'entry', server: 2, index: 2 }],
+      slide: {
+        headline: 'The fix: S2 must wait for an entry of its term',
+        caption: 'S2 has won term 2 and has been asked to remove S1.',
+        focus: { views: ['logs'], entries: [{ server: 2, index: 2 }], fields: ['configuration'] },
+      },
       question: {
         text: 'How many servers must store S2’s no-op entry before S2 may append the new configuration?',
         prompt: {
@@ -157,6 +199,11 @@ export const bugOf2015: Lesson = {
         },
         because:
           'The no-op entry is committed once three of the four servers have it. S2 may then append the configuration {S2, S3, S4}.',
+        answerSlide: {
+          headline: 'The no-op needs a majority of all four servers',
+          caption: 'S2 still used {S1, S2, S3, S4}. Only now does it append {S2, S3, S4}.',
+          focus: { views: ['logs', 'replicas'], entries: [{ server: 2, index: 2 }] },
+        },
       },
       claims: [],
     },
@@ -164,15 +211,29 @@ export const bugOf2015: Lesson = {
       id: 'refused',
       startMarker: 'refused',
       text: 'S1 starts an election, as it did in the first run. This time, S3 and S4 both have S2’s no-op entry from term 2, so both deny their votes under the election restriction (§5.4.1). S1 loses the election and cannot complete its own membership change.',
-      highlight: [
-        { kind: 'entry', server: 3, index: 2 },
-        { kind: 'entry', server: 4, index: 2 },
-      ],
+      slide: {
+        headline: 'With the fix, S1 loses the election',
+        caption:
+          'S3 and S4 both have S2’s no-op entry from term 2, so the election restriction makes both deny their votes.',
+        focus: {
+          views: ['logs', 'votes'],
+          entries: [
+            { server: 3, index: 2 },
+            { server: 4, index: 2 },
+          ],
+        },
+      },
       claims: [],
     },
     {
       id: 'summary',
       text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader. As a result, the first leader cannot win an election while it uses its competing configuration.',
+      slide: {
+        headline: 'The no-op blocks the competing configuration',
+        caption:
+          'A majority of the original configuration stored S2’s no-op. Those servers deny their votes to S1, so S1 cannot win with its own configuration.',
+        focus: { views: ['replicas', 'votes'], entries: [{ server: 2, index: 2 }] },
+      },
       claims: [],
     },
   ],

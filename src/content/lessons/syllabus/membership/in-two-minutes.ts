@@ -27,27 +27,43 @@ export const membershipOverview: Lesson = {
       run: 'singleServerChanges',
       startMarker: 'five',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
-      highlight: [
-        { kind: 'entry', server: 2, index: 3 },
-        { kind: 'entry', server: 2, index: 5 },
-      ],
+      slide: {
+        headline: 'Each new configuration is an entry in the log',
+        caption:
+          'Entry 3 added S4, and entry 5 added S5. The cluster kept serving clients in between, so the write y=2 became entry 4.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 2, index: 3 },
+            { server: 2, index: 5 },
+          ],
+        },
+      },
     },
     {
       id: 'both-agree',
-      view: 'timeline',
       run: 'jointConsensus',
       startMarker: 'three-of-five',
       jumpsToMarker: true,
       text: 'To add two servers at the same time, Raft uses joint consensus (§6). Entry 2 is the joint configuration C_old,new, which needs separate majorities of the old configuration (three servers) and the new configuration (five servers). S1, S4 and S5 have entry 2, but it is not committed yet, because S2 or S3 must also store it.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'Joint consensus needs two separate majorities',
+        caption:
+          'Entry 2 is C_old,new, which adds S4 and S5 at the same time. Three of five servers have it, but S2 or S3 must also store it.',
+        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+      },
     },
     {
       id: 'new-decide',
       startMarker: 'new',
       text: 'Once C_old,new was committed, S1 appended the new configuration, C_new, as entry 3. From then on, S1 needed a majority of just the new configuration: any three of the five servers.',
-      highlight: [{ kind: 'entry', server: 1, index: 3 }],
+      slide: {
+        headline: 'After joint consensus, only C_new counts',
+        caption:
+          'Once C_old,new was committed, S1 appended C_new as entry 3. Any three of the five servers are now enough.',
+        focus: { views: ['replicas'], entries: [{ index: 3 }] },
+      },
     },
     {
       id: 'crash-before',
@@ -55,7 +71,12 @@ export const membershipOverview: Lesson = {
       startMarker: 's1-back',
       jumpsToMarker: true,
       text: 'The leader can crash in the middle of a membership change. In this run, S1 crashed before it had replicated C_old,new to any other server. The new leader, S2, never received that entry, so it still uses the old configuration {S1, S2, S3}.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'An early crash abandons the change',
+        caption:
+          'S1 crashed before it had replicated C_old,new. The new leader, S2, never received that entry, so it still uses the old configuration.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
+      },
       // This step is only about the run shown, so it makes no general claim for the model checker to verify.
       claims: [],
     },
@@ -65,7 +86,12 @@ export const membershipOverview: Lesson = {
       startMarker: 'finishes',
       jumpsToMarker: true,
       text: 'In this run, S1 crashed after C_old,new was committed. The new leader, S2, found C_old,new in its log and appended C_new to complete the membership change.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'After a later crash, the next leader continues',
+        caption:
+          'S1 crashed after C_old,new was committed. S2 found that entry in its log and appended C_new to complete the change.',
+        focus: { views: ['logs'], entries: [{ server: 2, index: 4 }], fields: ['configuration'] },
+      },
     },
     {
       id: 'crash-late',
@@ -73,7 +99,11 @@ export const membershipOverview: Lesson = {
       startMarker: 's4-leads',
       jumpsToMarker: true,
       text: 'In this run, S1 crashed even later, after it had replicated C_new to S4. A server uses the latest configuration in its log, so S4 won the next election with votes from three of the five servers in C_new.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'A candidate uses its own latest configuration',
+        caption: 'S1 crashed after it had replicated C_new to S4. S4 therefore needed only a majority of C_new to win.',
+        focus: { views: ['votes'] },
+      },
     },
     {
       id: 'leader-leaves',
@@ -81,7 +111,12 @@ export const membershipOverview: Lesson = {
       startMarker: 'steps-down',
       jumpsToMarker: true,
       text: 'A leader can also remove itself from the cluster (dissertation §4.2.2). S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'A leader can remove itself from the cluster',
+        caption:
+          'Entry 2 is the configuration {S2, S3}. S1 remained the leader until that entry was committed, and then stepped down.',
+        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+      },
     },
     {
       id: 'two-leaders',
@@ -89,10 +124,17 @@ export const membershipOverview: Lesson = {
       startMarker: 's2-leads',
       jumpsToMarker: true,
       text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'Without joint consensus, S4 also tries for term 2',
+        caption: 'S1 added S4 and S5 in a single step. S4 is about to ask S1 and S5 for their votes.',
+        focus: {
+          views: ['votes'],
+          elections: [
+            { candidate: 2, term: 2 },
+            { candidate: 4, term: 2 },
+          ],
+        },
+      },
       question: {
         text: 'How many leaders will term 2 have?',
         prompt: {
@@ -121,6 +163,10 @@ export const membershipOverview: Lesson = {
         },
         because:
           '{S2, S3} is a majority of the old configuration, and {S1, S4, S5} is a majority of the new configuration. These two majorities are disjoint, so each can elect its own leader (Figure 10 in the paper).',
+        answerSlide: {
+          headline: 'Two leaders in term 2: the majorities are disjoint',
+          caption: 'Each configuration elected its own leader, although no server voted twice (Figure 10).',
+        },
       },
     },
   ],

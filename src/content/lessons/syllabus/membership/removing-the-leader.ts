@@ -28,9 +28,12 @@ export const removingTheLeader: Lesson = {
       run: 'main',
       startMarker: 'one-copy',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, S1 and S2 have stored entry 2.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'The leader, S1, is removing itself',
+        caption: 'Entry 2 is C_new = {S2, S3}. So far, S1 and S2 have stored it.',
+        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+      },
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
@@ -58,6 +61,10 @@ export const removingTheLeader: Lesson = {
         },
         because:
           'A leader that removes itself keeps replicating entries but does not count itself in majorities. Once S3 stores entry 2, C_new is committed, and S1 steps down (dissertation §4.2.2, MC-9).',
+        answerSlide: {
+          headline: 'S1 steps down once C_new is committed',
+          caption: 'S1 does not count itself, so both S2 and S3 had to store entry 2.',
+        },
       },
     },
     {
@@ -66,7 +73,11 @@ export const removingTheLeader: Lesson = {
       startMarker: 's2-refused',
       jumpsToMarker: true,
       text: 'Why does the leader wait until C_new is committed? In this run, that rule is turned off, so S1 stepped down as soon as it appended C_new, and no other server received the entry. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
-      highlight: [{ kind: 'log', server: 1 }],
+      slide: {
+        headline: 'In this run, S1 steps down as soon as it is removed',
+        caption: 'No other server has received C_new, and S1 has denied S2 its vote.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
+      },
       question: {
         text: 'S1 is about to time out and send RequestVote to S2 and S3. What will happen?',
         prompt: {
@@ -98,6 +109,11 @@ export const removingTheLeader: Lesson = {
         },
         because:
           'S1 wins one election after another, but it steps down each time before it has replicated C_new. To avoid this delay, a removed leader remains the leader until C_new is committed.',
+        answerSlide: {
+          headline: 'S1 keeps winning and stepping down',
+          caption: 'S1 has the most up-to-date log, but never leads long enough to replicate C_new.',
+          focus: { views: ['timeline'] },
+        },
       },
     },
     {
@@ -105,8 +121,12 @@ export const removingTheLeader: Lesson = {
       run: 'follower',
       startMarker: 'removed',
       jumpsToMarker: true,
-      view: 'timeline',
       text: 'Removing a follower causes a different problem. In this four-server cluster, the leader, S2, has just removed S1. S1 is still running, but the leader no longer sends it AppendEntries.',
+      slide: {
+        headline: 'The leader, S2, has just removed a follower',
+        caption: 'S1 is still running, but it is no longer in the leader’s configuration.',
+        focus: { views: ['cluster'], fields: ['configuration'] },
+      },
       question: {
         text: 'Which server will start the next election? Click that server.',
         prompt: {
@@ -126,6 +146,11 @@ export const removingTheLeader: Lesson = {
         },
         because:
           'Without heartbeats, S1’s election timer expires. S1 is still a member according to its own log, so it increments its term and sends RequestVote.',
+        answerSlide: {
+          headline: 'S1 does not know that it was removed',
+          caption: 'S1 receives no more heartbeats, so it times out and sends RequestVote.',
+          focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 1 }], fields: ['configuration'] },
+        },
       },
     },
     {
@@ -133,6 +158,12 @@ export const removingTheLeader: Lesson = {
       startMarker: 'restless',
       jumpsToMarker: true,
       text: 'S1 has become a disruptive server (dissertation §4.2.3, MC-12). S1 cannot win an election, because its log is missing a committed entry. But the higher terms in its RequestVote RPCs force one leader after another to step down.',
+      slide: {
+        headline: 'The removed server deposes one leader after another',
+        caption:
+          'S1 cannot win, because its log is missing a committed entry. But each of its higher terms forces the current leader to step down.',
+        focus: { views: ['timeline'] },
+      },
       claims: [],
     },
     {
@@ -141,11 +172,32 @@ export const removingTheLeader: Lesson = {
       startMarker: 'quiet',
       jumpsToMarker: true,
       text: 'Raft’s solution is commonly called leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). This run has leader stickiness and CheckQuorum turned on. S1 has been starting elections for three seconds, and S2 is still the leader of term 1.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'With leader stickiness, the others ignore S1',
+        caption:
+          'A server ignores RequestVote if it has heard from a leader within the minimum election timeout. S2 is still the leader of term 1.',
+        focus: { views: ['timeline'] },
+        since: 'removed',
+      },
     },
     {
       id: 'summary',
+      run: 'follower',
+      startMarker: 'restless',
+      jumpsToMarker: true,
       text: 'A leader that removes itself remains the leader until C_new is committed, and then steps down. A removed follower is not notified, so it keeps starting elections until an operator shuts it down. Leader stickiness prevents those elections from deposing a leader whose heartbeats are reaching its followers.',
+      slide: {
+        headline: 'Leader stickiness stops a disruptive server',
+        caption: 'A removed follower is not notified, so it keeps starting elections.',
+        focus: { views: ['timeline'] },
+        since: 'removed',
+        comparison: {
+          run: 'ignored',
+          marker: 'quiet',
+          since: 'removed',
+          caption: 'Servers that hear from their leader ignore those elections.',
+        },
+      },
     },
   ],
   quizItemIds: ['q23', 'q33'],

@@ -31,9 +31,12 @@ export const replacingAServer: Lesson = {
       run: 'main',
       startMarker: 'asked',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'S3 has failed, and S4 will replace it',
+        caption: 'The leader, S2, first adds S4 and then removes S3.',
+        focus: { views: ['cluster'], fields: ['configuration'] },
+      },
       question: {
         text: 'How many servers must store the configuration entry that adds S4 before that entry is committed?',
         prompt: {
@@ -67,16 +70,22 @@ export const replacingAServer: Lesson = {
         },
         because:
           '{S1, S2, S4} is a majority of the new configuration {S1, S2, S3, S4}. Removing S3 first would also work, because a failed server does not help to form a majority (MC-14).',
+        answerSlide: {
+          headline: 'The failed S3 still counts, so a majority is three',
+          caption: 'The four-server configuration takes effect as soon as it is appended.',
+          focus: { views: ['replicas'], entries: [{ index: 3 }] },
+        },
       },
     },
     {
       id: 'replaced',
       startMarker: 'goes-on',
       text: 'The second change removed S3, so the configuration is now {S1, S2, S4}, and the cluster can tolerate a failure again. When S1 crashed, S2 and S4 still formed a majority and served the client’s next write.',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'Without S3, the cluster tolerates a crash again',
+        caption: 'The second change removed S3. When S1 crashed, S2 and S4 were still a majority of {S1, S2, S4}.',
+        focus: { views: ['replicas'] },
+      },
     },
     {
       id: 'other-order',
@@ -84,10 +93,11 @@ export const replacingAServer: Lesson = {
       startMarker: 's1-down',
       jumpsToMarker: true,
       text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'S1 removes the healthy S3 first, and then crashes',
+        caption: 'S4 has not been added yet. S2 and S3 are still running.',
+        focus: { views: ['cluster'], fields: ['configuration'] },
+      },
       question: {
         text: 'Which server will become the leader?',
         prompt: {
@@ -117,6 +127,11 @@ export const replacingAServer: Lesson = {
         },
         because:
           'S2 has one of the two votes that it needs. Without a leader, the cluster cannot add S4 either, so it is unavailable until S1 restarts.',
+        answerSlide: {
+          headline: 'A majority of two servers needs both of them',
+          caption: 'S3’s vote no longer counts, so the cluster is unavailable until S1 restarts.',
+          focus: { views: ['votes'] },
+        },
       },
       claims: [],
     },
@@ -126,7 +141,11 @@ export const replacingAServer: Lesson = {
       startMarker: 's2-leads',
       jumpsToMarker: true,
       text: 'In this run, S4 was added first, and S1 crashed at the same point. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'With S4 added first, the cluster survives the crash',
+        caption: 'S1 crashed at the same point. Three of the four voters are still running, so S2 wins the election.',
+        focus: { views: ['votes'] },
+      },
     },
     {
       id: 'old-name',
@@ -134,7 +153,11 @@ export const replacingAServer: Lesson = {
       startMarker: 'empty',
       jumpsToMarker: true,
       text: 'Why not give the old server a new disk instead? In this run, S1 and S3 stored x=1, so it was committed. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S3 restarts under its old ID with an empty disk',
+        caption: 'S1 and S3 had stored x=1, so it was committed. S2 is about to start an election.',
+        focus: { views: ['logs'], entries: [{ index: 1 }] },
+      },
       question: {
         text: 'Which other server will vote for S2? Click that server.',
         prompt: {
@@ -161,11 +184,32 @@ export const replacingAServer: Lesson = {
         },
         because:
           'S3 acknowledged x=1 and then lost it. As a result, S2 is elected even though it is missing that committed entry. This violates Leader Completeness. A server that loses its persistent state must not rejoin under its old ID (dissertation §3.8, PS-6).',
+        answerSlide: {
+          headline: 'S3 forgot x=1, so it elects a leader without it',
+          caption: 'A server that loses its persistent state must not rejoin under its old ID.',
+          focus: { views: ['replicas', 'votes'], entries: [{ index: 1 }] },
+        },
       },
     },
     {
       id: 'summary',
+      run: 'removeFirst',
+      startMarker: 'stuck',
+      jumpsToMarker: true,
       text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
+      slide: {
+        headline: 'Add the new server before removing a healthy one',
+        caption: 'Two voters cannot survive a crash. If the old server has failed, either order works.',
+        focus: { views: ['votes'] },
+        since: 's1-down',
+        comparison: {
+          run: 'addFirst',
+          marker: 's2-leads',
+          since: 's1-down',
+          names: ['Remove S3 first', 'Add S4 first'],
+          caption: 'Four voters survive the same crash. The new server always needs a new ID.',
+        },
+      },
     },
   ],
   quizItemIds: ['q32'],

@@ -12,24 +12,29 @@ export const disjointMajorities: Lesson = {
     'This lesson follows Figure 10 in the paper. Draw S1 to S5 in a row, and circle the servers that voted for S2 and the servers that voted for S4. ' +
     'Ask whether any server that voted for the first candidate also had to vote for the second. ' +
     'Then ask which servers have the new configuration, and when each of them received it. Allow 6 minutes. Next: Joint consensus.',
-  runs: { main: { scenario: 'figure-10' } },
+  runs: { main: { scenario: 'figure-10' }, singleServerChange: { scenario: 'add-before-remove' } },
   steps: [
     {
       id: 'three',
       startMarker: 'three',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. Raft has two safe ways to change the configuration: single-server changes and joint consensus. In this run, S1 uses neither method and adds both servers in a single step.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'The configuration defines who forms a majority',
+        caption:
+          'The configuration is {S1, S2, S3}, and x=1 is committed. S1 will now add S4 and S5 in a single step, without joint consensus.',
+        focus: { views: ['replicas'], entries: [{ index: 1 }], fields: ['configuration'] },
+      },
     },
     {
       id: 'who-knows',
       startMarker: 's4-knows',
       text: 'S4 and S5 have caught up with the leader’s log, and S1 has appended entry 2. Entry 2 is a configuration entry: it replaces the old configuration, C_old, with the five-server configuration C_new. So far, only S1 and S4 have entry 2. The configuration that each server uses is shown next to its log.',
-      highlight: [
-        { kind: 'entry', server: 1, index: 2 },
-        { kind: 'entry', server: 4, index: 2 },
-      ],
+      slide: {
+        headline: 'Only S1 and S4 have the new configuration',
+        caption: 'Entry 2 replaces C_old with the five-server C_new.',
+        focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
+      },
       question: {
         text: 'S2 is about to time out and become a candidate. How many votes does S2 need, including its own?',
         prompt: {
@@ -57,6 +62,11 @@ export const disjointMajorities: Lesson = {
         },
         because:
           'A server uses the latest configuration in its own log (§6, MC-2). S2 still uses {S1, S2, S3}, so two votes are a majority.',
+        answerSlide: {
+          headline: 'S2 still uses C_old, so two votes are enough',
+          caption: 'A server uses the latest configuration in its own log, and S2 has not received entry 2.',
+          focus: { views: ['votes'] },
+        },
       },
       // `claims` lists the model checker claims that support a step's general statements. This step makes none.
       claims: [],
@@ -64,9 +74,19 @@ export const disjointMajorities: Lesson = {
     {
       id: 's4-asks',
       text: 'S2 is now the leader of term 2. S4 has not heard from S2, so S4 is about to start its own election for term 2. S4 uses C_new, so it needs votes from three of the five servers.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'S4 is about to start an election, also for term 2',
+        caption: 'S4 has not heard from S2. It uses C_new, so it needs three of five votes.',
+        focus: {
+          views: ['votes'],
+          elections: [
+            { candidate: 2, term: 2 },
+            { candidate: 4, term: 2 },
+          ],
+        },
+      },
       question: {
-        text: 'Which other servers can still vote for S4 in term 2? Click each of them.',
+        text: 'Which other servers can still vote for S4 in term 2? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [1, 5],
@@ -91,41 +111,70 @@ export const disjointMajorities: Lesson = {
         },
         because:
           'S1 and S5 vote for S4, which gives S4 three of five votes, including its own. Term 2 now has two leaders, which violates Election Safety.',
+        answerSlide: {
+          headline: 'S1 and S5 elect S4: term 2 has two leaders',
+          caption: 'S1 and S5 had not voted in term 2. With its own vote, S4 has three of five.',
+        },
       },
       claims: ['one-vote-per-term'],
     },
     {
       id: 'nobody-in-both',
-      view: 'timeline',
       text: '{S2, S3} is a majority of C_old, and {S1, S4, S5} is a majority of C_new. Election Safety relies on two majorities having a server in common, because that server will not vote twice in one term (§5.2). These two majorities are disjoint, so nothing stopped the second election from succeeding.',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'Two leaders in term 2: the majorities are disjoint',
+        caption:
+          'Each server voted only once. But the cluster switched directly from C_old to C_new, so each configuration could elect its own leader.',
+        focus: { views: ['votes'] },
+      },
       speakerNotes:
         'Ask the class to find another pair of disjoint majorities, one from C_old and one from C_new. Then ask the class to try again with just one added server. After a single-server change, no pair of disjoint majorities exists.',
     },
     {
       id: 'two-histories',
-      view: 'logs',
       startMarker: 's4-commits',
       text: 'Both leaders now accept writes. S2 applied x=2 after S3 stored it, and S4 applied x=4 after S1 and S5 stored it. Both clients received a success response, but the two state machines have diverged.',
-      highlight: [
-        { kind: 'log', server: 2 },
-        { kind: 'log', server: 4 },
-      ],
+      slide: {
+        headline: 'Two leaders make the state machines diverge',
+        caption:
+          'S2 applied x=2 after S3 stored it, and S4 applied x=4 after S1 and S5 stored it. Both clients received a success response.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 2, index: 2 },
+            { server: 4, index: 3 },
+          ],
+          fields: ['stateMachine'],
+        },
+      },
     },
     {
       id: 'with-the-rule',
       startMarker: 'two-leaders',
       jumpsToMarker: true,
-      // Shows the run next to a replay in which the disabled rule is turned on.
-      compareWithEnabled: 'rule',
       text: 'The two runs shown side by side are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
+      slide: {
+        headline: 'Joint consensus prevents the second leader',
+        caption: 'S4 uses C_new, so three of five votes make it a second leader of term 2.',
+        focus: { views: ['votes'] },
+        comparison: {
+          enabled: 'rule',
+          caption: 'S4 uses C_old,new. It gets the same votes, but no majority of C_old.',
+        },
+      },
     },
     {
       id: 'summary',
-      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1). Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
+      run: 'singleServerChange',
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
+      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1), as in this run, which added only S4. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
+      slide: {
+        headline: 'Old and new majorities must overlap',
+        caption:
+          'Here, only S4 was added, so any two majorities share a server. Joint consensus gets the same guarantee by requiring a majority of each configuration.',
+        focus: { views: ['replicas', 'votes'], entries: [{ index: 1 }] },
+      },
     },
   ],
   quizItemIds: ['q31'],

@@ -1,5 +1,137 @@
+import { isJoint, pluralize } from '../../../../narration/index.ts';
+import { columnLeft, layOutTally, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
+import { fittingTextSize } from '../../../geometry/picture/text.ts';
+import { Description } from '../parts/Description.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { TONE_CLASSES } from '../parts/tones.ts';
 import type { PictureViewProps } from '../types.ts';
+import { type Conclusion, conclusionOf } from './conclusion.ts';
+import { describeRow, describeServers } from './description.ts';
+import { RowLabels } from './RowLabels.tsx';
+import { type TallyRow, tallyRows } from './rows.ts';
+import styles from './tally.module.css';
+import { TallyHeader } from './TallyHeader.tsx';
+import { TallyRowShape } from './TallyRowShape.tsx';
 
-export function TallyPicture({ width, height }: PictureViewProps) {
-  return <rect width={width} height={height} fill="none" />;
+const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry yet', acknowledgments: 'No replies to count' };
+
+/** A quorum tally: a column for each server, and a row for each decision and configuration. */
+export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
+  const { focus, servers, tally, membership } = scene;
+  const rows = tallyRows(scene);
+  const showsConfigurations =
+    focus.fields?.includes('configuration') || tally.change !== null || membership.configurationsInUse.length > 1;
+  const layout = layOutTally({
+    width,
+    height,
+    serverCount: servers.length,
+    rowCount: rows.length,
+    showsConfigurations,
+  });
+  const { frameTops, frameHeight, left, right } = layout;
+  const visibleRows = fittingRows(rows, frameTops.length);
+  const conclusion = hidesVerdicts ? null : conclusionOf(scene, rows);
+  const omittedCount = rows.length - visibleRows.length;
+  const footer: Conclusion | null =
+    omittedCount > 0
+      ? { text: `${pluralize(omittedCount, 'more row', 'more rows')} not shown`, tone: 'muted' }
+      : conclusion;
+  const emptyText =
+    rows.length > 0 ? '' : Object.entries(EMPTY_TEXT).find(([view]) => focus.views.some((own) => own === view))![1];
+  const description = [
+    'Quorum tally.',
+    describeServers(scene, showsConfigurations),
+    ...rows.map((row) => describeRow(row, hidesVerdicts)),
+    conclusion?.text ?? emptyText,
+  ];
+  return (
+    <>
+      <Description text={description.join(' ')} width={width} height={height} />
+      {footer?.sharedServers?.map((id) => (
+        <rect
+          key={id}
+          className={styles.shared}
+          x={columnLeft(layout, id) + 2}
+          y={6}
+          width={layout.columnWidth - 4}
+          height={layout.isWide ? layout.rowsBottom : layout.headerBottom - 6}
+          rx={10}
+        />
+      ))}
+      <TallyHeader scene={scene} layout={layout} />
+      {visibleRows.map((row, i) => {
+        const isBlocking = !hidesVerdicts && !row.hasMajority && isJoint(row.decision.configuration);
+        return (
+          <g key={i}>
+            <TallyRowShape row={row} layout={layout} top={frameTops[i]!} isBlocking={isBlocking} />
+            <RowLabels
+              titles={rows.map(({ title }) => title)}
+              row={row}
+              layout={layout}
+              top={frameTops[i]!}
+              width={width}
+              hidesVerdicts={hidesVerdicts}
+            />
+          </g>
+        );
+      })}
+      {emptyText !== '' && (
+        <PictureText
+          x={(left + right) / 2}
+          y={frameTops[0]! + frameHeight / 2}
+          text={emptyText}
+          size={32}
+          anchor="middle"
+          tone="muted"
+        />
+      )}
+      {footer && layout.conclusionHeight > 0 && <Footer conclusion={footer} layout={layout} width={width} />}
+    </>
+  );
+}
+
+/** If not all rows fit, keeps the decisions that are closest to a majority. A joint decision keeps both of its rows. */
+function fittingRows(rows: readonly TallyRow[], maxCount: number): readonly TallyRow[] {
+  const ranked = rows.toSorted((a, b) => b.agreeingServers.length - a.agreeingServers.length);
+  const kept = new Set<TallyRow>();
+  for (const { decision } of ranked) {
+    const added = rows.filter((row) => row.decision === decision && !kept.has(row));
+    if (kept.size + added.length <= maxCount) for (const row of added) kept.add(row);
+  }
+  return rows.filter((row) => kept.has(row));
+}
+
+/** The conclusion, under a bracket that spans the columns. */
+function Footer({
+  conclusion: { text, tone },
+  layout,
+  width,
+}: {
+  conclusion: Conclusion;
+  layout: TallyLayout;
+  width: number;
+}) {
+  const { isWide, left, right, rowsBottom, margin } = layout;
+  const x = (left + right) / 2;
+  const maxWidth = 2 * Math.min(x, width - x) - 2 * margin;
+  const size = fittingTextSize(text, maxWidth, isWide ? 32 : 28, true);
+  return (
+    <>
+      {isWide && (
+        <g className={TONE_CLASSES[tone]}>
+          <path className={styles.bracket} d={`M${left},${rowsBottom + 9}v9H${right}v-9M${x},${rowsBottom + 18}v9`} />
+        </g>
+      )}
+      <PictureText
+        x={x}
+        y={rowsBottom + (isWide ? 48 : 29)}
+        text={text}
+        size={size}
+        maxWidth={maxWidth}
+        anchor="middle"
+        isBold
+        tone={tone}
+      />
+    </>
+  );
 }

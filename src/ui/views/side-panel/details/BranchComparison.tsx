@@ -30,6 +30,7 @@ const labels = {
   ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s, so the comparison uses its final state.`,
   continueBranch: 'Continue this branch',
   show: (id: number) => `Switch to branch ${id}`,
+  sideBySide: 'Show side by side',
   swap: 'Swap',
   stop: 'Stop comparing',
   finalDifferences: 'At the end of each branch',
@@ -84,6 +85,11 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
           );
         })}
       </ul>
+      <div className={styles.actions}>
+        <Button aria-haspopup="dialog" onClick={() => actions.openDialog('splitView')}>
+          {labels.sideBySide}
+        </Button>
+      </div>
       {differences.length === 0 ? (
         <div className={styles.none}>
           <p>{noDifferenceText(comparison)}</p>

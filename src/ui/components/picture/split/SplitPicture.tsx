@@ -1,0 +1,79 @@
+import type { ComponentType } from 'react';
+import type { SceneComparison } from '../../../../workers/simulation/scene/types.ts';
+import { stacksViews } from '../../../geometry/picture/picture-size.ts';
+import { fittingTextSize, lineHeightOf, lineWidth, wrapText } from '../../../geometry/picture/text.ts';
+import { Description } from '../parts/Description.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { TargetContext } from '../parts/Target.tsx';
+import type { PictureViewProps } from '../types.ts';
+import { type Half, halvesOf } from './halves.ts';
+import styles from './SplitPicture.module.css';
+
+interface Props extends PictureViewProps {
+  readonly comparison: SceneComparison;
+  /** Draws the views of one half. */
+  readonly Views: ComponentType<PictureViewProps>;
+}
+
+const MARGIN = 30;
+const PADDING = 9;
+const MAX_TITLE_SIZE = 30;
+const MIN_SHARED_LINE_SIZE = 24;
+
+/** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
+export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, Views }: Props) {
+  const halves = halvesOf(scene, comparison);
+  const isStacked = stacksViews(width);
+  const box = isStacked ? { width, height: height / 2 } : { width: width / 2, height };
+  const heading = layOutHeading(halves, box.width - 2 * MARGIN);
+  return (
+    // Only one of the runs is open, so a click in a half couldn't select what it points at.
+    <TargetContext value={null}>
+      {halves.map(({ scene: halfScene, title, outcome }, i) => (
+        <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
+          <rect className={styles.heading} width={box.width} height={heading.height} />
+          <Description text={hidesVerdicts ? title : `${title}: ${outcome.text}`} {...box} />
+          <PictureText {...heading.text} x={MARGIN} y={PADDING} text={title} />
+          {!hidesVerdicts && (
+            <PictureText
+              {...heading.text}
+              x={heading.sharesLine ? box.width - MARGIN : MARGIN}
+              y={heading.outcomeTop}
+              anchor={heading.sharesLine ? 'end' : 'start'}
+              text={outcome.text}
+              tone={outcome.tone}
+            />
+          )}
+          <g transform={`translate(0 ${heading.height})`}>
+            <Views
+              scene={halfScene}
+              width={box.width}
+              height={box.height - heading.height}
+              hidesVerdicts={hidesVerdicts}
+            />
+          </g>
+        </g>
+      ))}
+      <path className={styles.divider} d={isStacked ? `M0,${box.height}H${width}` : `M${box.width},0V${height}`} />
+    </TargetContext>
+  );
+}
+
+/** Both headings get the same layout. The outcome follows the title on its line if that fits in both halves. */
+function layOutHeading(halves: readonly Half[], maxWidth: number) {
+  const sizeFor = (lines: readonly string[]): number =>
+    Math.min(...lines.map((line) => fittingTextSize(line, maxWidth, MAX_TITLE_SIZE, true)));
+  const sharedLines = halves.map(({ title, outcome }) => `${title}    ${outcome.text}`);
+  const sharesLine = sharedLines.every((line) => lineWidth(line, MIN_SHARED_LINE_SIZE, true) <= maxWidth);
+  const [titles, outcomes] = [halves.map(({ title }) => title), halves.map(({ outcome }) => outcome.text)];
+  const size = sharesLine ? sizeFor(sharedLines) : Math.min(26, sizeFor([...titles, ...outcomes]));
+  const heightOf = (texts: readonly string[]): number =>
+    lineHeightOf(size) * Math.max(...texts.map((text) => wrapText(text, maxWidth, size, true).length));
+  const outcomeTop = PADDING + (sharesLine ? 0 : heightOf(titles));
+  return {
+    sharesLine,
+    outcomeTop,
+    height: outcomeTop + heightOf(outcomes) + PADDING,
+    text: { size, maxWidth, isBold: true, verticalAnchor: 'top' } as const,
+  };
+}

@@ -1,0 +1,57 @@
+/** Names the two halves of a split view after the settings that differ, and states how each run has gone. */
+import { formatList, plainText, violationHeadline } from '../../../../narration/index.ts';
+import { featuresOf } from '../../../../narration/rules/features.ts';
+import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts';
+import type { Scene, SceneComparison } from '../../../../workers/simulation/scene/types.ts';
+import type { Tone } from '../parts/tones.ts';
+
+export interface Half {
+  readonly scene: Scene;
+  readonly title: string;
+  readonly outcome: { readonly text: string; readonly tone: Tone };
+}
+
+/** Returns the two halves from left to right. The run without a feature is on the left. */
+export function halvesOf(first: Scene, { scene: second, outcomes, names }: SceneComparison): readonly Half[] {
+  const firstTitle = titleOf(first, second) ?? names?.[0] ?? 'First run';
+  const secondTitle = titleOf(second, first) ?? names?.[1] ?? 'Second run';
+  const halves = [
+    { scene: first, title: firstTitle, outcome: outcomeText(first, outcomes[0], second, outcomes[1]) },
+    { scene: second, title: secondTitle, outcome: outcomeText(second, outcomes[1], first, outcomes[0]) },
+  ];
+  const hasOnlyMore = extraFeatures(first, second).length > 0 && extraFeatures(second, first).length === 0;
+  return hasOnlyMore ? halves.toReversed() : halves;
+}
+
+/** Lists the features that `scene` has and `other` lacks. */
+function extraFeatures(scene: Scene, other: Scene): readonly string[] {
+  const [own, others] = [scene, other].map(({ network, disabledRules }) =>
+    featuresOf(network.options, network.defaultReadMode, disabledRules),
+  );
+  return own!.filter((feature) => !others!.includes(feature));
+}
+
+function titleOf(scene: Scene, other: Scene): string | null {
+  const [extra, missing] = [extraFeatures(scene, other), extraFeatures(other, scene)];
+  if (extra.length > 0) return `With ${formatList(extra, 'and')}`;
+  return missing.length > 0 ? `Without ${formatList(missing, 'and')}` : null;
+}
+
+function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other: RunOutcome): Half['outcome'] {
+  const violation = violationText(scene);
+  if (violation !== '') return { text: violation, tone: 'danger' };
+  if (violationText(otherScene) !== '') return { text: 'No violation', tone: 'safe' };
+  const { leader, electionCount } = outcome;
+  if (electionCount > 1) return { text: `${electionCount} leaders elected`, tone: 'danger' };
+  if (leader === null) return { text: 'No leader', tone: 'danger' };
+  if (!leader.canCommit) return { text: `S${leader.server} can’t commit`, tone: 'danger' };
+  if (electionCount === 0) return { text: `S${leader.server} is still leader`, tone: 'safe' };
+  // An election is an improvement only if the other run has no working leader.
+  return { text: `S${leader.server} is the new leader`, tone: other.leader?.canCommit ? 'ink' : 'safe' };
+}
+
+function violationText({ violations, linearizability }: Scene): string {
+  const violation = violations.at(-1);
+  if (violation) return plainText(violationHeadline(violation));
+  return linearizability?.kind === 'notLinearizable' ? 'Not linearizable' : '';
+}

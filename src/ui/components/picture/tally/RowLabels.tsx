@@ -1,0 +1,90 @@
+import { ROW_HEADING_HEIGHT, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
+import { fittingTextSize, lineHeightOf, lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { countText, verdictText } from './description.ts';
+import type { TallyRow } from './rows.ts';
+
+interface Props {
+  readonly row: TallyRow;
+  readonly layout: TallyLayout;
+  /** The top of the row's frame. */
+  readonly top: number;
+  readonly width: number;
+  /** The titles of all rows, which get the same size. */
+  readonly titles: readonly string[];
+  readonly hidesVerdicts: boolean;
+}
+
+/** A row's title, its count and its verdict. */
+export function RowLabels(props: Props) {
+  return props.layout.isWide ? <LabelsBeside {...props} /> : <LabelsAbove {...props} />;
+}
+
+const toneOf = ({ hasMajority }: TallyRow, hidesVerdicts: boolean) =>
+  hidesVerdicts ? 'muted' : hasMajority ? 'safe' : 'danger';
+
+function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
+  const { margin, left, right, frameHeight } = layout;
+  const { title, groupName, detail, hasMajority } = row;
+  const y = top + frameHeight / 2;
+  const maxWidth = left - margin - 14;
+  const group =
+    groupName === '' || lineWidth(`in ${groupName}`, MIN_TEXT_SIZE, true) > maxWidth ? [] : [`in ${groupName}`];
+  const lines = [title, ...group];
+  const hasDetail = detail !== '' && (lines.length + 1) * lineHeightOf(MIN_TEXT_SIZE) <= frameHeight + 12;
+  const detailSize = frameHeight > 130 ? 26 : MIN_TEXT_SIZE;
+  const detailHeight = hasDetail ? lineHeightOf(detailSize) + 2 : 0;
+  const maxSize = Math.min(32, Math.floor((frameHeight + 6 - detailHeight) / lines.length / 1.22));
+  const size = Math.min(...[...titles, ...group].map((line) => fittingTextSize(line, maxWidth, maxSize, true)));
+  const titleY = y - detailHeight / 2;
+  const [countSize, verdictSize] = frameHeight < 76 ? [26, MIN_TEXT_SIZE] : [38, 28];
+  const [x, tone] = [right + 28, toneOf(row, hidesVerdicts)] as const;
+  const verdictY = y + 0.62 * countSize;
+  return (
+    <>
+      <PictureText x={margin} y={titleY} text={lines} size={size} isBold />
+      {hasDetail && (
+        <PictureText
+          x={margin}
+          y={titleY + (lines.length * lineHeightOf(size)) / 2 + 2}
+          verticalAnchor="top"
+          text={detail}
+          size={detailSize}
+          tone="muted"
+        />
+      )}
+      <PictureText
+        x={x}
+        y={hidesVerdicts ? y : y - 0.62 * verdictSize}
+        text={countText(row, hidesVerdicts)}
+        size={countSize}
+        isBold
+        tone={tone}
+      />
+      {!hidesVerdicts && (
+        <>
+          <VerdictMark kind={hasMajority ? 'tick' : 'cross'} x={x + 12} y={verdictY} />
+          <PictureText x={x + 34} y={verdictY} text={verdictText(row)} size={verdictSize} isBold tone={tone} />
+        </>
+      )}
+    </>
+  );
+}
+
+function LabelsAbove({ row, layout: { margin }, top, width, hidesVerdicts }: Props) {
+  const { title, groupName, detail } = row;
+  const y = top - ROW_HEADING_HEIGHT / 2 - 2;
+  const count = hidesVerdicts ? countText(row, true) : `${countText(row, false)}: ${verdictText(row)}`;
+  const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, true) - 8;
+  const titleInGroup = groupName === '' ? title : `${title} in ${groupName}`;
+  const variants = detail === '' ? [titleInGroup] : [`${titleInGroup} (${detail})`, titleInGroup];
+  const text = variants.find((variant) => lineWidth(variant, MIN_TEXT_SIZE, true) <= maxWidth) ?? title;
+  const common = { y, size: MIN_TEXT_SIZE, isBold: true };
+  return (
+    <>
+      <PictureText {...common} x={margin} text={text} />
+      <PictureText {...common} x={width - margin} anchor="end" text={count} tone={toneOf(row, hidesVerdicts)} />
+    </>
+  );
+}

@@ -1,0 +1,82 @@
+import type { TallyCell } from '../../../../workers/simulation/scene/tally/types.ts';
+import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { cx } from '../../../kit/controls/cx.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { type CellText, cellText } from './cell-text.ts';
+import styles from './tally.module.css';
+
+interface Props {
+  readonly cell: TallyCell;
+  /** The center. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  /** Set if there are so many servers that a cell shows a symbol instead of its reason. */
+  readonly usesSymbols: boolean;
+  /** Set for a server that has agreed but is not one of the row's voters. The text says why it doesn't count. */
+  readonly outsiderNote?: string;
+}
+
+/** One server's part in a decision: a filled cell with a check mark, or a dashed cell with the reason why there is none. */
+export function TallyCellShape({ cell, x, y, width, height, usesSymbols, outsiderNote }: Props) {
+  const text = cellText(cell);
+  const isOutsider = outsiderNote !== undefined;
+  const look = isOutsider ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
+  const isPending = !cell.hasAgreed && text?.outlook === 'pending';
+  const box = { width, height };
+  return (
+    <g transform={`translate(${x} ${y})`}>
+      <rect
+        className={cx(look, isPending && styles.pending)}
+        x={-width / 2}
+        y={-height / 2}
+        rx={Math.min(8, width / 4)}
+        {...box}
+      />
+      {cell.hasAgreed ? (
+        <Agreement {...box} note={outsiderNote ?? text?.short ?? ''} isOutsider={isOutsider} />
+      ) : (
+        text && <Reason {...box} text={text} usesSymbols={usesSymbols} />
+      )}
+    </g>
+  );
+}
+
+type Size = Pick<Props, 'width' | 'height'>;
+const LINE_HEIGHT = lineHeightOf(MIN_TEXT_SIZE);
+
+/** A check mark, and below it the note if there is room. */
+function Agreement({ width, height, note, isOutsider }: Size & { note: string; isOutsider: boolean }) {
+  const wrapped = note.split(' ').every((word) => lineWidth(word, MIN_TEXT_SIZE) <= width)
+    ? wrapText(note, width, MIN_TEXT_SIZE)
+    : [];
+  const lines = note !== '' && (wrapped.length + 0.8) * LINE_HEIGHT <= height ? wrapped : [];
+  const textHeight = lines.length * LINE_HEIGHT;
+  const size = Math.min(0.66 * (height - textHeight), 0.6 * width, 72);
+  const tone = isOutsider ? 'muted' : 'onTerm';
+  return (
+    <>
+      <VerdictMark kind="tick" x={0} y={-textHeight / 2} size={size} tone={tone} />
+      <PictureText x={0} y={size / 2} text={lines} size={MIN_TEXT_SIZE} anchor="middle" tone={tone} />
+    </>
+  );
+}
+
+function Reason({ width, height, text, usesSymbols }: Size & { text: CellText; usesSymbols: boolean }) {
+  const isPending = text.outlook === 'pending';
+  const fitsAt = (lines: readonly string[], size: number): boolean =>
+    lines.length * lineHeightOf(size) <= height + 2 &&
+    lines.every((line) => lineWidth(line, size, isPending) <= width - 2);
+  const lines = usesSymbols ? undefined : [text.lines, [text.short]].find((variant) => fitsAt(variant, MIN_TEXT_SIZE));
+  if (lines) {
+    const size = width > 150 && height > 90 ? 28 : MIN_TEXT_SIZE;
+    const tone = isPending ? 'ink' : 'muted';
+    return <PictureText x={0} y={0} text={lines} size={size} anchor="middle" isBold={isPending} tone={tone} />;
+  }
+  const size = Math.min(0.5 * width, 0.6 * height, 36);
+  if (text.outlook === 'denied') return <VerdictMark kind="cross" x={0} y={0} size={size} tone="muted" />;
+  if (!isPending) return <path className={styles.dash} d={`M${-size / 2},0h${size}`} />;
+  return fitsAt(['?'], MIN_TEXT_SIZE) && <PictureText x={0} y={0} text="?" size={size} anchor="middle" isBold />;
+}

@@ -1,0 +1,63 @@
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { columnCenter, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
+import { fittingTextSize, lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { Dimmed } from '../parts/Dimmed.tsx';
+import { isServerInFocus } from '../parts/focus.ts';
+import { PictureServer } from '../parts/PictureServer.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { configurationLabelOf } from './description.ts';
+import { collectorOf } from './rows.ts';
+
+/** The servers above their columns, each with the configuration that it uses. */
+export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly layout: TallyLayout }) {
+  const { isWide, margin, columnWidth, serverRadius, serverY, configurationY } = layout;
+  const collectors = scene.tally.decisions.map(collectorOf);
+  // If the columns are too narrow for every name, the names form a scale.
+  const nameStep = Math.ceil(48 / columnWidth);
+  return (
+    <>
+      {isWide && configurationY !== null && (
+        <PictureText x={margin} y={configurationY} text="Configuration in use" tone="muted" />
+      )}
+      {scene.servers.map((server) => {
+        const { id } = server;
+        const x = columnCenter(layout, id);
+        const isCollector = collectors.includes(id);
+        const fullLabel = configurationLabelOf(scene, id);
+        const fits = (text: string): boolean => lineWidth(text, MIN_TEXT_SIZE, true) <= columnWidth;
+        const label = [fullLabel, fullLabel.replaceAll(/[{} ]/g, '')].find(fits);
+        return (
+          <Dimmed key={id} when={!isServerInFocus(scene.focus, id)}>
+            {serverRadius > 0 ? (
+              <PictureServer server={server} x={x} y={serverY} radius={serverRadius} />
+            ) : (
+              (id - 1) % nameStep === 0 && (
+                <PictureText
+                  x={x}
+                  y={serverY}
+                  text={`S${id}`}
+                  size={22}
+                  anchor="middle"
+                  isBold
+                  draws={`server:${id}`}
+                />
+              )
+            )}
+            {configurationY !== null && label && (
+              <PictureText
+                x={x}
+                y={configurationY}
+                text={label}
+                size={fittingTextSize(label, columnWidth, isWide && label.startsWith('C_') ? 28 : 22, true)}
+                anchor="middle"
+                isBold={isCollector}
+                tone={isCollector ? 'ink' : 'muted'}
+                draws={`field:configuration:${id}`}
+              />
+            )}
+          </Dimmed>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+import { range } from 'd3';
+import { adjacentRuns, columnCenter, columnLeft, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
+import { lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { cx } from '../../../kit/controls/cx.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
+import type { TallyRow } from './rows.ts';
+import { TallyCellShape } from './TallyCellShape.tsx';
+import styles from './tally.module.css';
+
+interface Props {
+  readonly row: TallyRow;
+  readonly layout: TallyLayout;
+  readonly top: number;
+  /** Set if this row is what keeps a joint configuration from deciding. */
+  readonly isBlocking: boolean;
+}
+
+/** With more servers, the cells show symbols instead of reasons. */
+const MAX_SERVERS_WITH_REASONS = 5;
+
+/** The cells of a row, with a frame around those of its voters. */
+export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
+  const { decision, members, groupName } = row;
+  const { cells, term, configuration } = decision;
+  const { columnWidth, frameHeight, padding } = layout;
+  const y = top + frameHeight / 2;
+  const outsiderNote = (id: number): string => {
+    if (configuration.learners.includes(id)) return 'learner';
+    return groupName.startsWith('C_') ? `not in ${groupName}` : 'not a voter';
+  };
+  // In a joint configuration, a voter of the other half has its cell in the other row.
+  const isVoter = (id: number): boolean => configuration.voters.includes(id) || configuration.outgoing.includes(id);
+  const hasCell = (id: number): boolean => members.includes(id) || (cells[id - 1]!.hasAgreed && !isVoter(id));
+  const servers = range(1, cells.length + 1);
+  const withoutCell = servers.filter((id) => !hasCell(id));
+  const gaps = [...new Set(withoutCell.map(outsiderNote))].flatMap((note) =>
+    adjacentRuns(withoutCell.filter((id) => outsiderNote(id) === note)),
+  );
+  const spanOf = ([first, last]: readonly [number, number]) => ({
+    x: columnLeft(layout, first),
+    width: (last - first + 1) * columnWidth,
+  });
+  const frames = adjacentRuns(members).map(spanOf);
+  return (
+    <TermColor term={term}>
+      {frames.map((frame) => (
+        <rect
+          key={frame.x}
+          className={cx(styles.frame, isBlocking && styles.blocking)}
+          {...frame}
+          y={top}
+          height={frameHeight}
+          rx={Math.min(14, 1.4 * padding + 2)}
+        />
+      ))}
+      {gaps.map((gap) => (
+        <GapLabel key={gap[0]} {...spanOf(gap)} y={y} height={frameHeight} text={outsiderNote(gap[0])} />
+      ))}
+      {servers.filter(hasCell).map((id) => (
+        <g key={id} data-draws={tokensOf(row, id)}>
+          <TallyCellShape
+            cell={cells[id - 1]!}
+            x={columnCenter(layout, id)}
+            y={y}
+            width={columnWidth - 2 * padding}
+            height={frameHeight - 2 * padding}
+            usesSymbols={cells.length > MAX_SERVERS_WITH_REASONS}
+            {...(!members.includes(id) && { outsiderNote: outsiderNote(id) })}
+          />
+        </g>
+      ))}
+    </TermColor>
+  );
+}
+
+function tokensOf({ decision }: TallyRow, server: number): string | undefined {
+  const { hasAgreed, note } = decision.cells[server - 1]!;
+  if (decision.kind === 'replicas') return hasAgreed ? `entry:${server}:${decision.index}` : undefined;
+  return decision.kind === 'votes' && (hasAgreed || note === 'votedFor') ? `field:votedFor:${server}` : undefined;
+}
+
+interface GapLabelProps {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly text: string;
+}
+
+/** Says why some columns are outside the frame, if there is room. */
+function GapLabel({ x, y, width, height, text }: GapLabelProps) {
+  const size = width > 200 ? 26 : MIN_TEXT_SIZE;
+  if (text.split(' ').some((word) => lineWidth(word, size) > width - 12)) return null;
+  const lines = wrapText(text, width - 12, size);
+  if (lines.length * 1.22 * size > height) return null;
+  return <PictureText x={x + width / 2} y={y} text={lines} size={size} anchor="middle" tone="muted" />;
+}

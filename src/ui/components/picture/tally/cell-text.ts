@@ -1,0 +1,41 @@
+/** The text in a tally's cells. */
+import type { TallyCell, TallyNote } from '../../../../workers/simulation/scene/tally/types.ts';
+
+export interface CellText {
+  /** At most two lines. */
+  readonly lines: readonly string[];
+  /** A shorter form, for a cell that has room for a single line. */
+  readonly short: string;
+  /** `pending` means that the server may still agree without any fault being repaired. */
+  readonly outlook: 'pending' | 'blocked' | 'denied';
+}
+
+type NoteText = readonly [lines: readonly string[], short: string, outlook: CellText['outlook']];
+
+const NOTES: Readonly<Record<TallyNote, (value: number) => NoteText>> = {
+  down: () => [['down'], 'down', 'blocked'],
+  paused: () => [['paused'], 'paused', 'blocked'],
+  unreachable: () => [['link', 'is cut'], 'link cut', 'blocked'],
+  awaitingReply: () => [['no reply', 'yet'], 'waiting', 'pending'],
+  requestLost: () => [['request', 'lost'], 'lost', 'blocked'],
+  writing: () => [['writing', 'to disk'], 'writing', 'pending'],
+  newerTerm: () => [['in a later', 'term'], 'rejected', 'denied'],
+  votedFor: (server) => [['voted', `for S${server}`], `for S${server}`, 'denied'],
+  logNotUpToDate: () => [['has a', 'newer log'], 'denied', 'denied'],
+  hearsLeader: () => [['hears a', 'leader'], 'denied', 'denied'],
+  voteInFlight: () => [['granted,', 'in flight'], 'in flight', 'pending'],
+  voteLost: () => [['granted,', 'but lost'], 'lost', 'blocked'],
+  voteTooLate: () => [['granted', 'too late'], 'too late', 'blocked'],
+  notStored: () => [['not', 'stored'], 'missing', 'blocked'],
+  logEnds: (index) => [index === 0 ? ['empty', 'log'] : ['log ends', `at ${index}`], 'behind', 'blocked'],
+  otherEntry: () => [['other', 'entry'], 'conflict', 'denied'],
+  lostEntry: () => [['lost the', 'entry'], 'lost', 'blocked'],
+  unacknowledged: () => [['not', 'acknowledged yet'], 'no ack yet', 'pending'],
+};
+
+/** Returns null for a cell without a note. */
+export function cellText({ note, value = 0 }: TallyCell): CellText | null {
+  if (note === undefined) return null;
+  const [lines, short, outlook] = NOTES[note](value);
+  return { lines, short, outlook };
+}

@@ -1,0 +1,125 @@
+/** States what follows from the rows of a tally. */
+import { isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
+import type { ServerId } from '../../../../raft/core/types.ts';
+import type { ElectionTally, ReplicaTally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import type { Tone } from '../parts/tones.ts';
+import { cellText } from './cell-text.ts';
+import { agreeingServersOf, type TallyRow } from './rows.ts';
+
+export interface Conclusion {
+  readonly text: string;
+  readonly tone: Tone;
+  /** The servers that are in both of two majorities. */
+  readonly sharedServers?: readonly ServerId[];
+}
+
+/** A longer list of servers is replaced by a count. */
+const MAX_NAMED_SERVERS = 4;
+
+/** Returns null if the rows say everything. */
+export function conclusionOf(
+  { tally: { decisions }, violations }: Scene,
+  rows: readonly TallyRow[],
+): Conclusion | null {
+  const rowsOf = (decision: TallyDecision) => rows.filter((row) => row.decision === decision);
+  const decided = decisions.filter((decision) => rowsOf(decision).every(({ hasMajority }) => hasMajority));
+  const [first, second] = decided;
+  if (first && second && decided.length === 2 && mustOverlap(first, second))
+    return overlapOf(first, second, violations.length > 0);
+  const elections = decisions.filter((decision) => 'candidate' in decision);
+  const [only] = decisions;
+  if (decisions.length > 1) return elections.length === decisions.length ? contestOf(elections, rowsOf) : null;
+  if (only === undefined) return null;
+  if ('candidate' in only) return electionResult(only, rowsOf(only));
+  return only.kind === 'replicas' ? commitResult(only, rowsOf(only)) : null;
+}
+
+/** Safety depends on the overlap of two elections, of an election and a commit, or of two commits at one index. */
+function mustOverlap(a: TallyDecision, b: TallyDecision): boolean {
+  return a.kind !== 'replicas' || b.kind !== 'replicas' || a.index === b.index;
+}
+
+function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): Conclusion {
+  const quorumOf = (decision: TallyDecision) => votersAmong(decision.configuration, agreeingServersOf(decision));
+  const sharedServers = quorumOf(a).filter((id) => quorumOf(b).includes(id));
+  const { length } = sharedServers;
+  const names = length > MAX_NAMED_SERVERS ? `${length} servers` : serverNames(sharedServers);
+  const subject = length === 0 ? 'No server is' : `${names} ${plural(length, 'is', 'are')}`;
+  return { text: `${subject} in both majorities`, tone: hasViolation ? 'danger' : 'ink', sharedServers };
+}
+
+/** Lists the voters of a row that may still agree. */
+const pendingVoters = ({ members, decision }: TallyRow): readonly ServerId[] =>
+  members.filter(
+    (id) => !decision.cells[id - 1]!.hasAgreed && cellText(decision.cells[id - 1]!)?.outlook === 'pending',
+  );
+
+const canGetMajority = (row: TallyRow): boolean =>
+  row.agreeingServers.length + pendingVoters(row).length >= row.quorumSize;
+
+function contestOf(
+  elections: readonly ElectionTally[],
+  rowsOf: (decision: TallyDecision) => readonly TallyRow[],
+): Conclusion | null {
+  const { term } = elections[0]!;
+  if (elections.some((election) => election.term !== term || election.kind !== 'votes')) return null;
+  const winners = elections.filter(({ status }) => status === 'won').map(({ candidate }) => candidate);
+  if (winners.length > 1) return { text: `${winners.length} leaders were elected in term ${term}`, tone: 'danger' };
+  if (winners.length === 1) return { text: `Only S${winners[0]} is elected in term ${term}`, tone: 'ink' };
+  if (elections.some(({ status }) => status === 'notStarted')) return null;
+  const isOpen = elections.some((election) => election.status === 'open' && rowsOf(election).every(canGetMajority));
+  return { text: isOpen ? 'No candidate has a majority yet' : 'Split vote: no candidate has a majority', tone: 'ink' };
+}
+
+function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Conclusion {
+  const { kind, candidate, term, status, configuration } = election;
+  const name = `S${candidate}`;
+  if (status === 'notStarted') return { text: `${name} has not started this election`, tone: 'muted' };
+  if (status === 'won') {
+    if (kind === 'preVotes') return { text: `${name} may start an election for term ${term}`, tone: 'ink' };
+    if (!rows.every(({ hasMajority }) => hasMajority))
+      return { text: `${name} is elected without the required majority`, tone: 'danger' };
+    return { text: `${name} is elected in term ${term}`, tone: 'ink' };
+  }
+  const lacking = rows.filter(({ hasMajority }) => !hasMajority);
+  const [row] = lacking;
+  if (status === 'abandoned' || row === undefined) {
+    const text = kind === 'preVotes' ? `${name} did not start an election` : `${name} was not elected in term ${term}`;
+    return { text, tone: 'ink' };
+  }
+  const deniedCount = ({ members }: TallyRow): number =>
+    members.filter((id) => cellText(election.cells[id - 1]!)?.outlook === 'denied').length;
+  if (lacking.some((group) => group.members.length - deniedCount(group) < group.quorumSize))
+    return { text: `${name} can’t get ${isJoint(configuration) ? 'both majorities' : 'a majority'}`, tone: 'ink' };
+  const noun = kind === 'preVotes' ? 'pre-vote' : 'vote';
+  const count = row.quorumSize - row.agreeingServers.length;
+  if (!isJoint(configuration))
+    return { text: `${name} needs ${count} more ${plural(count, noun, `${noun}s`)}`, tone: 'ink' };
+  const [lastVoter, ...others] = pendingVoters(row);
+  const isDecisive = lacking.length === 1 && count === 1 && lastVoter !== undefined && others.length === 0;
+  const need = isDecisive && lastVoter !== candidate ? `, so ${name} needs S${lastVoter}’s ${noun}` : '';
+  return { text: `C_old,new requires both majorities${need}`, tone: 'ink' };
+}
+
+function commitResult(replicas: ReplicaTally, rows: readonly TallyRow[]): Conclusion | null {
+  const { index, term, status, leader, configuration } = replicas;
+  const name = `Entry ${index}`;
+  const isKnownToLeader = leader !== null && leader.commitIndex >= index;
+  if (status === 'committedWithLaterEntry')
+    return { text: `${name} is committed, because a later entry is`, tone: 'safe' };
+  if (status === 'committed') {
+    const caveat = leader === null || isKnownToLeader ? '' : `, but S${leader.server} doesn’t know it yet`;
+    return { text: `${name} is committed${caveat}`, tone: 'safe' };
+  }
+  if (status === 'unknown') return null;
+  if (isKnownToLeader) return { text: `S${leader.server} treats entry ${index} as committed`, tone: 'danger' };
+  const isOnMajority = rows.every(({ hasMajority }) => hasMajority);
+  if (isOnMajority && leader !== null && leader.term > term)
+    return {
+      text: `Not committed: entry ${index} is from term ${term}, and S${leader.server} leads term ${leader.term}`,
+      tone: 'ink',
+    };
+  const reason = isJoint(configuration) && !isOnMajority ? ': C_old,new requires both majorities' : '';
+  return { text: `${name} is not committed${reason}`, tone: 'ink' };
+}

@@ -1,0 +1,39 @@
+/** Describes a tally for screen readers. */
+import { configurationKnownTo, serverNames } from '../../../../narration/index.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { describeServer } from '../parts/server-text.ts';
+import { cellText } from './cell-text.ts';
+import { agreeingServersOf, configurationLabel, type TallyRow } from './rows.ts';
+
+/** Names the configuration that a server uses, or says that the server is a learner in it. */
+export function configurationLabelOf({ membership, servers, tally }: Scene, server: number): string {
+  const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, server);
+  return configuration.learners.includes(server) ? 'learner' : configurationLabel(configuration, tally.change);
+}
+
+export const countText = ({ agreeingServers, members }: TallyRow, hidesVerdicts: boolean): string =>
+  `${hidesVerdicts ? '?' : agreeingServers.length} of ${members.length}`;
+
+export const verdictText = ({ hasMajority }: TallyRow): string => (hasMajority ? 'majority' : 'no majority');
+
+export function describeServers(scene: Scene, showsConfigurations: boolean): string {
+  const configurationOf = (id: number): string =>
+    showsConfigurations ? `, configuration ${configurationLabelOf(scene, id)}` : '';
+  return scene.servers.map((server) => `${describeServer(server)}${configurationOf(server.id)}.`).join(' ');
+}
+
+export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
+  const { title, groupName, detail, members, decision } = row;
+  const agreeing = agreeingServersOf(decision);
+  const notes = members.flatMap((id) => {
+    const text = cellText(decision.cells[id - 1]!);
+    return text === null ? [] : `S${id}: ${text.lines.join(' ')}.`;
+  });
+  return [
+    `${[title, groupName && `in ${groupName}`, detail && `(${detail})`].filter(Boolean).join(' ')}:`,
+    `${agreeing.length === 0 ? 'none' : serverNames(agreeing)}.`,
+    `The voters are ${serverNames(members)}.`,
+    ...notes,
+    ...(hidesVerdicts ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
+  ].join(' ');
+}

@@ -1,0 +1,94 @@
+/** Turns the decisions of a tally into rows: one for each configuration in which a decision needs a majority. */
+import { type QuorumRow, quorumRows, serversText } from '../../../../narration/index.ts';
+import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
+import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+
+export interface TallyRow extends QuorumRow {
+  readonly decision: TallyDecision;
+  readonly hasMajority: boolean;
+  /** Such as "Votes for S2". */
+  readonly title: string;
+  /** Names the row's voters, such as "C_old"; '' if all servers are voters and the membership has not changed. */
+  readonly groupName: string;
+  /** Tells the row apart from similar ones, such as "x=1, term 2"; '' if that is not needed. */
+  readonly detail: string;
+}
+
+export function tallyRows(scene: Scene): readonly TallyRow[] {
+  const { decisions, change } = scene.tally;
+  return decisions.flatMap((decision) =>
+    quorumRows(decision.configuration, agreeingServersOf(decision)).map((row) => {
+      const isEveryone = change === null && row.members.length === scene.servers.length;
+      return {
+        ...row,
+        decision,
+        hasMajority: row.agreeingServers.length >= row.quorumSize,
+        title: titleOf(decision),
+        groupName: row.group === 'all' ? (isEveryone ? '' : votersName(row.members, change)) : `C_${row.group}`,
+        detail: detailOf(decision, scene),
+      };
+    }),
+  );
+}
+
+export const agreeingServersOf = ({ cells }: TallyDecision): readonly ServerId[] =>
+  cells.flatMap(({ hasAgreed }, i) => (hasAgreed ? [i + 1] : []));
+
+/** Returns the server that collects the votes or replies, or 0 if there is none. */
+export function collectorOf(decision: TallyDecision): ServerId {
+  if ('candidate' in decision) return decision.candidate;
+  return decision.kind === 'replicas' ? (decision.leader?.server ?? 0) : decision.leader;
+}
+
+function votersName(voters: readonly ServerId[], change: Tally['change']): string {
+  if (String(voters) === String(change?.oldVoters)) return 'C_old';
+  return String(voters) === String(change?.newVoters) ? 'C_new' : `{${serversText(voters)}}`;
+}
+
+/** Names a whole configuration in the same way as the rows name their voters. */
+export function configurationLabel({ voters, outgoing }: Configuration, change: Tally['change']): string {
+  if (outgoing.length > 0) return 'C_old,new';
+  return voters.length === 0 ? 'none yet' : votersName(voters, change);
+}
+
+function titleOf(decision: TallyDecision): string {
+  switch (decision.kind) {
+    case 'votes':
+      return `Votes for S${decision.candidate}`;
+    case 'preVotes':
+      return `Pre-votes for S${decision.candidate}`;
+    case 'replicas':
+      return `Replicas of entry ${decision.index}`;
+    case 'heartbeatRound':
+    case 'quorumCheck':
+      return `Replies to S${decision.leader}`;
+  }
+}
+
+/** A longer command would not fit next to its row. The logs show it. */
+const MAX_COMMAND_LENGTH = 10;
+
+function detailOf(decision: TallyDecision, { servers, tally }: Scene): string {
+  const { term } = decision;
+  switch (decision.kind) {
+    case 'votes': {
+      if (decision.status === 'notStarted') return 'not started';
+      // The term is obvious if every row belongs to it and the candidate is still in it.
+      const isOnlyTerm = tally.decisions.every((other) => other.term === term);
+      const isCurrent = servers[decision.candidate - 1]!.currentTerm === term;
+      return isOnlyTerm && isCurrent ? '' : `term ${term}`;
+    }
+    case 'preVotes':
+      return `for term ${term}`;
+    case 'replicas': {
+      const { command, isConfigurationEntry } = decision;
+      if (isConfigurationEntry) return 'configuration entry';
+      return command.length > MAX_COMMAND_LENGTH ? `term ${term}` : `${command || 'no-op'}, term ${term}`;
+    }
+    case 'heartbeatRound':
+      return 'heartbeat round';
+    case 'quorumCheck':
+      return 'since its last check';
+  }
+}

@@ -1,0 +1,99 @@
+/** Lays out a quorum tally: a column for each server, and a row for each group that needs a majority. */
+import type { PictureSize } from '../picture-size.ts';
+
+export interface TallyShape extends PictureSize {
+  readonly serverCount: number;
+  readonly rowCount: number;
+  readonly showsConfigurations: boolean;
+}
+
+export interface TallyLayout {
+  /** In a wide box, a row's title and count are beside its frame. Otherwise, they are above it. */
+  readonly isWide: boolean;
+  readonly margin: number;
+  readonly left: number;
+  readonly right: number;
+  readonly columnWidth: number;
+  /** 0 if the columns are too narrow for the servers' symbols. */
+  readonly serverRadius: number;
+  readonly serverY: number;
+  /** Null if the servers' configurations are not shown. */
+  readonly configurationY: number | null;
+  /** The top of each row's frame. Rows that don't fit are left out. */
+  readonly frameTops: readonly number[];
+  readonly frameHeight: number;
+  /** The space between a frame and its cells. */
+  readonly padding: number;
+  readonly headerBottom: number;
+  readonly rowsBottom: number;
+  /** The height that is left for the conclusion below the rows; 0 if there is no room. */
+  readonly conclusionHeight: number;
+}
+
+const MIN_WIDE_WIDTH = 1000;
+const TITLE_WIDTH = 300;
+const COUNT_WIDTH = 250;
+const MAX_COLUMN_WIDTH = 200;
+const MIN_COLUMN_WIDTH_FOR_SYMBOL = 76;
+/** The height of the line above a frame in a narrow box. */
+export const ROW_HEADING_HEIGHT = 30;
+
+export function layOutTally({ width, height, serverCount, rowCount, showsConfigurations }: TallyShape): TallyLayout {
+  const isWide = width >= MIN_WIDE_WIDTH && height >= 300;
+  const margin = isWide ? 36 : 16;
+  const [areaLeft, areaRight] = isWide ? [TITLE_WIDTH, width - COUNT_WIDTH] : [margin, width - margin];
+  const columnWidth = Math.min(MAX_COLUMN_WIDTH, (areaRight - areaLeft) / serverCount);
+  const left = (areaLeft + areaRight - serverCount * columnWidth) / 2;
+
+  const isLow = height < 300;
+  const maxRadius = isWide ? 36 : isLow ? 20 : 26;
+  const serverRadius = columnWidth < MIN_COLUMN_WIDTH_FOR_SYMBOL ? 0 : Math.min(maxRadius, 0.26 * columnWidth + 1);
+  const serverY = serverRadius === 0 ? 22 : 1.3 * serverRadius + (isWide ? 18 : isLow ? 6 : 12);
+  const serversBottom = serverY + (serverRadius === 0 ? 18 : Math.max(serverRadius < 26 ? 29 : 47, 1.4 * serverRadius));
+  const hasConfigurations = showsConfigurations && !isLow && columnWidth >= 100;
+  const headerBottom = serversBottom + (hasConfigurations ? (isWide ? 40 : 32) : 0);
+
+  const gap = isWide ? 14 : ROW_HEADING_HEIGHT + 4;
+  const rowsThatFit = (reserved: number): number =>
+    Math.floor((height - headerBottom - Math.max(4, reserved)) / (gap + (isWide ? 54 : 30)));
+  const fullConclusionHeight = isWide ? 74 : 58;
+  // The rows matter more than the conclusion, which follows from them.
+  const fitsOnlyWithoutConclusion = rowsThatFit(fullConclusionHeight) < rowCount && rowsThatFit(0) >= rowCount;
+  const conclusionHeight = isLow || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
+  const space = height - headerBottom - Math.max(4, conclusionHeight);
+  const visibleRowCount = Math.max(1, Math.min(rowCount, rowsThatFit(conclusionHeight)));
+  const frameHeight = Math.max(24, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
+  const firstTop = headerBottom + gap + Math.max(0, space - visibleRowCount * (frameHeight + gap)) / 3;
+  const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (frameHeight + gap));
+  const rowsBottom = frameTops.at(-1)! + frameHeight;
+  return {
+    isWide,
+    margin,
+    left,
+    right: left + serverCount * columnWidth,
+    columnWidth,
+    serverRadius,
+    serverY,
+    configurationY: hasConfigurations ? (serversBottom + headerBottom) / 2 - 2 : null,
+    frameTops,
+    frameHeight,
+    padding: Math.min(isWide ? 12 : 6, 0.09 * columnWidth, frameHeight < 90 ? 5 : 12),
+    headerBottom,
+    rowsBottom,
+    conclusionHeight,
+  };
+}
+
+/** Returns the left edge of a server's column. */
+export const columnLeft = ({ left, columnWidth }: TallyLayout, server: number): number =>
+  left + (server - 1) * columnWidth;
+
+export const columnCenter = (layout: TallyLayout, server: number): number =>
+  columnLeft(layout, server) + layout.columnWidth / 2;
+
+/** Splits ascending server ids into runs of adjacent columns, each given by its first and last id. */
+export function adjacentRuns(servers: readonly number[]): readonly (readonly [number, number])[] {
+  const firsts = servers.filter((id) => !servers.includes(id - 1));
+  const lasts = servers.filter((id) => !servers.includes(id + 1));
+  return firsts.map((first, i) => [first, lasts[i]!]);
+}

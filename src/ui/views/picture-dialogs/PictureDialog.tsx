@@ -1,0 +1,55 @@
+import { useEffect } from 'react';
+import type { FocusView } from '../../../formats/focus.ts';
+import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
+import { FittedPicture } from '../../components/picture/FittedPicture.tsx';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { useScene } from '../../hooks/use-scene.ts';
+import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
+import { formatClock } from '../../../narration/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import styles from './PictureDialog.module.css';
+
+const labels = {
+  close: 'Close',
+  view: 'View',
+  previous: 'Previous key event',
+  next: 'Next key event',
+  time: (clock: string) => `${clock} s`,
+} as const;
+
+interface Props<View extends FocusView> {
+  readonly title: string;
+  readonly views: readonly { readonly value: View; readonly label: string }[];
+  readonly view: View;
+  readonly onViewChange: (view: View) => void;
+  readonly query: SceneQuery;
+  readonly onClose: () => void;
+}
+
+/** Shows a large picture of the open run, with buttons that step through the run. */
+export function PictureDialog<View extends FocusView>({
+  title,
+  views,
+  view,
+  onViewChange,
+  query,
+  onClose,
+}: Props<View>) {
+  useEffect(() => actions.pause(), []);
+  const clock = useStore((state) => state.clock);
+  const showsVerdicts = useStore(selectShowsVerdicts);
+  const fetched = useScene(query);
+  return (
+    <Dialog title={title} closeLabel={labels.close} onClose={onClose} className={styles.dialog}>
+      <div className={styles.controls}>
+        <ToggleGroup label={labels.view} choices={views} value={view} onChange={onViewChange} />
+        <output>{labels.time(formatClock(clock))}</output>
+        <Button onClick={() => actions.previousKeyEvent()}>{labels.previous}</Button>
+        <Button onClick={() => actions.nextKeyEvent()}>{labels.next}</Button>
+      </div>
+      <div className={styles.picture}>
+        <FittedPicture {...fetched} hidesVerdicts={!showsVerdicts} />
+      </div>
+    </Dialog>
+  );
+}

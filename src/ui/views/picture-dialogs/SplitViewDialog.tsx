@@ -1,0 +1,27 @@
+import { useMemo, useState } from 'react';
+import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
+import { useStore } from '../../store/index.ts';
+import { PictureDialog } from './PictureDialog.tsx';
+
+const VIEWS = [
+  { value: 'cluster', label: 'Cluster' },
+  { value: 'logs', label: 'Logs' },
+  { value: 'votes', label: 'Votes' },
+  { value: 'timeline', label: 'Timeline' },
+] as const;
+
+/** Shows the current branch next to the one that it is being compared with. */
+export function SplitViewDialog({ onClose }: { readonly onClose: () => void }) {
+  const [view, setView] = useState<(typeof VIEWS)[number]['value']>('cluster');
+  // The dialog is modal, so the two branches can't change while it is open.
+  const [{ branches, branch, comparedBranch }] = useState(useStore.getState);
+  const query = useMemo((): SceneQuery => {
+    // The branch with the higher id was created later, usually from the other one.
+    const since = branches.find(({ id }) => id === Math.max(branch, comparedBranch))!.fork;
+    const names = [`Branch ${branch} (current)`, `Branch ${comparedBranch}`] as const;
+    return { focus: { views: [view] }, since, comparison: { branch: comparedBranch, names } };
+  }, [view, branches, branch, comparedBranch]);
+  return (
+    <PictureDialog title="Branches side by side" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />
+  );
+}

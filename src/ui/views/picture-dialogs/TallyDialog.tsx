@@ -1,0 +1,29 @@
+import { useMemo, useState } from 'react';
+import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
+import { nextDecision } from '../../components/quorum/pending-decisions.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { PictureDialog } from './PictureDialog.tsx';
+
+const VIEWS = [
+  { value: 'votes', label: 'Votes' },
+  { value: 'replicas', label: 'Replicas' },
+] as const;
+
+/** Starts with the selected entry. Otherwise, it starts with the votes unless the leader has entries left to commit. */
+function initialViewOf(state: State): (typeof VIEWS)[number]['value'] {
+  const decision = nextDecision(state);
+  const hasOpenEntry = decision?.kind === 'commit' && decision.index <= state.servers[decision.server]!.lastIndex;
+  return state.selection.kind === 'entry' || hasOpenEntry ? 'replicas' : 'votes';
+}
+
+/** Tallies the votes of the latest election, or the replicas of the selected entry or of the leader's last one. */
+export function TallyDialog({ onClose }: { readonly onClose: () => void }) {
+  const [openingState] = useState(useStore.getState);
+  const [view, setView] = useState(() => initialViewOf(openingState));
+  const { selection } = openingState;
+  const query = useMemo((): SceneQuery => {
+    const entry = selection.kind === 'entry' && { entries: [{ server: selection.server, index: selection.index }] };
+    return { focus: { views: [view], ...entry }, since: { events: 0, now: 0 } };
+  }, [view, selection]);
+  return <PictureDialog title="Quorum tally" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />;
+}

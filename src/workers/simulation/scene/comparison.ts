@@ -1,0 +1,80 @@
+/** Finds the second run of a split view, at the point that corresponds to the first run's present. */
+import { forkWithSwitch } from '../../../history/branches/what-if.ts';
+import {
+  type BranchId,
+  catchUp,
+  currentMoment,
+  eventById,
+  eventsFrom,
+  forkHistory,
+  type History,
+  type Moment,
+  momentAfter,
+  worldAtTime,
+} from '../../../history/index.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { OptionId, ReadModeId, SimEvent } from '../../../sim/index.ts';
+import type { Micros, Run } from '../../../sim/state/types.ts';
+import { MS } from '../../../sim/util/time.ts';
+
+export type ComparisonQuery = {
+  /** The names of the first and the second run, which are the titles if no setting differs. */
+  readonly names?: readonly [string, string];
+} & (
+  | { readonly enabled: ComparedFeature }
+  | { readonly branch: BranchId }
+  | { readonly run: Run; readonly moment: Moment; readonly since: Moment }
+);
+
+/** What a replay of the first run turns on. `rule` stands for the first rule that is disabled. */
+export type ComparedFeature = 'rule' | MutantId | OptionId | ReadModeId;
+
+/** A history whose present is the moment to show, and the moment from which to show messages and the timeline. */
+export interface ComparedRun {
+  readonly history: History;
+  readonly since: Moment;
+}
+
+/** A replay draws different network delays, so the same message may arrive up to this much earlier or later. */
+const MAX_ARRIVAL_SHIFT: Micros = 25 * MS;
+
+/** Replays the first run with a feature turned on. Returns null if the feature is already on. */
+export function replayWithFeature(
+  first: ComparedRun,
+  feature: ComparedFeature,
+  isOutOfTime: () => boolean,
+): ComparedRun | null {
+  const { world } = first.history;
+  const whatIfSwitch = feature === 'rule' ? world.disabledRules[0] : feature;
+  const replay = whatIfSwitch && forkWithSwitch(first.history, whatIfSwitch)?.history;
+  if (!replay) return null;
+  catchUp(replay, { events: Infinity, now: world.now + (world.isClockManual ? 0 : MAX_ARRIVAL_SHIFT) }, isOutOfTime);
+  return stopAtSameEvent(first, replay);
+}
+
+/** Returns a copy of `other` that stops at the message that the first run has just received, or else at the same time. */
+export function stopAtSameEvent(first: ComparedRun, other: History): ComparedRun {
+  const momentAt = (time: Micros): Moment => {
+    const { events, now } = worldAtTime(other, time);
+    return { events, now };
+  };
+  const { now } = currentMoment(first.history);
+  const arrival = findSameArrival(first.history, other);
+  const history = forkHistory(other, arrival === null ? momentAt(now) : momentAfter(other, arrival.id));
+  return { history, since: momentAt(first.since.now) };
+}
+
+function findSameArrival(history: History, other: History): SimEvent | null {
+  const { events, now, isClockManual } = history.world;
+  const { kind, at, envelope } = eventById(history, events - 1) ?? {};
+  if (isClockManual || kind !== 'deliver' || at !== now || !envelope) return null;
+  let nearest: SimEvent | null = null;
+  for (const event of eventsFrom(other, worldAtTime(other, now - MAX_ARRIVAL_SHIFT).events)) {
+    if (event.at > now + MAX_ARRIVAL_SHIFT) break;
+    const { from, to, body } = event.envelope ?? {};
+    const isSame = event.kind === kind && from === envelope.from && to === envelope.to;
+    if (!isSame || body?.type !== envelope.body.type) continue;
+    if (nearest === null || Math.abs(event.at - now) < Math.abs(nearest.at - now)) nearest = event;
+  }
+  return nearest;
+}

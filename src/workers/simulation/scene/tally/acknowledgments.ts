@@ -1,0 +1,43 @@
+/** Tallies the replies with which a leader confirms that it still has a majority. */
+import type { Focus } from '../../../../formats/focus.ts';
+import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
+import type { History, Moment } from '../../../../history/index.ts';
+import { configurationOf } from '../../../../raft/core/configuration.ts';
+import type { Server } from '../../../../raft/core/types.ts';
+import { heartbeatRoundsOf } from '../../../../raft/replication/heartbeat-rounds.ts';
+import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
+import { obstacleBetween } from './obstacles.ts';
+import type { AcknowledgmentTally, TallyCell } from './types.ts';
+
+/** Tallies each leader in the focus. A leader that has stepped down since `since` keeps the tally that it had then. */
+export function acknowledgmentTallies(history: History, focus: Focus, since: Moment): readonly AcknowledgmentTally[] {
+  const { world } = history;
+  return world.nodes.flatMap(({ id, status, server }) => {
+    if (status === 'down' || focus.servers?.includes(id) === false) return [];
+    if (server.volatile.role.name === 'leader') return tallyOf(history, server);
+    const wasLeader = ({ before }: SimEvent): boolean => before?.volatile.role.name === 'leader';
+    const stepDown = lastEventWhere(history, world.events, EventMark.roleChange, id, wasLeader);
+    return stepDown !== null && stepDown.id >= since.events ? tallyOf(history, stepDown.before!) : [];
+  });
+}
+
+function tallyOf({ world }: History, leader: Server): readonly AcknowledgmentTally[] {
+  const { id, persistent, volatile } = leader;
+  if (volatile.role.name !== 'leader') return [];
+  const { heard } = volatile.role.extras;
+  const rounds = heartbeatRoundsOf(leader);
+  const awaitedRound = volatile.reads?.find((read) => read.waitsFor === 'round' && read.round > 0)?.round;
+  const isQuorumCheck = awaitedRound === undefined && world.options.checkQuorum === true;
+  const round = awaitedRound ?? rounds.round;
+  if (!isQuorumCheck && round === 0) return [];
+  const cells = world.nodes.map(({ id: follower, server }): TallyCell => {
+    const hasReplied = isQuorumCheck ? heard.includes(follower) : (rounds.answered[follower] ?? 0) >= round;
+    if (hasReplied || follower === id) return { hasAgreed: true };
+    const isInNewerTerm = server.persistent.currentTerm > persistent.currentTerm;
+    const note = obstacleBetween(world, id, follower) ?? (isInNewerTerm ? 'newerTerm' : 'awaitingReply');
+    return { hasAgreed: false, note };
+  });
+  const kind = isQuorumCheck ? 'quorumCheck' : 'heartbeatRound';
+  const configuration = configurationOf(leader, world.options);
+  return [{ kind, leader: id, term: persistent.currentTerm, configuration, cells }];
+}

@@ -1,0 +1,40 @@
+/** Builds the quorum tally of a scene. */
+import type { Focus } from '../../../../formats/focus.ts';
+import type { History, Moment } from '../../../../history/index.ts';
+import { configurationAt, isJoint, latestConfiguration } from '../../../../raft/core/configuration.ts';
+import type { World } from '../../../../sim/state/world.ts';
+import { acknowledgmentTallies } from './acknowledgments.ts';
+import { electionTallies } from './elections.ts';
+import { replicaTallies } from './replicas.ts';
+import type { Tally } from './types.ts';
+
+/** Combines the decisions of all tally views in the focus, in the order of those views. */
+export function buildTally(history: History, focus: Focus, since: Moment): Tally {
+  const decisions = focus.views.flatMap((view): Tally['decisions'] => {
+    if (view === 'votes') return electionTallies(history, focus);
+    if (view === 'replicas') return replicaTallies(history.world, focus);
+    return view === 'acknowledgments' ? acknowledgmentTallies(history, focus, since) : [];
+  });
+  return { decisions, change: latestChange(history.world) };
+}
+
+/** Returns null unless there is exactly one latest change. Leaders of different terms may have started competing ones. */
+function latestChange({ nodes, options }: World): Tally['change'] {
+  const changes = nodes.flatMap(({ server: { persistent } }) => {
+    const { log } = persistent;
+    if (!log.change) return [];
+    const latest = latestConfiguration(log, options);
+    const previous = isJoint(latest) ? latest : configurationAt(log, log.change.index - 1, options);
+    return {
+      index: log.change.index,
+      oldVoters: isJoint(previous) ? previous.outgoing : previous.voters,
+      newVoters: latest.voters,
+    };
+  });
+  const [newest] = changes.toSorted((a, b) => b.index - a.index);
+  if (newest === undefined) return null;
+  const { oldVoters, newVoters } = newest;
+  const names = new Set([oldVoters, newVoters].map(String));
+  const hasThirdConfiguration = changes.some((change) => !names.has(String(change.newVoters)));
+  return names.size === 2 && !hasThirdConfiguration ? { oldVoters, newVoters } : null;
+}

@@ -1,0 +1,163 @@
+/** Reconstructs elections from their events, because a server forgets its votes as soon as it stops being a candidate. */
+import type { Focus } from '../../../../formats/focus.ts';
+import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
+import { eventsFrom, type History } from '../../../../history/index.ts';
+import { configurationOf, isVoterIn } from '../../../../raft/core/configuration.ts';
+import type { ServerId, Term } from '../../../../raft/core/types.ts';
+import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
+import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
+import { nodeOf } from '../../../../sim/state/world.ts';
+import { obstacleBetween } from './obstacles.ts';
+import type { ElectionTally, TallyCell, TallyNote } from './types.ts';
+
+/** One attempt of a server to collect votes or pre-votes. */
+interface Campaign {
+  readonly start: SimEvent;
+  readonly candidate: ServerId;
+  readonly isPreVote: boolean;
+  /** For a pre-vote, the proposed term. */
+  readonly term: Term;
+}
+
+/** An election's messages arrive within this many events, unless they are held back. */
+const MAX_SCANNED_EVENTS = 6000;
+
+/** Tallies the elections that the focus names. By default, these are all elections of the highest term. */
+export function electionTallies(history: History, { elections }: Focus): readonly ElectionTally[] {
+  if (elections !== undefined) {
+    return elections.flatMap(({ candidate, term }) => {
+      if (candidate > history.world.nodes.length) return [];
+      const campaign = latestCampaign(history, candidate, term);
+      return campaign === null ? futureElection(history, candidate, term) : tallyOf(history, campaign);
+    });
+  }
+  const campaigns = history.world.nodes.flatMap(({ id }) => latestCampaign(history, id) ?? []);
+  const highestTerm = Math.max(...campaigns.map(({ term }) => term));
+  const newest = campaigns.filter(({ term }) => term === highestTerm);
+  const realElections = newest.filter(({ isPreVote }) => !isPreVote);
+  return (realElections.length > 0 ? realElections : newest).map((campaign) => tallyOf(history, campaign));
+}
+
+function latestCampaign(history: History, candidate: ServerId, term?: Term): Campaign | null {
+  const isWanted = (event: SimEvent): boolean => {
+    const campaign = campaignStartedBy(event);
+    return campaign !== null && (term === undefined || campaign.term === term);
+  };
+  const marks = EventMark.roleChange | EventMark.termChange;
+  const start = lastEventWhere(history, history.world.events, marks, candidate, isWanted);
+  return start && campaignStartedBy(start);
+}
+
+function campaignStartedBy(start: SimEvent): Campaign | null {
+  const { server: candidate, before, after } = start;
+  if (before === null || after === null) return null;
+  const [role, term] = [after.volatile.role.name, after.persistent.currentTerm];
+  if (role === 'follower') return null;
+  if (role === 'preCandidate') {
+    const isNewRound = before.volatile.role.name !== role || start.timer === 'election';
+    return isNewRound ? { start, candidate, isPreVote: true, term: term + 1 } : null;
+  }
+  return term > before.persistent.currentTerm ? { start, candidate, isPreVote: false, term } : null;
+}
+
+/** Returns an empty tally, which shows whose votes a server would need. */
+function futureElection({ world }: History, candidate: ServerId, term?: Term): ElectionTally {
+  const { server } = nodeOf(world, candidate);
+  return {
+    kind: 'votes',
+    candidate,
+    term: term ?? server.persistent.currentTerm + 1,
+    status: 'notStarted',
+    configuration: configurationOf(server, world.options),
+    cells: world.nodes.map(({ status }) => ({ hasAgreed: false, ...(status !== 'up' && { note: status }) })),
+  };
+}
+
+function tallyOf(history: History, campaign: Campaign): ElectionTally {
+  const { world } = history;
+  const { start, candidate, isPreVote, term } = campaign;
+  const configuration = configurationOf(start.after!, start.options);
+  const { status, cells } = followCampaign(history, campaign);
+  const cellOf = (voter: ServerId): TallyCell => {
+    const cell = cells.get(voter);
+    if (cell && cell.note !== 'requestLost') return cell;
+    if (voter === candidate) return missing(status === 'open' ? 'writing' : 'voteLost');
+    if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
+    const votedFor = isPreVote ? 0 : voteIn(history, voter, term);
+    if (votedFor !== 0 && votedFor !== candidate) return missing('votedFor', votedFor);
+    return missing(obstacleBetween(world, candidate, voter) ?? cell?.note ?? 'awaitingReply');
+  };
+  const kind = isPreVote ? 'preVotes' : 'votes';
+  return { kind, candidate, term, status, configuration, cells: world.nodes.map(({ id }) => cellOf(id)) };
+}
+
+const AGREED: TallyCell = { hasAgreed: true };
+const missing = (note: TallyNote, value?: number): TallyCell => ({ hasAgreed: false, note, ...(value && { value }) });
+
+/** Returns the candidate that a server voted for in a term, or 0. */
+function voteIn(history: History, voter: ServerId, term: Term): ServerId {
+  const isInTermOrEarlier = ({ after }: SimEvent): boolean => after !== null && after.persistent.currentTerm <= term;
+  const marks = EventMark.vote | EventMark.termChange;
+  const state = lastEventWhere(history, history.world.events, marks, voter, isInTermOrEarlier)?.after?.persistent;
+  return state?.currentTerm === term ? state.votedFor : 0;
+}
+
+/** Follows a campaign's events up to the present, and notes the last thing that happened to each voter's vote. */
+function followCampaign(history: History, campaign: Campaign) {
+  const { start, candidate, isPreVote, term } = campaign;
+  const [requestType, responseType] = isPreVote
+    ? (['PreVoteRequest', 'PreVoteResponse'] as const)
+    : (['RequestVoteRequest', 'RequestVoteResponse'] as const);
+  const cells = new Map<ServerId, TallyCell>();
+  let status: ElectionTally['status'] = 'open';
+  for (const event of eventsFrom(history, start.id)) {
+    if (event.id >= Math.min(history.world.events, start.id + MAX_SCANNED_EVENTS)) break;
+    if ((event.marks & EventMark.queuedWhilePaused) !== 0) continue;
+    const { from = 0, to = 0, body } = event.envelope ?? {};
+    if (body?.type === requestType && from === candidate && body.term === term && !cells.get(to)?.hasAgreed) {
+      if (event.lossReason === null) cells.set(to, decisionIn(event));
+      else if (!cells.has(to)) cells.set(to, missing('requestLost'));
+    }
+    const isGrant = body?.type === responseType && to === candidate && body.voteGranted && body.term === term;
+    if (isGrant && !cells.get(from)?.hasAgreed) {
+      if (event.lossReason !== null) cells.set(from, missing('voteLost'));
+      else cells.set(from, status === 'abandoned' ? missing('voteTooLate') : AGREED);
+    }
+    if (event.server !== candidate || event.after === null || status !== 'open') continue;
+    // A pre-candidate that times out again starts over, with the same term and without a change of role.
+    if (isPreVote && campaignStartedBy(event)?.isPreVote) cells.clear();
+    status = statusAfter(event, campaign);
+    for (const voter of countedVoters(event, status)) cells.set(voter, AGREED);
+  }
+  if (status === 'open' && nodeOf(history.world, candidate).status === 'down') status = 'abandoned';
+  return { status, cells };
+}
+
+function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTally['status'] {
+  const { persistent, volatile } = event.after!;
+  const role = volatile.role.name;
+  if (isPreVote && role === 'preCandidate') return 'open';
+  if (persistent.currentTerm !== term) return 'abandoned';
+  if (role === 'candidate') return isPreVote ? 'won' : 'open';
+  return role === 'leader' ? 'won' : 'abandoned';
+}
+
+/** Returns the votes that the candidate itself counts, which include its own and, if a rule is disabled, stale ones. */
+function countedVoters(event: SimEvent, status: ElectionTally['status']): readonly ServerId[] {
+  const { role } = event.after!.volatile;
+  if (status === 'won') return quorumDecisionIn(event)?.agreeingServers ?? [];
+  // In `votes`, 1 is a granted vote.
+  return status === 'open' && 'votes' in role ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
+}
+
+/** Returns a voter's decision on a request. The facts of a denial name the check that failed. */
+function decisionIn({ firedRules }: SimEvent): TallyCell {
+  for (const { verdict, facts } of firedRules) {
+    if (verdict !== 'refused') continue;
+    if ('ownLastLogTerm' in facts) return missing('logNotUpToDate');
+    if ('votedFor' in facts) return missing('votedFor', facts['votedFor']);
+    if ('leaderId' in facts) return missing('hearsLeader');
+    if ('currentTerm' in facts) return missing('newerTerm');
+  }
+  return missing('voteInFlight');
+}

@@ -1,0 +1,102 @@
+/** Tallies the servers that have stored an entry. */
+import type { EntryPattern, Focus } from '../../../../formats/focus.ts';
+import { leadersOf, leaderStateOf } from '../../../../history/explain/lookup/leaders.ts';
+import { configurationAt, configurationOf, isMajority } from '../../../../raft/core/configuration.ts';
+import { type Entry, lastIndex, sameEntry } from '../../../../raft/core/log.ts';
+import type { Configuration } from '../../../../raft/core/types.ts';
+import {
+  entryAtEvenIfCompacted,
+  hasStored,
+  isCommitted,
+  isFromStartingLogs,
+  isInLog,
+} from '../../../../sim/analysis/commitment.ts';
+import { entryText, newestLeader } from '../../../../sim/analysis/configuration.ts';
+import type { SimNode } from '../../../../sim/state/node.ts';
+import { isCut, type World } from '../../../../sim/state/world.ts';
+import { itemAt } from '../../../../sim/util/append-only-list.ts';
+import { persistentStateOf } from '../../frame/server-state.ts';
+import type { ReplicaTally, TallyCell } from './types.ts';
+
+/** Tallies each distinct entry that the focus points out. By default, it tallies the leader's last entry. */
+export function replicaTallies(world: World, focus: Focus): readonly ReplicaTally[] {
+  const entries = (focus.entries ?? [lastEntryOf(world)]).flatMap(({ index, server }) =>
+    world.nodes
+      .filter(({ id }) => server === undefined || id === server)
+      .flatMap((node) => entryAtEvenIfCompacted(world, logOf(node), index) ?? []),
+  );
+  return entries
+    .filter((entry, i) => entries.findIndex((other) => other.index === entry.index && sameEntry(other, entry)) === i)
+    .map((entry) => tallyOf(world, entry));
+}
+
+const logOf = (node: SimNode) => persistentStateOf(node).log;
+
+function lastEntryOf(world: World): EntryPattern {
+  const node = newestLeader(world) ?? world.nodes.toSorted((a, b) => lastIndex(logOf(b)) - lastIndex(logOf(a)))[0]!;
+  return { server: node.id, index: lastIndex(logOf(node)) };
+}
+
+function tallyOf(world: World, entry: Entry): ReplicaTally {
+  const hasEntry = (node: SimNode): boolean => isInLog(world, logOf(node), entry);
+  const [leader] = leadersOf(world)
+    .filter(hasEntry)
+    .toSorted((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
+  const cells = world.nodes.map((node) => cellOf(world, entry, node, leader));
+  const status = statusOf(world, entry);
+  return {
+    kind: 'replicas',
+    index: entry.index,
+    term: entry.term,
+    command: entryText(entry),
+    isConfigurationEntry: entry.payload.kind === 'configuration',
+    leader: leader
+      ? {
+          server: leader.id,
+          term: leader.server.persistent.currentTerm,
+          commitIndex: leader.server.volatile.commitIndex,
+        }
+      : null,
+    status,
+    configuration: decidingConfiguration(world, entry, leader ?? world.nodes.find(hasEntry)!, cells),
+    cells,
+  };
+}
+
+function statusOf(world: World, entry: Entry): ReplicaTally['status'] {
+  const { ghostState } = world;
+  if (ghostState === null) return 'unknown';
+  if (!isCommitted(world, entry)) return isFromStartingLogs(world, entry) ? 'unknown' : 'uncommitted';
+  const { commitTerm } = itemAt(ghostState.committedRecords, entry.index - 1)!;
+  return commitTerm === entry.term ? 'committed' : 'committedWithLaterEntry';
+}
+
+/**
+ * A server counts replicas in the configuration that it uses now. Once the entry is committed, a later membership change
+ * no longer matters, so the tally keeps the configuration that was in effect at the entry.
+ */
+function decidingConfiguration(world: World, entry: Entry, node: SimNode, cells: readonly TallyCell[]): Configuration {
+  const current = configurationOf(node.server, world.options);
+  if (!isCommitted(world, entry) || world.options.membersAtApply === true) return current;
+  const atEntry = configurationAt(logOf(node), entry.index, world.options);
+  return isMajority(atEntry, (id) => cells[id - 1]!.hasAgreed) ? atEntry : current;
+}
+
+function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | undefined): TallyCell {
+  const matchIndex = leader && leaderStateOf(leader)!.matchIndex[node.id];
+  if (hasStored(world, node, entry)) {
+    // Acknowledgments stop mattering once the leader knows that the entry is committed.
+    const isAwaited = matchIndex !== undefined && leader!.server.volatile.commitIndex < entry.index;
+    return { hasAgreed: true, ...(isAwaited && matchIndex < entry.index && { note: 'unacknowledged' }) };
+  }
+  const log = logOf(node);
+  const ownEntry = entryAtEvenIfCompacted(world, log, entry.index);
+  const hasAgreed = false;
+  if (ownEntry && sameEntry(ownEntry, entry)) return { hasAgreed, note: 'writing' };
+  if (ownEntry) return { hasAgreed, note: 'otherEntry' };
+  if (node.status !== 'up') return { hasAgreed, note: node.status };
+  if ((matchIndex ?? 0) >= entry.index) return { hasAgreed, note: 'lostEntry' };
+  if (leader && isCut(world, leader.id, node.id)) return { hasAgreed, note: 'unreachable' };
+  const isFarBehind = lastIndex(log) < entry.index - 2;
+  return isFarBehind ? { hasAgreed, note: 'logEnds', value: lastIndex(log) } : { hasAgreed, note: 'notStored' };
+}

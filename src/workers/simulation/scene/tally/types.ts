@@ -1,0 +1,72 @@
+/** The data behind a quorum tally: decisions that need a majority, and what each server has contributed to them. */
+import type { Configuration, Index, ServerId, Term } from '../../../../raft/core/types.ts';
+
+export interface Tally {
+  readonly decisions: readonly TallyDecision[];
+  /** The voters before and after the latest membership change; null if no change is described by two names alone. */
+  readonly change: { readonly oldVoters: readonly ServerId[]; readonly newVoters: readonly ServerId[] } | null;
+}
+
+export type TallyDecision = ElectionTally | ReplicaTally | AcknowledgmentTally;
+
+interface DecisionBase {
+  readonly term: Term;
+  /** The configuration in which the decision needs a majority. */
+  readonly configuration: Configuration;
+  /** One for each server, in order of their ids. */
+  readonly cells: readonly TallyCell[];
+}
+
+export interface ElectionTally extends DecisionBase {
+  readonly kind: 'votes' | 'preVotes';
+  readonly candidate: ServerId;
+  /** An election is `abandoned` if the candidate has crashed, stepped down or started another one. */
+  readonly status: 'notStarted' | 'open' | 'won' | 'abandoned';
+}
+
+export interface ReplicaTally extends DecisionBase {
+  readonly kind: 'replicas';
+  readonly index: Index;
+  /** The entry's command or configuration as text; '' for a no-op. */
+  readonly command: string;
+  readonly isConfigurationEntry: boolean;
+  /** The newest leader that has the entry; null if there is none. */
+  readonly leader: { readonly server: ServerId; readonly term: Term; readonly commitIndex: Index } | null;
+  /** It is `unknown` whether an entry of the starting logs was committed before the run. */
+  readonly status: 'committed' | 'committedWithLaterEntry' | 'uncommitted' | 'unknown';
+}
+
+/** The replies to a leader's heartbeat round for a read (ReadIndex), or since its last quorum check (CheckQuorum). */
+export interface AcknowledgmentTally extends DecisionBase {
+  readonly kind: 'heartbeatRound' | 'quorumCheck';
+  readonly leader: ServerId;
+}
+
+export interface TallyCell {
+  /** Whether the server's vote or reply has been received, or its replica is stored. */
+  readonly hasAgreed: boolean;
+  /** Why the server hasn't agreed, or a remark on its agreement. */
+  readonly note?: TallyNote;
+  /** The server that `votedFor` refers to, or the last index for `logEnds`. */
+  readonly value?: number;
+}
+
+export type TallyNote =
+  | 'down'
+  | 'paused'
+  | 'unreachable'
+  | 'awaitingReply'
+  | 'requestLost'
+  | 'writing'
+  | 'newerTerm'
+  | 'votedFor'
+  | 'logNotUpToDate'
+  | 'hearsLeader'
+  | 'voteInFlight'
+  | 'voteLost'
+  | 'voteTooLate'
+  | 'notStored'
+  | 'logEnds'
+  | 'otherEntry'
+  | 'lostEntry'
+  | 'unacknowledged';
