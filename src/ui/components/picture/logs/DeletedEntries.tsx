@@ -10,12 +10,13 @@ interface DeletedEntriesProps {
   readonly entries: readonly LogCell[];
   readonly label: string;
   readonly columns: LogColumns;
+  readonly showsCommands: boolean;
   readonly top: number;
   readonly height: number;
 }
 
 /** The entries that a log no longer has, crossed out below the places where they were. */
-export function DeletedEntries({ entries, label, columns, top, height }: DeletedEntriesProps) {
+export function DeletedEntries({ entries, label, columns, showsCommands, top, height }: DeletedEntriesProps) {
   const y = top + height / 2;
   const start = columnLeft(columns, entries[0]!.index) - 10;
   const labelPosition =
@@ -28,7 +29,7 @@ export function DeletedEntries({ entries, label, columns, top, height }: Deleted
         <EntryShape
           key={entry.index}
           term={entry.term}
-          commands={commandTexts(entry)}
+          commands={showsCommands ? commandTexts(entry) : []}
           look="deleted"
           box={cellBox(columns, entry.index, y, height)}
         />

@@ -35,8 +35,8 @@ export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureView
 }
 
 /** The indexes above the logs, and the titles of the columns beside them. Long indexes are shown only at intervals. */
-function Titles({ layout: { columns, fieldColumns, margin } }: { readonly layout: LogsLayout }) {
-  const y = INDEX_ROW_HEIGHT / 2;
+function Titles({ layout: { rows, columns, fieldColumns, margin } }: { readonly layout: LogsLayout }) {
+  const y = Math.max(INDEX_ROW_HEIGHT / 2, rows.firstY - rows.cellHeight / 2 - 26);
   const interval = Math.ceil((lineWidth(String(columns.last), 24, true) + 8) / columns.pitch);
   const indexes = range(columns.first, columns.last + 1).filter(
     (index) => (columns.last - index) % interval === interval - 1,

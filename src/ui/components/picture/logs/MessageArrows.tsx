@@ -16,7 +16,7 @@ interface MessageArrowsProps {
 }
 
 /** The width that the arrows take. */
-export const ARROWS_WIDTH = 74;
+export const ARROWS_WIDTH = 78;
 const REQUEST_REACH = 46;
 const REPLY_REACH = 60;
 /** The distance between two arrows that end at the same row. */
@@ -29,7 +29,9 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
     isReply(message) === (message.to === server) ? String(isReply(message)) : `message ${message.id}`;
   const yOf = (message: SceneMessage, server: ServerId): number | undefined => {
     const rowY = rowYs.get(server);
-    const own = messages.filter(({ from, to }) => from === server || to === server);
+    // Replies take the outer places, so that their arrows enclose those of the requests.
+    const rank = (other: SceneMessage): number => (isReply(other) ? Math.sign(2 * server - other.from - other.to) : 0);
+    const own = messages.filter(({ from, to }) => from === server || to === server).sort((a, b) => rank(a) - rank(b));
     const ports = [...new Set(own.map((other) => portOf(other, server)))];
     const spacing = Math.min(SPACING, (2 * SPACING) / ports.length);
     return rowY === undefined

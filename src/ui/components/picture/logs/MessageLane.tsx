@@ -2,10 +2,12 @@ import type { SceneMessage } from '../../../../workers/simulation/scene/messages
 import type { ConsistencyCheck } from '../../../../workers/simulation/scene/log-details.ts';
 import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
+import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import { EntryShape } from './EntryShape.tsx';
 import styles from './logs.module.css';
+import { showsConsistencyChecks } from './message-notes.ts';
 
 interface MessageLaneProps {
   /** The latest AppendEntries to the server. */
@@ -25,10 +27,9 @@ const BADGE_RADIUS = 17;
  * it shows the result of each consistency check at its prevLogIndex.
  */
 export function MessageLane({ message, checks, columns, y, height }: MessageLaneProps) {
-  const showsPrevLog = message.chosenFields.some(([name]) => name === 'prevLogIndex');
   if (message.status === 'delivered') {
     const shown = checks.filter(({ prevLogIndex }) => hasColumn(columns, prevLogIndex));
-    if (shown.length === 0 || (!showsPrevLog && shown.every(({ hasPassed }) => hasPassed))) return null;
+    if (shown.length === 0 || !showsConsistencyChecks(message)) return null;
     // The last check at an index replaces earlier ones.
     const results = new Map(shown.map(({ prevLogIndex, hasPassed }) => [prevLogIndex, hasPassed]));
     const xs = [...results.keys()].map((index) => columnCenter(columns, index));
@@ -36,6 +37,14 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
       <>
         {[...results.values()].map((hasPassed, i) => (
           <g key={i}>
+            {i > 0 && xs[i - 1]! - xs[i]! > 1.5 * columns.pitch && (
+              <Arrow
+                from={{ x: xs[i - 1]! - BADGE_RADIUS, y }}
+                to={{ x: xs[i]! + BADGE_RADIUS + 3, y }}
+                thickness={3}
+                tone="muted"
+              />
+            )}
             <circle className={styles.checkBadge} cx={xs[i]} cy={y} r={BADGE_RADIUS} />
             <VerdictMark kind={hasPassed ? 'tick' : 'cross'} x={xs[i]!} y={y} size={22} />
           </g>

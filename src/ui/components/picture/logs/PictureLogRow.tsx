@@ -1,5 +1,6 @@
 import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { hasColumn, LABEL_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
+import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { Dimmed } from '../parts/Dimmed.tsx';
@@ -12,13 +13,12 @@ import { fieldValue } from '../state/field-values.ts';
 import { FieldCell } from '../state/FieldCell.tsx';
 import { DeletedEntries } from './DeletedEntries.tsx';
 import { deletionLabel } from './description.ts';
-import { commandTexts, entryRangeText } from './entry-text.ts';
+import { entryRangeText } from './entry-text.ts';
 import type { LogsLayout } from './layout.ts';
 import { type NoteLine, rowNote } from './message-notes.ts';
 import { MessageLane, MIN_LANE_HEIGHT } from './MessageLane.tsx';
 import { RowCells } from './RowCells.tsx';
 import { RowNote } from './RowNote.tsx';
-import type { RowPointer } from './row-pointers.ts';
 import { RowPointers } from './RowPointers.tsx';
 
 interface PictureLogRowProps {
@@ -29,30 +29,36 @@ interface PictureLogRowProps {
   readonly hidesVerdicts: boolean;
 }
 
+const MIN_DELETED_HEIGHT = 26;
 const MAX_DELETED_HEIGHT = 44;
 /** A lower row has no room for a server's full symbol. */
 const MIN_PITCH_FOR_SYMBOL = 50;
 
 /** One server in the logs view: its symbol, its log, and everything that is said about them. */
 export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogRowProps) {
-  const { servers, rows, columns, notes, fieldColumns, logsRight } = layout;
+  const { servers, rows, columns, notes, fieldColumns, logsRight, showsCommands } = layout;
   const server = servers[row]!;
   const details = scene.logDetails[server.id - 1]!;
   const y = rowY(rows, row);
   const [top, bottom] = [y - rows.cellHeight / 2, y + rows.cellHeight / 2];
   const below = planSpaceBelow(scene, layout, row);
+  const deletedInCells = below.deletedHeight > 0 ? [] : below.deleted;
   const lane = planLane(scene, layout, row);
   const shownIds = servers.map(({ id }) => id);
   return (
     <Dimmed when={!isServerInFocus(scene.focus, server.id)}>
       <RowHead server={server} left={layout.margin} y={y} pitch={rows.pitch} />
-      <RowCells {...{ scene, server, columns, y, hidesVerdicts }} height={rows.cellHeight} />
-      <RowPointers pointers={below.pointers} {...{ columns, top, bottom }} right={logsRight + 30} />
+      <RowCells
+        {...{ scene, server, columns, y, showsCommands, hidesVerdicts }}
+        height={rows.cellHeight}
+        deletedEntries={deletedInCells}
+      />
+      <RowPointers pointers={layout.pointers[row]!} {...{ columns, top, bottom }} right={logsRight + 30} />
       {below.deletedHeight > 0 && (
         <DeletedEntries
           entries={below.deleted}
           label={deletionLabel(server, details)}
-          columns={columns}
+          {...{ columns, showsCommands }}
           top={bottom + below.height - below.deletedHeight}
           height={below.deletedHeight}
         />
@@ -60,7 +66,10 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
       {lane && <MessageLane {...lane} checks={details.consistencyChecks} columns={columns} />}
       {notes && (
         <RowNote
-          lines={[...rowNote(scene, server.id, shownIds), ...below.noteLines]}
+          lines={[
+            ...deletionNote(deletedInCells, deletionLabel(server, details)),
+            ...rowNote(scene, server.id, shownIds),
+          ]}
           x={notes.left}
           y={y}
           width={notes.right - notes.left}
@@ -83,24 +92,21 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
   );
 }
 
-/** Deleted entries are drawn below their row if they fit. Otherwise, a pointer or a note names them. */
-function planSpaceBelow(scene: Scene, { servers, rows, columns, pointers: allPointers }: LogsLayout, row: number) {
-  const server = servers[row]!;
-  const details = scene.logDetails[server.id - 1]!;
-  const deleted = details.deletedEntries.filter(({ index }) => hasColumn(columns, index));
-  const pointers = allPointers[row]!;
-  const pointersHeight = pointers.length > 0 ? LABEL_HEIGHT : 0;
-  const plan = { pointers, deleted, deletedHeight: 0, height: pointersHeight, noteLines: [] as NoteLine[] };
-  const [first] = deleted;
-  if (first === undefined) return plan;
-  const deletedHeight = Math.min(MAX_DELETED_HEIGHT, rows.gap - pointersHeight - 6);
-  if (deletedHeight >= 24) return { ...plan, deletedHeight, height: pointersHeight + deletedHeight + 3 };
-  const isShort = deleted.length === 1 && commandTexts(first)[0]!.length <= 8;
-  const what = isShort ? commandTexts(first)[0] : entryRangeText(first.index, deleted.at(-1)!.index);
-  const text = `${what} ${deletionLabel(server, details)}`;
-  if (rows.gap < LABEL_HEIGHT) return { ...plan, noteLines: [{ text, tone: 'danger', isBold: true } as const] };
-  const pointer: RowPointer = { index: first.index, shape: 'hollowTriangle', text, isBold: true };
-  return { ...plan, pointers: [...pointers, pointer] };
+/** Deleted entries are drawn below a high row. Otherwise, they are drawn in its cells, and a note names them. */
+function planSpaceBelow(scene: Scene, { servers, rows, columns, pointers }: LogsLayout, row: number) {
+  const deleted = scene.logDetails[servers[row]!.id - 1]!.deletedEntries.filter(({ index }) =>
+    hasColumn(columns, index),
+  );
+  const pointersHeight = pointers[row]!.length > 0 ? LABEL_HEIGHT : 0;
+  const freeHeight = Math.min(MAX_DELETED_HEIGHT, rows.gap - pointersHeight - 10);
+  const deletedHeight = deleted.length > 0 && freeHeight >= MIN_DELETED_HEIGHT ? freeHeight : 0;
+  return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + 3) };
+}
+
+function deletionNote(deleted: readonly LogCell[], label: string): readonly NoteLine[] {
+  if (deleted.length === 0) return [];
+  const range = entryRangeText(deleted[0]!.index, deleted.at(-1)!.index);
+  return [{ text: `Old ${range} ${label}`, tone: 'danger', isBold: true }];
 }
 
 /** The lane is on the side of the row that faces the sender, if there is room for it. */
@@ -125,7 +131,7 @@ interface RowHeadProps {
 function RowHead({ server, left, y, pitch }: RowHeadProps) {
   const { id, role, status, currentTerm } = server;
   if (pitch >= MIN_PITCH_FOR_SYMBOL) {
-    const radius = Math.max(20, Math.min(34, Math.floor(pitch / 2.8)));
+    const radius = Math.max(20, Math.min(34, Math.floor(pitch / 2.9)));
     return <PictureServer server={server} x={left + 36} y={y} radius={radius} />;
   }
   const box = { left: left - 2, top: y - pitch / 2, right: left + 84, bottom: y + pitch / 2 };

@@ -1,13 +1,14 @@
 import { range } from 'd3';
 import type { Index } from '../../../../raft/core/types.ts';
+import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { entryAt } from '../../../geometry/logs/cells.ts';
-import { cellBox, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { entryAt, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { cellBox, type LogColumns, MIN_WIDTH_FOR_TWO_ENTRIES } from '../../../geometry/picture/logs/grid.ts';
 import { type Box, insetBox } from '../../../geometry/plane.ts';
 import { Target } from '../parts/Target.tsx';
 import { commandTexts, describeEntry, entryLook } from './entry-text.ts';
-import { EntryShape } from './EntryShape.tsx';
+import { type EntryLook, EntryShape } from './EntryShape.tsx';
 import styles from './logs.module.css';
 import { SnapshotBlock } from './SnapshotBlock.tsx';
 
@@ -17,13 +18,20 @@ interface RowCellsProps {
   readonly columns: LogColumns;
   readonly y: number;
   readonly height: number;
+  /** Entries to draw crossed out, in their empty slots or next to the entries that replaced them. */
+  readonly deletedEntries: readonly LogCell[];
+  readonly showsCommands: boolean;
   readonly hidesVerdicts: boolean;
 }
+
+/** The share of a cell's width that a replaced entry keeps. */
+const DELETED_SHARE = 0.44;
 
 const rectOf = ({ left, top, right, bottom }: Box) => ({ x: left, y: top, width: right - left, height: bottom - top });
 
 /** One server's log: its snapshot, its entries, and empty slots after them. */
-export function RowCells({ scene, server, columns, y, height, hidesVerdicts }: RowCellsProps) {
+export function RowCells(props: RowCellsProps) {
+  const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesVerdicts } = props;
   const { logs, focus } = scene;
   const { id, snapshotIndex } = server;
   const details = scene.logDetails[id - 1];
@@ -32,6 +40,11 @@ export function RowCells({ scene, server, columns, y, height, hidesVerdicts }: R
   const isPointedOut = (index: Index): boolean =>
     index <= server.lastIndex &&
     (focus.entries ?? []).some((entry) => entry.index === index && (entry.server ?? id) === id);
+  const drawEntry = (entry: LogEntryData, look: EntryLook, box: Box) => {
+    const isConfiguration = entry.kind === 'configuration';
+    const commands = showsCommands || isConfiguration ? commandTexts(entry) : [];
+    return <EntryShape term={entry.term} {...{ commands, look, isConfiguration, box }} />;
+  };
   const snapshotBox = { ...boxAt(columns.first), right: boxAt(Math.min(snapshotIndex, columns.last)).right };
   return (
     <g data-draws={`log:${id}`}>
@@ -50,7 +63,13 @@ export function RowCells({ scene, server, columns, y, height, hidesVerdicts }: R
         const box = boxAt(index);
         if (index <= snapshotIndex) return <g key={index} data-draws={`entry:${id}:${index}`} />;
         const entry = entryAt(logs, id, index);
-        if (entry === undefined) return <rect key={index} className={styles.emptySlot} {...rectOf(box)} rx={6} />;
+        const deleted = deletedEntries.find((candidate) => candidate.index === index);
+        if (entry === undefined) {
+          if (deleted) return <g key={index}>{drawEntry(deleted, 'deleted', box)}</g>;
+          return <rect key={index} className={styles.emptySlot} {...rectOf(box)} rx={6} />;
+        }
+        const isShared = deleted !== undefined && columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES;
+        const divider = box.left + DELETED_SHARE * columns.cellWidth;
         return (
           <Target
             key={index}
@@ -59,13 +78,8 @@ export function RowCells({ scene, server, columns, y, height, hidesVerdicts }: R
             box={insetBox(box, -5)}
           >
             <g data-draws={`entry:${id}:${index}`}>
-              <EntryShape
-                term={entry.term}
-                commands={commandTexts(entry)}
-                look={entryLook(entry)}
-                isConfiguration={entry.kind === 'configuration'}
-                box={box}
-              />
+              {isShared && drawEntry(deleted, 'deleted', { ...box, right: divider - 2 })}
+              {drawEntry(entry, entryLook(entry), isShared ? { ...box, left: divider + 2 } : box)}
             </g>
           </Target>
         );

@@ -1,4 +1,4 @@
-import { lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { NoteLine } from './message-notes.ts';
 
@@ -11,7 +11,7 @@ interface RowNoteProps {
   readonly height: number;
 }
 
-const PREFERRED_SIZE = 26;
+const PREFERRED_SIZE = 25;
 
 /** Wraps a list of fields between its items, so that no field is separated from its value. */
 function wrapLines(lines: readonly NoteLine[], width: number, size: number): readonly NoteLine[] {
@@ -24,8 +24,10 @@ function wrapLines(lines: readonly NoteLine[], width: number, size: number): rea
 
 /** A few lines beside a log. If they don't all fit, the bold ones are kept. */
 export function RowNote({ lines, x, y, width, height }: RowNoteProps) {
-  const largeLines = wrapLines(lines, width, PREFERRED_SIZE);
-  const fitsLarge = largeLines.length === lines.length && lines.length * lineHeightOf(PREFERRED_SIZE) <= height;
+  // Counting at least two lines gives neighboring notes the same size.
+  const lineCount = Math.max(2, wrapLines(lines, width, PREFERRED_SIZE).length);
+  const wrapsTitle = lines.some(({ text, isBold }) => isBold && lineWidth(text, PREFERRED_SIZE, true) > width);
+  const fitsLarge = !wrapsTitle && lineCount * lineHeightOf(PREFERRED_SIZE) <= height;
   const size = fitsLarge ? PREFERRED_SIZE : MIN_TEXT_SIZE;
   const lineHeight = lineHeightOf(size);
   const wrapped = wrapLines(lines, width, size);

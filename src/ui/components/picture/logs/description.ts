@@ -1,28 +1,23 @@
 /** The logs view as text: the lines about clients, and the description for screen readers. */
 import { range } from 'd3';
 import { formatList, serversText } from '../../../../narration/index.ts';
-import type { ClientOperationState, ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
 import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
 import { describeEntry, entryRangeText } from './entry-text.ts';
 import { messageSummary } from './message-notes.ts';
 
-export function clientLines({ focus, clientOperations }: Scene): readonly { text: string; draws: string }[] {
-  return (focus.clients ?? []).map((client) => {
-    const operation = clientOperations.findLast((candidate) => candidate.client === client);
-    return { text: `Client C${client}: ${operation ? operationText(operation) : 'idle'}`, draws: `client:${client}` };
+export function clientLines(scene: Scene, hidesVerdicts: boolean): readonly { text: string; draws: string }[] {
+  return (scene.focus.clients ?? []).map((client) => {
+    const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+    const text = `Client C${client} · ${status || 'No request yet'}${verdict && ` · ${verdict}`}`;
+    return { text, draws: `client:${client}` };
   });
-}
-
-function operationText({ command, outcome, result }: ClientOperationState): string {
-  const isRead = command.startsWith('get ');
-  const request = isRead ? command.replace('get', 'read') : `write ${command}`;
-  if (outcome !== 'done') return `${request}, ${outcome === 'pending' ? 'no response yet' : 'outcome unknown'}`;
-  return isRead || command.endsWith('+1') ? `${request} returned ${result || 'no value'}` : `${request} succeeded`;
 }
 
 export const partitionText = ({ network }: Scene): string =>
@@ -58,5 +53,11 @@ export function describeLogs(
   });
   const messages = scene.messages.map((message) => `${messageSummary(scene, message)}.`);
   const partition = scene.network.sides.length > 0 ? [`${partitionText(scene)}.`] : [];
-  return ['Logs.', ...rows, ...partition, ...messages, ...clientLines(scene).map(({ text }) => `${text}.`)].join(' ');
+  return [
+    'Logs.',
+    ...rows,
+    ...partition,
+    ...messages,
+    ...clientLines(scene, hidesVerdicts).map(({ text }) => `${text}.`),
+  ].join(' ');
 }

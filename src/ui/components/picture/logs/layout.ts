@@ -2,6 +2,7 @@
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import {
+  cellBox,
   columnRight,
   INDEX_ROW_HEIGHT,
   LABEL_HEIGHT,
@@ -9,13 +10,16 @@ import {
   type LogRows,
   MIN_PITCH_FOR_LABELS,
   MIN_ROW_PITCH,
+  MIN_WIDTH_FOR_TWO_ENTRIES,
   placeLogColumns,
   placeLogRows,
 } from '../../../geometry/picture/logs/grid.ts';
+import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { FIELD_TITLES, fieldValue, type PrintedField, printedFields } from '../state/field-values.ts';
 import { chooseServers, omittedServersText } from '../state/shown-servers.ts';
 import { clientLines, partitionText } from './description.ts';
+import { commandTexts } from './entry-text.ts';
 import { messageSummary } from './message-notes.ts';
 import { ARROWS_WIDTH } from './MessageArrows.tsx';
 import { POINTER_FIELDS, rowPointers, type RowPointer } from './row-pointers.ts';
@@ -25,6 +29,8 @@ export interface LogsLayout {
   readonly servers: readonly ServerState[];
   readonly rows: LogRows;
   readonly columns: LogColumns;
+  /** Narrow cells show only their terms, unless all commands fit. */
+  readonly showsCommands: boolean;
   /** The right edge of the last column. */
   readonly logsRight: number;
   /** The labeled pointers of each row. */
@@ -48,6 +54,9 @@ export interface FooterLine {
 const COMFORTABLE_SERVER_COUNT = 5;
 const MIN_PITCH_WITH_BRACKETS = 56;
 const NOTES_WIDTH = { min: 270, preferred: 370 };
+const MIN_WIDTH_FOR_COMMANDS = 100;
+/** Columns of fields leave at least this share of the width to the logs. */
+const MIN_LOGS_SHARE = 0.22;
 const MAX_FIELD_WIDTH = 250;
 const FIELD_GAP = 12;
 const MAX_FOOTER_LINES = 4;
@@ -65,52 +74,55 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
   const footerTexts: readonly FooterLine[] = [
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
-    ...clientLines(scene),
+    ...clientLines(scene, hidesVerdicts),
     ...(isNarrow ? scene.messages.map((message) => ({ text: messageSummary(scene, message) })) : []),
   ];
   const freeHeight = height - INDEX_ROW_HEIGHT - servers.length * MIN_ROW_PITCH;
   const footerLines = wrapFooter(footerTexts, width - 2 * margin, Math.floor(freeHeight / FOOTER_LINE_HEIGHT));
-  const footerTop = height - footerLines.length * FOOTER_LINE_HEIGHT - 4;
+  const footerTop = height - footerLines.length * FOOTER_LINE_HEIGHT - (footerLines.length > 0 ? 4 : 10);
   const hasBrackets = footerTop - INDEX_ROW_HEIGHT - LABEL_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
   const rowsHeight = footerTop - INDEX_ROW_HEIGHT - (hasBrackets ? LABEL_HEIGHT : 0);
 
+  const rows = placeLogRows(rowsHeight, servers.length);
+  const hasLabels = rows.pitch >= MIN_PITCH_FOR_LABELS;
   const fields = printedFields(scene);
-  const hasRoomForLabels = rowsHeight / servers.length >= MIN_PITCH_FOR_LABELS;
-  const pointerFields = hasRoomForLabels ? fields.filter((field) => POINTER_FIELDS.includes(field)).slice(0, 2) : [];
-  const pointers = servers.map((server) =>
-    hasRoomForLabels ? rowPointers(scene, server, pointerFields, hidesVerdicts) : [],
-  );
-  const hasDeletions = servers.some(({ id }) => (scene.logDetails[id - 1]?.deletedEntries.length ?? 0) > 0);
-  const rows = placeLogRows(
-    rowsHeight,
-    servers.length,
-    pointerFields.length > 0 || pointers.flat().length > 0 || hasDeletions,
-  );
+  const pointerFields = hasLabels ? fields.filter((field) => POINTER_FIELDS.includes(field)).slice(0, 2) : [];
+  const pointers = servers.map((server) => (hasLabels ? rowPointers(scene, server, pointerFields, hidesVerdicts) : []));
 
-  const hasNotes = !isNarrow && (hasMessages || (hasDeletions && !hasRoomForLabels));
-  const arrowsWidth = hasMessages || hasNotes ? ARROWS_WIDTH : 0;
-  const minLogsWidth = 0.25 * width;
-  const fieldColumns = placeFieldColumns(
-    scene,
-    servers,
-    // The snapshot is drawn in the log itself.
-    fields.filter((field) => !pointerFields.includes(field) && field !== 'snapshot'),
-    { left: left + minLogsWidth + arrowsWidth + (hasNotes ? NOTES_WIDTH.min : 0), right: width - margin },
-  );
-  const fieldsLeft = (fieldColumns[0]?.left ?? width - margin + FIELD_GAP) - FIELD_GAP;
-  const notesWidth = hasNotes ? (fieldColumns.length > 0 ? NOTES_WIDTH.min : NOTES_WIDTH.preferred) : 0;
-  const columns = chooseColumns(scene, left, fieldsLeft - notesWidth - arrowsWidth);
-  const logsRight = columnRight(columns, columns.last);
+  // The snapshot is drawn in the log itself.
+  const columnFields = fields.filter((field) => !pointerFields.includes(field) && field !== 'snapshot');
+  const divideWidth = (hasNotes: boolean) => {
+    const arrowsWidth = hasMessages ? ARROWS_WIDTH : hasNotes ? FIELD_GAP : 0;
+    const fieldColumns = placeFieldColumns(scene, servers, columnFields, {
+      left: left + MIN_LOGS_SHARE * width + arrowsWidth + (hasNotes ? NOTES_WIDTH.min : 0),
+      right: width - margin,
+    });
+    const fieldsLeft = (fieldColumns[0]?.left ?? width - margin + FIELD_GAP) - FIELD_GAP;
+    const notesWidth = hasNotes
+      ? fieldColumns.length > 0 || !hasMessages
+        ? NOTES_WIDTH.min
+        : NOTES_WIDTH.preferred
+      : 0;
+    const columns = chooseColumns(scene, left, fieldsLeft - notesWidth - arrowsWidth);
+    const logsRight = columnRight(columns, columns.last);
+    const notes = hasNotes ? { left: logsRight + arrowsWidth, right: fieldsLeft } : null;
+    return { columns, logsRight, notes, fieldColumns };
+  };
+  const usualDivision = divideWidth(hasMessages && !isNarrow);
+  const needsNoteForDeletions =
+    !hasLabels &&
+    usualDivision.columns.cellWidth < MIN_WIDTH_FOR_TWO_ENTRIES &&
+    servers.some(({ id }) => scene.logDetails[id - 1]!.deletedEntries.length > 0);
+  const division = needsNoteForDeletions && !isNarrow ? divideWidth(true) : usualDivision;
+  const { columns } = division;
   const rowsBottom = INDEX_ROW_HEIGHT + rows.pitch * servers.length;
   return {
     margin,
     servers,
     rows,
-    columns,
-    logsRight,
+    ...division,
+    showsCommands: columns.cellWidth >= MIN_WIDTH_FOR_COMMANDS || allCommandsFit(scene, columns, rows),
     pointers,
-    notes: hasNotes ? { left: logsRight + arrowsWidth, right: fieldsLeft } : null,
-    fieldColumns,
     partitionRows: partitionRows ?? [],
     bracketY: hasBrackets ? rowsBottom + LABEL_HEIGHT / 2 : null,
     footer: { top: footerTop, lines: footerLines },
@@ -122,6 +134,11 @@ function findPartitionRows({ network }: Scene, servers: readonly ServerState[]):
   const sideByRow = servers.map(({ id }) => network.sides.findIndex((side) => side.includes(id)));
   const starts = sideByRow.flatMap((side, row) => (row > 0 && side !== sideByRow[row - 1] ? [row] : []));
   return starts.length < new Set(sideByRow).size ? starts : null;
+}
+
+function allCommandsFit({ logs }: Scene, columns: LogColumns, { cellHeight }: LogRows): boolean {
+  const box = cellBox(columns, columns.first, 0, cellHeight);
+  return logs.entries.every((entry) => entry.kind !== 'command' || fitsCommand(entry.term, commandTexts(entry), box));
 }
 
 /** Keeps as many of the texts as fit completely. */

@@ -15,6 +15,10 @@ export interface NoteLine {
 
 export const isReply = ({ type }: SceneMessage): boolean => type.endsWith('Response');
 
+/** A focus asks for the consistency checks by choosing the field prevLogIndex of AppendEntries. */
+export const showsConsistencyChecks = ({ type, chosenFields }: SceneMessage): boolean =>
+  type === 'AppendEntries' && chosenFields.some(([name]) => name === 'prevLogIndex');
+
 /** The id 0 stands for a client. */
 const endName = ({ client }: SceneMessage, id: ServerId): string => (id === 0 ? `C${client}` : `S${id}`);
 
@@ -87,9 +91,10 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   return [...(lines.length > 0 ? lines : [fallback]), ...earlierRejectionLines(scene, message)];
 }
 
-function earlierRejectionLines({ logDetails }: Scene, { type, to, outcomes }: SceneMessage): readonly NoteLine[] {
+function earlierRejectionLines({ logDetails }: Scene, message: SceneMessage): readonly NoteLine[] {
+  const { to, outcomes } = message;
   const failedChecks = logDetails[to - 1]?.consistencyChecks.filter(({ hasPassed }) => !hasPassed) ?? [];
   const count = failedChecks.length - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
-  if (type !== 'AppendEntries' || count <= 0) return [];
+  if (!showsConsistencyChecks(message) || count <= 0) return [];
   return [{ text: `after ${pluralize(count, 'rejection', 'rejections')}`, tone: 'danger', isBold: true }];
 }

@@ -12,6 +12,7 @@ interface FieldCellProps {
 }
 
 const MAX_TEXT_SIZE = 36;
+const MIN_HEIGHT_FOR_NOTE = 68;
 const PADDING = 8;
 
 /** A variable's value in a box. A value that has changed is highlighted, with its earlier value if there is room. */
@@ -22,7 +23,7 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
   const maxSize = isEmpty ? 24 : MAX_TEXT_SIZE;
   const note = earlierText === null ? '' : `was ${earlierText}`;
   const noteHeight = lineHeightOf(MIN_TEXT_SIZE);
-  const fitsAboveNote = note !== '' && lineWidth(note, MIN_TEXT_SIZE) <= innerWidth;
+  const fitsAboveNote = note !== '' && height >= MIN_HEIGHT_FOR_NOTE && lineWidth(note, MIN_TEXT_SIZE) <= innerWidth;
   const aboveNote = fitsAboveNote ? fitText([texts[0]!], innerWidth, height - noteHeight - 2, maxSize) : null;
   const fitted = aboveNote ?? fitText(texts, innerWidth, height, maxSize);
   const textY = aboveNote ? y - noteHeight / 2 : y;

@@ -24,23 +24,25 @@ export const INDEX_ROW_HEIGHT = 42;
 /** The height of the labels below a row. */
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;
-/** Lower rows have no room for labels below their cells. */
-export const MIN_PITCH_FOR_LABELS = 66;
-export const MIN_COLUMN_PITCH = 42;
+/** Between lower rows, a label would seem to belong to the wrong row. */
+export const MIN_PITCH_FOR_LABELS = 92;
+/** A cell of this width has room for a deleted entry next to the one that replaced it. */
+export const MIN_WIDTH_FOR_TWO_ENTRIES = 150;
 
-const MAX_ROW_PITCH = 200;
-const MAX_CELL_HEIGHT = 96;
-const MAX_COLUMN_PITCH = 176;
+const MIN_COLUMN_PITCH = 40;
+const MAX_ROW_PITCH = 210;
+const MAX_CELL_HEIGHT = 90;
+const MAX_COLUMN_PITCH = 206;
 const MIN_COLUMN_COUNT = 2;
 
-/** Divides the height below the index row. Labels make the cells lower, but never move a row. */
-export function placeLogRows(height: number, rowCount: number, hasLabels: boolean): LogRows {
+/** Divides the height below the index row. */
+export function placeLogRows(height: number, rowCount: number): LogRows {
   const pitch = Math.min(MAX_ROW_PITCH, height / rowCount);
-  const heightWithoutLabels = Math.min(MAX_CELL_HEIGHT, pitch - 6, 34 + 0.33 * pitch);
-  const heightWithLabels =
-    pitch < MIN_PITCH_FOR_LABELS ? heightWithoutLabels : Math.min(heightWithoutLabels, pitch - LABEL_HEIGHT - 2);
-  const cellHeight = hasLabels ? heightWithLabels : heightWithoutLabels;
-  const firstY = INDEX_ROW_HEIGHT + (heightWithLabels + heightWithoutLabels) / 4 + 4;
+  const minGap = pitch < MIN_PITCH_FOR_LABELS ? 8 : LABEL_HEIGHT + 6;
+  const cellHeight = Math.min(MAX_CELL_HEIGHT, pitch - minGap, 34 + 0.36 * pitch);
+  // Spare height goes partly above the first row, and partly below the last one, where its labels are.
+  const spareHeight = height - (rowCount - 1) * pitch - cellHeight - LABEL_HEIGHT;
+  const firstY = INDEX_ROW_HEIGHT + cellHeight / 2 + 4 + Math.max(0, 0.3 * spareHeight);
   return { pitch, cellHeight, gap: pitch - cellHeight, firstY };
 }
 
@@ -59,7 +61,10 @@ export function placeLogColumns(
   const wantedCount = Math.max(MIN_COLUMN_COUNT, wanted.last - wanted.first + 1);
   const maxCount = Math.max(1, Math.floor(width / MIN_COLUMN_PITCH));
   const wideCount = Math.floor(width / MAX_COLUMN_PITCH);
-  const count = wantedCount <= wideCount ? wideCount : Math.min(maxCount, 2 * Math.ceil(wantedCount / 2));
+  const count =
+    wantedCount <= wideCount
+      ? wideCount
+      : Math.min(maxCount, wantedCount <= 4 ? wantedCount : 2 * Math.ceil(wantedCount / 2));
   const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
   const first = Math.max(wanted.first, Math.min(keeps, wanted.last - count + 1));
   return { first, last: first + count - 1, left, pitch, cellWidth: pitch - (pitch < 70 ? 6 : 10) };
