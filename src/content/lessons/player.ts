@@ -2,7 +2,7 @@
  * A reducer for the student's position in a lesson. The page, the tests and the notes window all use it.
  * `playbackTargetFor` derives from the position which moment of the run must be shown.
  */
-import type { LessonAnswer, Lesson, LessonStep, LessonView, RunMarker } from './types.ts';
+import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
 
 export type LessonPhase =
@@ -133,11 +133,6 @@ function answerObservation({ question }: LessonStep, position: LessonPosition, o
 /** Returns the name of the run that a step uses. */
 export function runNameOfStep({ steps, runs }: Lesson, step: number): string {
   return steps.slice(0, step + 1).findLast(({ run }) => run !== undefined)?.run ?? Object.keys(runs)[0]!;
-}
-
-/** Returns the view that a step asks for. A step that names no view keeps the previous step's view. */
-export function viewOfStep({ steps }: Lesson, step: number): LessonView {
-  return steps.slice(0, step + 1).findLast(({ view }) => view !== undefined)?.view ?? 'timeline';
 }
 
 /** Returns the marker where a step starts: its own marker, or the one where the previous step ended. */

@@ -21,6 +21,12 @@ export const selectShowsScenarioQuestion = (state: State): boolean =>
   !hasLeftScenario(state) &&
   Boolean(state.scenario?.story[getCurrentStoryStepIndex(state)]?.question);
 
+/** Selects the scenario's step if its question is unanswered and the run has not moved on, and otherwise null. */
+export function selectStepWithOpenQuestion(state: State): StoryStep | null {
+  const step = state.isScenarioQuestionOpen ? state.scenario?.story[getCurrentStoryStepIndex(state)] : undefined;
+  return step?.moment.events === state.eventCount ? step : null;
+}
+
 export interface ScenarioStoryPosition {
   readonly steps: readonly StoryStep[];
   /** The index of the current step, or -1 before the first step. */

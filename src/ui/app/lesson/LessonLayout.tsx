@@ -1,5 +1,4 @@
 import { type CSSProperties, useEffect, useRef, useState } from 'react';
-import { cx } from '../../kit/controls/index.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
@@ -27,7 +26,7 @@ export function LessonLayout() {
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
   return (
     <PlaygroundFrame
-      className={cx(styles.lesson, styles.spoilerFree)}
+      className={styles.lesson}
       headline={<LessonHeadline />}
       picture={slide && <LessonPicture slide={slide} />}
       panelKind="lesson"

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { getCurrentStoryStepIndex, hasLeftScenario, type State, useStore } from '../../store/index.ts';
 import { RunHeadline } from '../../views/headline/RunHeadline.tsx';
@@ -25,6 +26,7 @@ const selectShowsPicture = (state: State): boolean =>
 export function RunLayout() {
   const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
   const showsPicture = useStore(selectShowsPicture);
+  const isQuestionOpen = useStore(selectStepWithOpenQuestion) !== null;
   // The panel's column has its final width before the panel loads, so that the cluster doesn't move.
   useLayoutEffect(applyStoredPanelWidth, []);
   // The panel replaces the welcome as soon as the user selects a server.
@@ -36,6 +38,7 @@ export function RunLayout() {
       panelKind={isWelcomeOpen ? 'welcome' : 'tabs'}
       panel={isWelcomeOpen ? <Welcome /> : <SidePanel />}
       transport={<Transport />}
+      data-undecided={isQuestionOpen || undefined}
     />
   );
 }

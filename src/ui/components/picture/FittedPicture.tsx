@@ -4,7 +4,7 @@ import type { FetchedScene } from '../../hooks/use-scene.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { moveRovingFocus } from '../../kit/focus/roving-focus.ts';
 import { TargetContext } from './parts/Target.tsx';
-import { Picture } from './Picture.tsx';
+import { countPictureParts, Picture } from './Picture.tsx';
 import styles from './Picture.module.css';
 import type { PictureViewProps } from './types.ts';
 
@@ -17,7 +17,7 @@ export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
-  const { width, height, scale } = fitPicture(box, scene?.focus.views.length ?? 1);
+  const { width, height, scale } = fitPicture(box, scene === null ? 1 : countPictureParts(scene));
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
   const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
   return (

@@ -1,8 +1,10 @@
 import type { ComponentType } from 'react';
 import type { FocusView } from '../../../formats/focus.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { stacksViews } from '../../geometry/picture/picture-size.ts';
 import { ClusterPicture } from './cluster/ClusterPicture.tsx';
 import { LogsPicture } from './logs/LogsPicture.tsx';
+import { LastingTermsContext } from './parts/TermColor.tsx';
 import styles from './Picture.module.css';
 import { SplitPicture } from './split/SplitPicture.tsx';
 import { StatePicture } from './state/StatePicture.tsx';
@@ -19,6 +21,12 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   acknowledgments: TallyPicture,
   timeline: TimelinePicture,
 };
+
+/** The views that are quorum tallies share one tally. */
+const viewsOf = ({ focus }: Scene) => [...new Set(focus.views.map((view) => VIEWS[view]))];
+
+/** Counts the parts that are side by side in a wide picture, and above each other in a narrow one. */
+export const countPictureParts = (scene: Scene): number => (scene.comparison ? 2 : viewsOf(scene).length);
 
 /** Draws a scene as one SVG that scales to fit its parent. It reads no state, so it can show any moment of any run. */
 export function Picture(props: PictureViewProps) {
@@ -39,8 +47,7 @@ const TIMELINE_SHARE = 0.37;
 const MAX_LOW_HEIGHT = 560;
 
 function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
-  // The views that are quorum tallies share one tally.
-  const views = [...new Set(scene.focus.views.map((view) => VIEWS[view]))];
+  const views = viewsOf(scene);
   const isStacked = stacksViews(width);
   const hasLowTimeline = isStacked && height <= MAX_LOW_HEIGHT && views[1] === TimelinePicture;
   const shares = hasLowTimeline ? [1 - TIMELINE_SHARE, TIMELINE_SHARE] : views.map(() => 1 / views.length);
@@ -49,7 +56,9 @@ function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
     const box = isStacked ? { width, height: share * height } : { width: share * width, height };
     return (
       <g key={i} transform={`translate(${isStacked ? `0 ${start * height}` : `${start * width} 0`})`}>
-        <View scene={scene} {...box} hidesVerdicts={hidesVerdicts} />
+        <LastingTermsContext value={scene.lastingTerms}>
+          <View scene={scene} {...box} hidesVerdicts={hidesVerdicts} />
+        </LastingTermsContext>
       </g>
     );
   });

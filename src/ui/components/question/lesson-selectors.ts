@@ -1,15 +1,13 @@
 /** Selectors for the open lesson. Each returns the same object for as long as the selected data is unchanged. */
-import { type LessonPhase, viewOfStep } from '../../../content/lessons/player.ts';
-import type { LessonStep, LessonHighlight, LessonView } from '../../../content/lessons/types.ts';
+import type { LessonPhase } from '../../../content/lessons/player.ts';
+import type { LessonStep } from '../../../content/lessons/types.ts';
+import type { Focus } from '../../../formats/focus.ts';
 import type { OpenLesson, State } from '../../store/index.ts';
 
 export const selectLesson = (state: State): OpenLesson | null => state.lesson;
 export const selectLessonPhase = (state: State) => state.lesson?.position.phase ?? null;
 
 export const currentLessonStep = ({ lesson, position }: OpenLesson): LessonStep => lesson.steps[position.step]!;
-
-/** Returns the view that the current step asks for. */
-export const preferredViewOf = ({ lesson, position }: OpenLesson): LessonView => viewOfStep(lesson, position.step);
 
 /**
  * The phases between asking a question and explaining its answer. The student predicts ('asking'), watches the
@@ -33,12 +31,12 @@ const HIGHLIGHT_PHASES: ReadonlySet<LessonPhase> = new Set([
   'observing',
   'explaining',
 ]);
-const NO_HIGHLIGHTS: readonly LessonHighlight[] = [];
 
-export function selectHighlights({ lesson }: State): readonly LessonHighlight[] {
+/** Selects the focus whose servers and entries the Playground's own views highlight during a lesson. */
+export function selectHighlightedFocus({ lesson }: State): Focus | null {
   return lesson && HIGHLIGHT_PHASES.has(lesson.position.phase)
-    ? (currentLessonStep(lesson).highlight ?? NO_HIGHLIGHTS)
-    : NO_HIGHLIGHTS;
+    ? (currentLessonStep(lesson).slide?.focus ?? null)
+    : null;
 }
 
 /** Selects the draft answer, or the submitted answer if there is no draft. Views mark it until the step ends. */
@@ -47,19 +45,15 @@ export const selectPickedAnswer = ({ lesson }: State) =>
 
 /**
  * Creates a selector for the highlighted and chosen entries in one server's log, such as "pick 2,hi 3" (entry 2 is
- * chosen and entry 3 is highlighted), or "log" if the whole log is highlighted. The result is a string, so that a row
- * renders again only when its own marks change.
+ * chosen and entry 3 is highlighted). The result is a string, so that a row renders again only when its own marks
+ * change.
  */
 export const createEntryMarksSelector = (server: number) => (state: State) => {
   if (state.lesson === null) return '';
   const answer = selectPickedAnswer(state);
   const answerMark = answer?.kind === 'entry' && answer.server === server ? `pick ${answer.index}` : '';
-  const highlightMarks = selectHighlights(state).flatMap((highlight) =>
-    highlight.kind === 'log' && highlight.server === server
-      ? ['log']
-      : highlight.kind === 'entry' && highlight.server === server
-        ? [`hi ${highlight.index}`]
-        : [],
-  );
+  const highlightMarks = (selectHighlightedFocus(state)?.entries ?? [])
+    .filter((entry) => (entry.server ?? server) === server)
+    .map(({ index }) => `hi ${index}`);
   return [answerMark, ...highlightMarks].filter(Boolean).join(',');
 };

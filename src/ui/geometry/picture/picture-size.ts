@@ -25,10 +25,10 @@ export const stacksViews = (width: number): boolean => width < MIN_WIDTH_FOR_TWO
  * Chooses the size of a picture for a box that is measured in screen pixels. A narrow box gets a narrower picture instead
  * of smaller text. If the box is too small even for that, the picture is larger than the box.
  */
-export function fitPicture(box: PictureSize, viewCount: number): FittedPictureSize {
+export function fitPicture(box: PictureSize, partCount: number): FittedPictureSize {
   const scale = Math.max(MIN_SCALE, Math.min(box.width / MAX_WIDTH, box.height / MIN_VIEW_HEIGHT));
   const width = clamp(box.width / scale, MIN_WIDTH, MAX_WIDTH);
-  const rowCount = stacksViews(width) ? viewCount : 1;
+  const rowCount = stacksViews(width) ? partCount : 1;
   return { width, height: rowCount * clamp(box.height / scale / rowCount, MIN_VIEW_HEIGHT, MAX_VIEW_HEIGHT), scale };
 }
 

@@ -1,5 +1,6 @@
+import { selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { getCurrentStoryStepIndex, useStore, type State } from '../../store/index.ts';
+import { useStore, type State } from '../../store/index.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT, LOADING_TEXT } from '../../components/headline/text.ts';
 
@@ -15,27 +16,23 @@ const PerspectiveHeadline = lazyComponent(async () => (await import('./Perspecti
 const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
   historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : -1;
 
-/**
- * Returns the text that replaces the cluster's status at a scenario's open question, which the status could answer.
- * Returns null once the run moves on.
- */
-function selectQuestionHeadline(state: State): string | null {
-  const step = state.isScenarioQuestionOpen ? state.scenario?.story[getCurrentStoryStepIndex(state)] : undefined;
-  return step?.moment.events === state.eventCount ? (step.headline ?? HIDDEN_STATUS_TEXT.asking) : null;
-}
-
 /** Describes the current state of the cluster, what one server knows, or the selected event. */
 export function RunHeadline() {
   const headline = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
   // The server whose perspective is shown, or 0 for the global view. A safety violation overrides it.
   const viewAs = useStore((state) => (state.headline.isViolation ? 0 : state.viewAsServer));
-  const questionHeadline = useStore(selectQuestionHeadline);
+  // The cluster's status could answer a scenario's question.
+  const questionStep = useStore(selectStepWithOpenQuestion);
   const clusterHeadline =
-    questionHeadline === null ? (
+    questionStep === null ? (
       <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} />
     ) : (
-      <StatusHeadline term={headline.term} text={questionHeadline} detail={HIDDEN_STATUS_TEXT.reason} />
+      <StatusHeadline
+        term={headline.term}
+        text={questionStep.headline ?? HIDDEN_STATUS_TEXT.asking}
+        detail={HIDDEN_STATUS_TEXT.reason}
+      />
     );
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.
   if (viewAs !== 0)

@@ -10,7 +10,6 @@ import { questionText } from '../../components/question/text.ts';
 import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
-import { BranchComparison } from '../side-panel/details/BranchComparison.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';
@@ -44,7 +43,6 @@ export function LessonPanel() {
 function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { lesson, position } = openLesson;
   const { phase } = position;
-  const comparedBranch = useStore((state) => state.comparedBranch);
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   const positionKey = `${lesson.id} ${position.step} ${phase}`;
@@ -70,7 +68,6 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
               <DisabledRuleChip />
             </p>
             <RuleCard />
-            {step.compareWithEnabled && comparedBranch !== 0 && <BranchComparison otherBranchId={comparedBranch} />}
             {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
             <LessonDetails />
           </Phase>

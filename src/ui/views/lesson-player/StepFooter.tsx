@@ -9,7 +9,7 @@ import styles from './LessonPanel.module.css';
 export interface LessonPhaseProps {
   readonly openLesson: OpenLesson;
   readonly step: LessonStep;
-  /** Extra content to show above the footer, such as a rule card or a branch comparison. */
+  /** Extra content to show above the footer, such as a rule card. */
   readonly children: ReactNode;
 }
 

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { createEntryMarksSelector } from '../../components/question/lesson-selectors.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import styles from './LogTable.module.css';
@@ -17,7 +16,6 @@ const selectHead = (id: number) => (state: State) => {
     // While the user views the cluster as another server, this server's role is unknown.
     isUnknown: viewAsServer !== 0 && viewAsServer !== id,
     // A lesson highlights a whole log with the mark "log".
-    isHighlighted: createEntryMarksSelector(id)(state).split(',').includes('log'),
   };
 };
 
@@ -30,9 +28,9 @@ interface ServerHeadProps {
 
 /** The background of a server's row, with its role and id. The grid's row header is the equivalent for the keyboard. */
 export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
-  const { isSelected, isUnknown, isHighlighted, ...glyph } = useStore(useShallow(selectHead(id)));
+  const { isSelected, isUnknown, ...glyph } = useStore(useShallow(selectHead(id)));
   return (
-    <div className={styles.server} data-current={isSelected || undefined} data-lit={isHighlighted || undefined}>
+    <div className={styles.server} data-current={isSelected || undefined}>
       <span
         className={styles.name}
         role="presentation"

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { slidesOfStory } from '../../../content/lessons/scenario-slides.ts';
 import { defaultViewFor } from '../../../formats/scenario/file/recorder.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
-import { useScenarioStory } from '../../hooks/use-scenario-story.ts';
+import { selectStepWithOpenQuestion, useScenarioStory } from '../../hooks/use-scenario-story.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { useStore } from '../../store/index.ts';
 
@@ -20,6 +20,6 @@ export function ScenarioPicture() {
     const { focus } = slidesOfStory(steps, run, { title: scenario.title, shows })[stepIndex]!;
     return { focus, since: steps[stepIndex - 1]?.moment ?? START };
   }, [scenario, run, steps, stepIndex]);
-  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
+  const isQuestionOpen = useStore(selectStepWithOpenQuestion) !== null;
   return query && <InteractivePicture query={query} hidesVerdicts={isQuestionOpen} />;
 }

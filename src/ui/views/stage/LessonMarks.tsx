@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
-import { findMessage, type AnswerMessageRef } from '../../components/question/answers.ts';
-import { selectHighlights, selectPickedAnswer } from '../../components/question/lesson-selectors.ts';
+import { findMessage } from '../../components/question/answers.ts';
+import { selectHighlightedFocus, selectPickedAnswer } from '../../components/question/lesson-selectors.ts';
 import { useStore } from '../../store/index.ts';
 import { timerRingRadius } from './layout/arrangement.ts';
 import type { StageAnimator } from './layout/animator.ts';
@@ -13,7 +13,7 @@ type MarkKind = 'halo' | 'pick';
 
 /** Draws a lesson's highlights under the servers and messages. */
 export function LessonMarks({ stageLayout, messages, animator }: StageContent) {
-  const highlights = useStore(selectHighlights);
+  const highlightedServers = useStore(selectHighlightedFocus)?.servers ?? [];
   const pickedAnswer = useStore(selectPickedAnswer);
   const { positions, ring, wideRingServers } = stageLayout;
   const serverMark = (markKind: MarkKind, id: number) => {
@@ -24,29 +24,17 @@ export function LessonMarks({ stageLayout, messages, animator }: StageContent) {
       <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.serverRadius * scale} />
     );
   };
-  const messageMark = (markKind: MarkKind, ref: AnswerMessageRef) => {
-    const id = findMessage(messages, ref)?.id;
-    return id !== undefined && <MovingMark key={`${markKind} ${id}`} id={id} markKind={markKind} animator={animator} />;
-  };
+  const pickedMessage = pickedAnswer?.kind === 'message' && findMessage(messages, pickedAnswer.message);
   return (
     <svg className={styles.layer} aria-hidden="true">
-      {highlights.map((highlight) => highlight.kind === 'server' && serverMark('halo', highlight.server))}
+      {highlightedServers.map((id) => serverMark('halo', id))}
       {pickedAnswer?.kind === 'server' && pickedAnswer.servers.map((id) => serverMark('pick', id))}
-      {highlights.map((highlight) => highlight.kind === 'message' && messageMark('halo', highlight.message))}
-      {pickedAnswer?.kind === 'message' && messageMark('pick', pickedAnswer.message)}
+      {pickedMessage && <MessageRing key={pickedMessage.id} id={pickedMessage.id} animator={animator} />}
     </svg>
   );
 }
 
-function MovingMark({
-  id,
-  markKind,
-  animator,
-}: {
-  readonly id: number;
-  readonly markKind: MarkKind;
-  readonly animator: StageAnimator;
-}) {
+function MessageRing({ id, animator }: { readonly id: number; readonly animator: StageAnimator }) {
   const circle = useRef<SVGCircleElement>(null);
   useLayoutEffect(
     () =>
@@ -59,5 +47,5 @@ function MovingMark({
     [id, animator],
   );
   useLayoutEffect(wakeAnimationLoop);
-  return <circle ref={circle} className={styles[markKind]} r={markKind === 'halo' ? 26 : 22} />;
+  return <circle ref={circle} className={styles.pick} r={22} />;
 }

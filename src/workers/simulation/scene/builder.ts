@@ -2,7 +2,9 @@
 import type { Focus } from '../../../formats/focus.ts';
 import { type History, worldAt } from '../../../history/index.ts';
 import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
+import type { Term } from '../../../raft/core/types.ts';
 import { toArray, type World } from '../../../sim/index.ts';
+import { allTerms } from '../../../sim/state/ghost.ts';
 import { clientOperation, newestOperations } from '../frame/client-operations.ts';
 import { createKeyValueSampler } from '../frame/key-value-stores.ts';
 import { logWindow } from '../frame/log-window.ts';
@@ -22,6 +24,8 @@ import type { Scene, SceneQuery } from './types.ts';
 const REVISION = 0;
 const MAX_LOG_COLUMNS = 16;
 const MAX_VIOLATIONS = 8;
+/** There are eight term colors, so later terms can't keep one for themselves. */
+const MAX_LASTING_TERMS = 8;
 
 export function buildScene(history: History, { focus, since }: SceneQuery): Scene {
   const { world } = history;
@@ -38,6 +42,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     messages,
     activity: serverActivity(history, since, messages),
     tally: buildTally(history, focus, since),
+    lastingTerms: lastingTermsOf(world),
     network: networkState(world, REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),
@@ -45,6 +50,11 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     violations: toArray(world.violations).slice(0, MAX_VIOLATIONS),
     disabledRules: world.disabledRules,
   };
+}
+
+function lastingTermsOf({ ghostState }: World): readonly Term[] {
+  const terms = ghostState === null ? [] : Array.from(allTerms(ghostState), ({ term }) => term);
+  return terms.sort((a, b) => a - b).slice(0, MAX_LASTING_TERMS);
 }
 
 function serverStates(world: World): readonly ServerState[] {

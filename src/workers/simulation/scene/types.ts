@@ -2,6 +2,7 @@
 import type { Focus } from '../../../formats/focus.ts';
 import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import type { Moment } from '../../../history/index.ts';
+import type { Term } from '../../../raft/core/types.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
@@ -38,6 +39,8 @@ export interface Scene {
   /** In the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
   readonly tally: Tally;
+  /** The terms that had a leader or are in a log, in ascending order. Later terms avoid their colors. */
+  readonly lastingTerms: readonly Term[];
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly clientOperations: readonly ClientOperationState[];
