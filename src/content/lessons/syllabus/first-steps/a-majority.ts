@@ -41,7 +41,7 @@ export const majorities: Lesson = {
       },
       startMarker: 'taken-2',
       question: {
-        text: 'S4 and S5 stay down. Which servers must store x=2 for it to be committed? Select all that apply.',
+        text: 'If S4 and S5 stay down, which servers must store x=2 to commit it? Select all that apply.',
         hint: 'A leader’s new entry is committed once a majority of the whole cluster has stored it.',
         prompt: {
           kind: 'server',
@@ -134,24 +134,24 @@ export const majorities: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'x=3 is committed once S2 stores it',
-              detail: 'Every running server then has it.',
+              text: 'Committed',
+              detail: 'All running servers store it.',
               misconception: 'A majority means more than half of the servers that are up.',
               because:
                 'S2 has stored x=3, but the entry is not committed, because two servers out of five are not a majority.',
               proof: 'two-copies',
             },
-            { text: 'x=3 is stored but not committed', detail: 'Two copies are not enough.', right: true },
+            { text: 'Stored, not committed', detail: 'Too few copies.', right: true },
             {
-              text: 'S1 rejects x=3',
-              detail: 'S1 knows that three servers are down.',
+              text: 'Rejected',
+              detail: 'S1 knows of the crashes.',
               misconception: 'A leader knows which servers are up.',
               because:
                 'S1 knows only which followers have replied. S1 stores x=3 and sends it to all four followers as usual.',
             },
             {
-              text: 'S1 immediately stops being leader',
-              detail: 'S1 has lost its majority.',
+              text: 'S1 steps down',
+              detail: 'It has no majority.',
               misconception: 'A leader steps down as soon as it loses its majority.',
               because:
                 'In basic Raft (Figure 2 of the paper), a leader steps down only when it learns of a newer election. Some implementations also check that the leader can reach a majority, but that check takes time.',

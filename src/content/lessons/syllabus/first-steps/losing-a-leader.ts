@@ -114,6 +114,7 @@ export const unreachableLeader: Lesson = {
         caption: 'S4’s RequestVote is about to reach S5. S1 and S2 are still in term 3.',
         focus: {
           views: ['cluster'],
+          fields: ['votedFor'],
           messages: [
             { type: 'RequestVote', from: 4, to: 5 },
             { type: 'RequestVoteResponse', from: 3, to: 4 },
@@ -130,7 +131,6 @@ export const unreachableLeader: Lesson = {
         caption: 'S1 is in term 3, and S4 is in term 4.',
         focus: {
           views: ['cluster'],
-          clients: [1],
           messages: [
             { type: 'RequestVote', from: 4, to: 5 },
             { type: 'RequestVoteResponse', from: 3, to: 4 },
@@ -145,27 +145,27 @@ export const unreachableLeader: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'x=8 is committed',
-              detail: 'S1 is still a leader, so it can still get writes committed.',
+              text: 'Committed',
+              detail: 'S1 is still a leader.',
               misconception: 'Every write that a leader accepts is committed.',
               because:
                 'A write has to be stored on a majority to be committed. S1 can reach only S2, so x=8 is stored on just two of the five servers.',
             },
             {
-              text: 'x=8 is stored but not committed',
-              detail: 'S1 cannot reach enough servers in term 3.',
+              text: 'Stored, not committed',
+              detail: 'Too few copies.',
               right: true,
             },
             {
-              text: 'S1 rejects x=8',
-              detail: 'S1 knows that it has been replaced.',
+              text: 'Rejected',
+              detail: 'S1 knows it was replaced.',
               misconception: 'A leader knows immediately when it has been replaced.',
               because:
                 'No message from term 4 can reach S1, so S1 appends x=8 to its log and tries to replicate it as usual.',
             },
             {
-              text: 'x=8 is committed by both leaders',
-              detail: 'Each side of the partition has its own log.',
+              text: 'Committed on S1’s side',
+              detail: 'It has its own log.',
               misconception: 'Each side of a partition keeps working as a separate cluster.',
               because:
                 'A majority is three of the five servers, so only one side of a partition can have a majority. S1’s side has just two servers.',

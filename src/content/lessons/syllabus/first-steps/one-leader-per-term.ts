@@ -60,24 +60,24 @@ export const oneLeaderPerTerm: Lesson = {
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'No', detail: 'S3 has already voted in term 1.', right: true },
+            { text: 'No', detail: 'S3 has already voted.', right: true },
             {
-              text: 'Yes, and S5 loses S3’s vote',
-              detail: 'S1 became a candidate before S5.',
+              text: 'Yes, instead of S5',
+              detail: 'S1 started first.',
               misconception: 'The server that became a candidate first is entitled to the votes.',
               because:
                 'S3 does not know which candidate started first. All the logs are identical here, so S3 votes for the candidate whose RequestVote arrives first, and that vote is final for the term.',
             },
             {
-              text: 'Yes, and S5 keeps S3’s vote too',
-              detail: 'S3 would follow either candidate.',
+              text: 'Yes, as well as S5',
+              detail: 'Either would do.',
               misconception: 'A server can vote for several candidates in the same term.',
               because:
                 'If servers could vote twice in a term, two candidates could each win a majority, and term 1 would have two leaders.',
             },
             {
-              text: 'Not until S3 has compared the candidates',
-              detail: 'S3 votes for the candidate that it prefers.',
+              text: 'Not yet',
+              detail: 'S3 compares them first.',
               misconception: 'Voters compare the candidates with each other.',
               because: 'S3 voted for S5 immediately, before it knew that S1 was a candidate.',
               proof: 's3-votes',
@@ -97,10 +97,7 @@ export const oneLeaderPerTerm: Lesson = {
           focus: {
             views: ['cluster'],
             fields: ['votedFor'],
-            messages: [
-              { type: 'RequestVote', from: 1, to: 3, fields: ['term'] },
-              { type: 'RequestVoteResponse', from: 3, to: 1 },
-            ],
+            messages: [{ type: 'RequestVoteResponse', from: 3, to: 1 }],
           },
         },
       },

@@ -4,7 +4,7 @@ import { isServerInFocus } from '../parts/focus.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import type { ClusterDrawing } from './drawing.ts';
-import { networkFaults, partitionText } from './faults.ts';
+import { networkFaults, partitionLines } from './faults.ts';
 import { clientLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
 
 const FAULT_TEXT = {
@@ -29,9 +29,9 @@ export function describeCluster(
       ),
     ),
     ...[...clients.keys()].map((id) => withLines(`C${id}`, clientLines(scene, id, hidesVerdicts))),
-    ...(bands.length > 0 ? [partitionText(scene.network)] : []),
+    ...(bands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
-    ...notes,
+    ...notes.map((lines) => lines.join(' ')),
     ...scene.messages.map(describeMessage),
   ];
   return `${sentences.join('. ')}.`;

@@ -2,7 +2,6 @@
 import { greatest, groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
-import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { type LabelRequest, type PlacedLabel, placeLabels } from '../../../geometry/picture/cluster/labels.ts';
 import {
   CLIENT_SIZE,
@@ -66,8 +65,11 @@ const LANE_WIDTH = 26;
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
 
 export function drawCluster({ scene, width, height, hidesVerdicts }: PictureViewProps): ClusterDrawing {
-  const layout = layOutCluster(scene.servers.length, width, height);
-  const clients = clientPositions(scene, layout);
+  const clientIds = [
+    ...new Set([...(scene.focus.clients ?? []), ...scene.messages.flatMap(({ client }) => client ?? [])]),
+  ];
+  const layout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0);
+  const clients = clientPositions(clientIds.slice(0, CORNER_COUNT), layout);
   const endpoints = endpointsOf(layout, clients);
   const route = (fromName: string, toName: string, offset: number): Route => {
     const [from, to] = [endpoints.get(fromName)!, endpoints.get(toName)!];
@@ -106,39 +108,42 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   const serverRequests = scene.servers.flatMap((server) => {
     if (!isServerInFocus(scene.focus, server.id)) return [];
     const details = serverDetailLines(scene, server);
-    const isPlainFollower = server.role === 'follower' && server.status === 'up' && server.nonVoterStatus === undefined;
+    const role = roleLine(server);
     const isCrowded =
       layout.shape === 'grid' || (height < MIN_HEIGHT_FOR_ALL_LABELS && scene.focus.servers === undefined);
-    const lines = isPlainFollower && isCrowded ? details : [roleLine(server), ...details];
+    const lines = role.isOptional && isCrowded ? details : [role, ...details];
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
+  const hasDetails = ({ lines }: Request): boolean => lines.some(({ isOptional }) => !isOptional);
   const requests: readonly Request[] = [
-    ...serverRequests.filter(({ lines }) => lines.length > 1),
+    ...notes.map((lines) => noteRequest(lines, layout)),
+    ...serverRequests.filter(hasDetails),
     ...[...clients].map(([id, { y }]) =>
       symbolRequest(`C${id}`, clientLines(scene, id, hidesVerdicts), { x: 0, y: y < layout.center.y ? 1 : -1 }),
     ),
     ...messageRequests(messages),
-    ...serverRequests.filter(({ lines }) => lines.length === 1),
-    ...faultRequests(bands, linkFaults, notes, layout),
+    ...faultRequests(bands, linkFaults),
+    ...serverRequests.filter((request) => !hasDetails(request)),
   ];
   const symbols = [
     ...[...endpoints.values()].map(({ box }) => box),
     ...linkFaults.map(({ mark }) => boxAround(mark, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
-  const labels = placeLabels(requests, { frame: layout.frame, symbols, routes, textSize: layout.textSize }).flatMap(
-    (label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }),
-  );
+  const barriers = bands.map(({ a, b }) => pointsAlong(a, b));
+  const labels = placeLabels(requests, {
+    frame: layout.frame,
+    symbols,
+    routes,
+    barriers,
+    textSize: layout.textSize,
+  }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
   return { layout, clients, messages, bands, linkFaults, labels };
 }
 
-/** Includes the clients that send or receive the scene's messages. Each client keeps its corner if it can. */
-function clientPositions({ focus, messages }: Scene, layout: ClusterLayout): ReadonlyMap<number, Point> {
+/** Each client keeps its corner if it can. */
+function clientPositions(ids: readonly number[], layout: ClusterLayout): ReadonlyMap<number, Point> {
   if (layout.shape === 'grid') return new Map();
-  const ids = [...new Set([...(focus.clients ?? []), ...messages.flatMap(({ client }) => client ?? [])])].slice(
-    0,
-    CORNER_COUNT,
-  );
   const hasOwnCorners = ids.every((id) => id <= CORNER_COUNT);
   return new Map(ids.map((id, i) => [id, clientPosition(layout, hasOwnCorners ? id - 1 : i)]));
 }
@@ -232,7 +237,7 @@ function messageRequests(messages: readonly DrawnMessage[]): readonly Request[] 
       const [name, ...fields] = messageLines(message);
       const tone = message.client === undefined ? 'term' : 'ink';
       const statusLines = groups(group, (drawn) => drawn.message.status).flatMap(([status, { length }]) => {
-        if (status === 'delivered') return [];
+        if (status === 'delivered' || (status === 'inFlight' && length < group.length)) return [];
         const text = `${length < group.length ? `${length} ` : ''}${MESSAGE_STATUS_LABELS[status]}`;
         return { text, tone: status === 'lost' ? ('danger' as const) : ('muted' as const) };
       });
@@ -249,27 +254,25 @@ function messageRequests(messages: readonly DrawnMessage[]): readonly Request[] 
   );
 }
 
-function faultRequests(
-  bands: readonly PartitionBand[],
-  links: readonly DrawnLinkFault[],
-  notes: readonly string[],
-  { frame, center }: ClusterLayout,
-): readonly Request[] {
-  const linesOf = (text: string): readonly ClusterLabelLine[] => [{ text, isBold: true, tone: 'danger' }];
-  const edgePoints = [frame.top, frame.bottom, center.y].flatMap((y) =>
-    [frame.left, frame.right, center.x].map((x) => ({ x, y })),
-  );
+const faultLine = (text: string): ClusterLabelLine => ({ text, isBold: true, tone: 'danger' });
+
+/** A note about the whole network goes in a corner. */
+function noteRequest(lines: readonly string[], { frame }: ClusterLayout): Request {
+  const points = [frame.top, frame.bottom].flatMap((y) => [frame.left, frame.right].map((x) => ({ x, y })));
+  return { subject: { kind: 'points', points }, lines: lines.map(faultLine) };
+}
+
+function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLinkFault[]): readonly Request[] {
   return [
     ...bands.map(({ a, b }): Request => {
-      const points = [0.08, 0.92, 0.2, 0.8, 0, 1, 0.35, 0.65, 0.5].map((fraction) => pointBetween(a, b, fraction));
-      return { subject: { kind: 'points', points }, lines: linesOf('Partition') };
+      const points = [0, 1, 0.1, 0.9, 0.2, 0.8, 0.35, 0.65, 0.5].map((fraction) => pointBetween(a, b, fraction));
+      return { subject: { kind: 'points', points }, lines: [faultLine('Partition')] };
     }),
     ...groups(links, ({ label }) => label).map(([label, group]): Request => {
       const routes = group.map(({ route, mark }) =>
         pointsAlong(pointBetween(mark, route[0]!, 0.3), pointBetween(mark, route.at(-1)!, 0.3)),
       );
-      return { subject: { kind: 'routes', routes }, lines: linesOf(label) };
+      return { subject: { kind: 'routes', routes }, lines: [faultLine(label)] };
     }),
-    ...notes.map((note): Request => ({ subject: { kind: 'points', points: edgePoints }, lines: linesOf(note) })),
   ];
 }

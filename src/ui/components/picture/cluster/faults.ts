@@ -18,13 +18,16 @@ export interface LinkFault {
 export interface NetworkFaults {
   readonly bands: readonly PartitionBand[];
   readonly links: readonly LinkFault[];
-  /** The faults that have no mark, as text. */
-  readonly notes: readonly string[];
+  /** The faults that have no mark. Each note is a list of lines. */
+  readonly notes: readonly (readonly string[])[];
 }
 
 const MAX_MARKED_LINKS = 12;
 
-export const partitionText = ({ sides }: NetworkState): string => `Partition: ${sides.map(serversText).join(' | ')}`;
+export const partitionLines = ({ sides }: NetworkState): readonly string[] => [
+  'Partition',
+  ...sides.map((side) => `{${serversText(side)}}`),
+];
 
 export function networkFaults(network: NetworkState, layout: ClusterLayout): NetworkFaults {
   const { sides, cuts, settings } = network;
@@ -38,11 +41,11 @@ export function networkFaults(network: NetworkState, layout: ClusterLayout): Net
   const canMarkLinks = layout.shape !== 'grid' && links.length <= MAX_MARKED_LINKS;
   const hasOtherFaults = links.some(({ from, to }) => !isAcrossPartition([from, to]));
   const notes = [
-    sides.length > 0 && bands.length === 0 ? partitionText(network) : '',
-    hasOtherFaults && !canMarkLinks ? 'Some links are cut, slow or flaky' : '',
-    settings.loss > 0 ? `The network loses ${formatPerMille(settings.loss)} of messages` : '',
+    sides.length > 0 && bands.length === 0 ? partitionLines(network) : [],
+    hasOtherFaults && !canMarkLinks ? ['Some links are cut, slow or flaky'] : [],
+    settings.loss > 0 ? [`Message loss: ${formatPerMille(settings.loss)}`] : [],
   ];
-  return { bands, links: canMarkLinks ? links : [], notes: notes.filter(Boolean) };
+  return { bands, links: canMarkLinks ? links : [], notes: notes.filter(({ length }) => length > 0) };
 }
 
 /** Returns one band around each side but the largest, or none at all if straight bands can't separate the sides. */
@@ -58,7 +61,7 @@ function partitionBands(
       const [inside, outside] = [true, false].map((wanted) =>
         positions.filter((_, i) => side.includes(i + 1) === wanted),
       );
-      const band = separatingBand(inside!, outside!, 1.25 * radius, frame);
+      const band = separatingBand(inside!, outside!, 1.4 * radius, frame);
       // Servers in a row give the band no length, so it spans the picture's height instead.
       return band && shape === 'row' ? { a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } } : band;
     });

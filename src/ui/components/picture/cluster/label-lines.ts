@@ -37,11 +37,13 @@ export function serverDetailLines(scene: Scene, server: ServerState): readonly C
   ];
 }
 
-export const roleLine = (server: ServerState): ClusterLabelLine => ({
-  text: roleLabel(server),
-  isBold: true,
-  tone: server.status === 'up' ? 'ink' : 'danger',
-});
+export function roleLine(server: ServerState): ClusterLabelLine {
+  const { role, status, nonVoterStatus } = server;
+  const text = roleLabel(server);
+  if (status !== 'up') return { text, isBold: true, tone: 'danger' };
+  const isPlainFollower = role === 'follower' && nonVoterStatus === undefined;
+  return isPlainFollower ? { text, tone: 'muted', isOptional: true } : { text, isBold: true };
+}
 
 function fieldLines(scene: Scene, server: ServerState): readonly ClusterLabelLine[] {
   return printedFields(scene).flatMap((field) => {
@@ -66,9 +68,10 @@ function actionLines({ focus, activity }: Scene, { id, role, status }: ServerSta
   if (status === 'down') return [];
   const isWorthSaying = (outcome: EventOutcome): boolean => {
     if (outcome.what === 'votes') return !focus.fields?.includes('votedFor');
-    // The bullet shows a follower's new term, and a leader has obviously won its election.
+    // The bullet already shows a follower's new term.
     if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
-    return outcome.what !== 'becomesLeader' && outcomeLabel(outcome) !== '';
+    if (outcome.what === 'learnsCommit') return focus.fields?.includes('commitIndex') === true;
+    return outcomeLabel(outcome) !== '';
   };
   const allEvents = activity[id - 1]!.recentOutcomes;
   // The steps of an election are no longer news once the server has won it.
@@ -78,7 +81,7 @@ function actionLines({ focus, activity }: Scene, { id, role, status }: ServerSta
     .map((outcomes) => outcomes.filter(isWorthSaying));
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
-  return outcomes.slice(0, 2).map((outcome) => ({ text: outcomeLabel(outcome) }));
+  return outcomes.slice(0, 2).map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
 }
 
 /** Counts the votes that a candidate has received, if the picture is about votes. */

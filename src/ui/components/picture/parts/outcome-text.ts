@@ -57,7 +57,7 @@ export function outcomeLabel(outcome: EventOutcome): string {
 /** A rule reports the values that it looked at, so they tell which condition failed. */
 function denialReason({ votedFor, lastLogTerm, leaderId, currentTerm }: Facts): string {
   if (lastLogTerm !== undefined) return 'outdated log';
-  if (leaderId) return `has heard from S${leaderId}`;
+  if (leaderId) return 'knows a leader';
   if (votedFor !== undefined) return 'already voted';
   return currentTerm === undefined ? 'a leader may be active' : 'stale term';
 }

@@ -1,5 +1,5 @@
 /** Places the labels of the cluster picture next to the things they name, where they cover nothing. */
-import { range } from 'd3';
+import { range, sum } from 'd3';
 import {
   type Box,
   boxAround,
@@ -16,6 +16,8 @@ import { pointOnRoute, type Route } from './routes.ts';
 export interface LabelLine {
   readonly text: string;
   readonly isBold?: boolean;
+  /** If space is short, this line is the first to be left out. */
+  readonly isOptional?: boolean;
 }
 
 /** What a label names. It goes next to a symbol, beside one of several routes, or on one of several points. */
@@ -36,12 +38,16 @@ export interface PlacedLabel<Line extends LabelLine> {
   readonly size: number;
   /** A line that had to wrap appears once for each of its pieces. */
   readonly lines: readonly Line[];
+  /** The number of required lines that did not fit. */
+  readonly omittedCount: number;
 }
 
 export interface LabelSurroundings {
   readonly frame: Box;
   readonly symbols: readonly Box[];
   readonly routes: readonly Route[];
+  /** Other lines, such as a partition's band. Only a label that goes on one of several points may cover them. */
+  readonly barriers: readonly Route[];
   readonly textSize: number;
 }
 
@@ -51,65 +57,108 @@ interface Size {
 }
 
 /** The widths at which lines wrap, in multiples of the text size. They are tried in this order. */
-const WRAP_WIDTHS = [13, 9, 6.8];
+const WRAP_WIDTHS = [15, 10, 6.8];
 const ROUTE_CLEARANCE = 11;
 const ROUTE_FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const DIRECTIONS = range(32).map((i) => ({ x: Math.cos((i * Math.PI) / 16), y: Math.sin((i * Math.PI) / 16) }));
 
-/** Earlier requests get the better places. The result has null for a label that fits nowhere. */
+/**
+ * Earlier requests get the better places. If that leaves out some text, the labels of routes get to go first. The result
+ * has null for a label that fits nowhere.
+ */
 export function placeLabels<Line extends LabelLine>(
   requests: readonly LabelRequest<Line>[],
   surroundings: LabelSurroundings,
 ): readonly (PlacedLabel<Line> | null)[] {
-  const takenBoxes: Box[] = [];
-  return requests.map((request) => {
-    const label = placeLabel(request, surroundings, takenBoxes);
-    // The margin keeps two labels from reading as one.
-    if (label !== null) takenBoxes.push(insetBox(label.box, -9));
-    return label;
-  });
+  const placeInOrder = (orderedRequests: readonly LabelRequest<Line>[]) => {
+    const labels = new Map<LabelRequest<Line>, PlacedLabel<Line>>();
+    for (const request of orderedRequests) {
+      // The margin keeps two labels from reading as one.
+      const label = placeLabel(
+        request,
+        surroundings,
+        [...labels.values()].map(({ box }) => insetBox(box, -9)),
+      );
+      if (label !== null) labels.set(request, label);
+    }
+    const omittedCount = sum(
+      requests,
+      (request) => labels.get(request)?.omittedCount ?? 2 * requiredLines(request).length,
+    );
+    return { labels, omittedCount };
+  };
+  const isForRoute = ({ subject }: LabelRequest<Line>): number => Number(subject.kind === 'routes');
+  const first = placeInOrder(requests);
+  const second =
+    first.omittedCount === 0 ? first : placeInOrder(requests.toSorted((a, b) => isForRoute(b) - isForRoute(a)));
+  const { labels } = second.omittedCount < first.omittedCount ? second : first;
+  return requests.map((request) => labels.get(request) ?? null);
 }
 
+const requiredLines = <Line extends LabelLine>({ lines }: LabelRequest<Line>): readonly Line[] =>
+  lines.filter(({ isOptional }) => !isOptional);
+
 function placeLabel<Line extends LabelLine>(
-  { subject, lines: allLines }: LabelRequest<Line>,
+  request: LabelRequest<Line>,
   surroundings: LabelSurroundings,
   takenBoxes: readonly Box[],
 ): PlacedLabel<Line> | null {
-  const { frame, symbols, routes, textSize } = surroundings;
+  const { subject } = request;
+  const { frame, symbols, routes, barriers, textSize } = surroundings;
   const obstacles = [...symbols, ...takenBoxes];
-  const isFree = (box: Box): boolean =>
-    !obstacles.some((other) => boxesOverlap(box, other)) &&
-    !routes.some((route) => route.some((point) => distanceToBox(point, box) < ROUTE_CLEARANCE));
-  // A label that is as close to something else as to its subject is misleading, so such a place is a last resort.
-  const searches = [(box: Box) => isFree(box) && isUnambiguous(box, subject, surroundings), isFree];
-  for (let lineCount = allLines.length; lineCount > 0; lineCount--)
-    for (const accepts of searches)
-      for (const { lines, size, extent } of formsOf(allLines.slice(0, lineCount), textSize)) {
+  const linePoints = (subject.kind === 'points' ? routes : [...routes, ...barriers]).flat();
+  const isFree = (box: Box): boolean => {
+    const clearedBox = insetBox(box, -ROUTE_CLEARANCE / Math.SQRT2);
+    return (
+      !obstacles.some((other) => boxesOverlap(box, other)) &&
+      !linePoints.some(
+        ({ x, y }) => x > clearedBox.left && x < clearedBox.right && y > clearedBox.top && y < clearedBox.bottom,
+      )
+    );
+  };
+  const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
+  // A message's label has the color of its arrow, so as a last resort it may be just as close to another arrow.
+  const tests = subject.kind === 'routes' ? [isClear, isFree] : [isClear];
+  const required = requiredLines(request);
+  const shorterTexts = range(required.length, 0, -1).map((count) => required.slice(0, count));
+  for (const text of required.length < request.lines.length ? [request.lines, ...shorterTexts] : shorterTexts)
+    for (const accepts of tests)
+      for (const { lines, size, extent } of formsOf(text, textSize)) {
         if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
         const boxes = candidateCenters(subject, extent).map((center) => boxInFrame(center, extent, frame));
         const box = boxes.find(accepts);
-        if (box) return { box, anchor: anchorOf(box, subject), size, lines };
+        const omittedCount = Math.max(0, required.length - text.length);
+        if (box) return { box, anchor: anchorOf(box, subject), size, lines, omittedCount };
       }
   return null;
 }
 
-/** Yields the ways to set some lines, from large and wide to small and narrow. */
+/** Yields the ways to set some lines, from wide and large to narrow and small. */
 function* formsOf<Line extends LabelLine>(unwrappedLines: readonly Line[], textSize: number) {
-  for (const size of new Set([textSize, MIN_TEXT_SIZE])) {
-    let previousLineCount = 0;
-    for (const wrapWidth of WRAP_WIDTHS) {
-      const lines = unwrappedLines.flatMap((line) => {
-        // Names such as lastIncludedIndex stay in one piece.
-        const wordWidths = line.text.split(' ').map((word) => lineWidth(word, size, line.isBold));
-        const maxWidth = Math.max(wrapWidth * size, Math.min(WRAP_WIDTHS[0]! * size, Math.max(...wordWidths)));
-        return wrapText(line.text, maxWidth, size, line.isBold).map((text) => ({ ...line, text }));
-      });
+  let previousLineCount = 0;
+  for (const wrapWidth of WRAP_WIDTHS) {
+    const lines = unwrappedLines.flatMap((line) => wrapEvenly(line, wrapWidth).map((text) => ({ ...line, text })));
+    if (lines.length === previousLineCount) continue;
+    previousLineCount = lines.length;
+    for (const size of new Set([textSize, MIN_TEXT_SIZE])) {
       const width = Math.max(...lines.map(({ text, isBold }) => lineWidth(text, size, isBold)));
-      if (lines.length > previousLineCount)
-        yield { lines, size, extent: { width, height: lines.length * lineHeightOf(size) } };
-      previousLineCount = lines.length;
+      yield { lines, size, extent: { width, height: lines.length * lineHeightOf(size) } };
     }
   }
+}
+
+/** Wraps a line into pieces of similar width. `maxWidth` is in multiples of the text size. */
+function wrapEvenly({ text, isBold }: LabelLine, maxWidth: number): readonly string[] {
+  // Names such as lastIncludedIndex stay in one piece.
+  const wordWidth = Math.min(WRAP_WIDTHS[0]!, Math.max(...text.split(' ').map((word) => lineWidth(word, 1, isBold))));
+  const wrap = (width: number): readonly string[] => wrapText(text, Math.max(width, wordWidth), 1, isBold);
+  const pieces = wrap(maxWidth);
+  if (pieces.length === 1) return pieces;
+  return (
+    range(maxWidth / 2, maxWidth)
+      .map(wrap)
+      .find(({ length }) => length === pieces.length) ?? pieces
+  );
 }
 
 /** Lists the places for a label's center, best first. */
@@ -120,9 +169,14 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
     const center = boxCenter(box);
     const [reachX, reachY] = [(box.right - box.left + width) / 2 + 8, (box.bottom - box.top + height) / 2 + 1];
     const agreement = ({ x, y }: Point): number => x * preferredDirection.x + y * preferredDirection.y;
-    return DIRECTIONS.toSorted((a, b) => agreement(b) - agreement(a)).map(({ x, y }) => {
+    return DIRECTIONS.toSorted((a, b) => agreement(b) - agreement(a)).flatMap(({ x, y }) => {
       const stretch = 1 / Math.max(Math.abs(x), Math.abs(y));
-      return { x: center.x + x * stretch * reachX, y: center.y + y * stretch * reachY };
+      // Moving a label a little farther to the side often clears an arrow.
+      const sideGaps = Math.abs(x) > Math.abs(y) ? [0, 20, 44] : [0];
+      return sideGaps.map((gap) => ({
+        x: center.x + x * stretch * (reachX + gap),
+        y: center.y + y * stretch * reachY,
+      }));
     });
   }
   return [2, 16, 36].flatMap((gap) =>
@@ -154,7 +208,7 @@ function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes }: Lab
   if (subject.kind === 'points') return true;
   if (subject.kind === 'symbol') {
     const ownDistance = distanceToBox(boxCenter(subject.box), box);
-    return symbols.every((other) => other === subject.box || distanceToBox(boxCenter(other), box) > ownDistance + 12);
+    return symbols.every((other) => other === subject.box || distanceToBox(boxCenter(other), box) > ownDistance + 8);
   }
   const distanceTo = (route: Route): number => Math.min(...route.map((point) => distanceToBox(point, box)));
   const ownDistance = Math.min(...subject.routes.map(distanceTo));

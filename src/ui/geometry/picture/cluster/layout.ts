@@ -1,6 +1,6 @@
 /**
- * Positions the servers and clients of the cluster picture. The positions depend only on the number of servers and on
- * the size of the picture, so they stay the same from slide to slide.
+ * Positions the servers and clients of the cluster picture. The positions don't depend on the servers' state, so they
+ * stay the same from slide to slide.
  */
 import { range } from 'd3';
 import type { Box, Point } from '../../plane.ts';
@@ -29,16 +29,19 @@ const MIN_RADIUS = 20;
 /** The width that a server and the bullet of its term need in a row or a grid. */
 const MIN_CELL_WITH_TERM = 78;
 
-export function layOutCluster(serverCount: number, width: number, height: number): ClusterLayout {
+export function layOutCluster(serverCount: number, width: number, height: number, hasClients: boolean): ClusterLayout {
   const isLarge = width >= 1000 && height >= 340;
   const margin = isLarge ? 28 : 10;
   const frame = { left: margin, top: 4, right: width - margin, bottom: height - 4 };
   const shared = { frame, center: { x: width / 2, y: height / 2 }, textSize: isLarge ? 26 : MIN_TEXT_SIZE };
   if (serverCount > MAX_RING_SERVERS) return { ...shared, ...grid(serverCount, frame) };
-  const fitsInRow = width / serverCount >= MIN_CELL_WITH_TERM;
+  // In a low picture, the clients in the corners are level with the row.
+  const rowWidth = hasClients && height < 300 ? width - 2 * (margin + CLIENT_SIZE.width + 16) : width - 2 * margin;
+  const fitsInRow = rowWidth / serverCount >= MIN_CELL_WITH_TERM;
   if (serverCount < 3 || (height < MIN_RING_HEIGHT && fitsInRow))
-    return { ...shared, ...row(serverCount, width, height) };
-  if (height < (serverCount > 6 ? 280 : MIN_RING_HEIGHT)) return { ...shared, ...grid(serverCount, frame) };
+    return { ...shared, ...row(serverCount, rowWidth, shared.center) };
+  if (height < (serverCount > 7 ? 340 : serverCount > 5 ? 280 : MIN_RING_HEIGHT))
+    return { ...shared, ...grid(serverCount, frame) };
   return { ...shared, ...ring(serverCount, width, height) };
 }
 
@@ -62,12 +65,12 @@ function ring(serverCount: number, width: number, height: number): Arrangement {
   return { shape: 'ring', radius, positions, hasRoomForTerms: true };
 }
 
-function row(serverCount: number, width: number, height: number): Arrangement {
+function row(serverCount: number, width: number, center: Point): Arrangement {
   const spacing = Math.min(width / serverCount, 480);
-  const radius = Math.round(Math.max(MIN_RADIUS, Math.min(56, spacing / 4.4, height / 6)));
+  const radius = Math.round(Math.max(MIN_RADIUS, Math.min(56, spacing / 4.4, center.y / 3)));
   const positions = range(serverCount).map((i) => ({
-    x: width / 2 + (i - (serverCount - 1) / 2) * spacing,
-    y: height / 2,
+    x: center.x + (i - (serverCount - 1) / 2) * spacing,
+    y: center.y,
   }));
   return { shape: 'row', radius, positions, hasRoomForTerms: true };
 }
