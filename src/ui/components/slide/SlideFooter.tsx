@@ -1,21 +1,21 @@
 import { Fragment, type ReactNode } from 'react';
-import type { FooterContent } from './layout.ts';
+import type { FooterContent, FooterLayout } from './layout.ts';
 import styles from './SlideFooter.module.css';
 import { SlideText } from './SlideText.tsx';
 
 interface Props {
   readonly paragraphs: FooterContent['paragraphs'];
-  readonly fontSize: number;
+  readonly layout: FooterLayout;
   readonly height: number;
   /** The options of a question. */
   readonly children?: ReactNode;
 }
 
 /** The caption and the question below a slide's picture. */
-export function SlideFooter({ paragraphs, fontSize, height, children }: Props) {
+export function SlideFooter({ paragraphs, layout: { fontSize, hasColumns }, height, children }: Props) {
   return (
     <div className={styles.footer} style={{ fontSize, minHeight: height }} data-slide-footer="">
-      <div className={styles.paragraphs}>
+      <div className={hasColumns ? styles.columns : styles.paragraphs}>
         {paragraphs.map((runs, i) => (
           <p key={i}>
             {runs.map(({ text, isBold }, j) => {

@@ -1,6 +1,6 @@
 import { max } from 'd3';
 import type { ReactNode } from 'react';
-import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { questionText } from '../question/text.ts';
 import { TickOrCross } from '../question/TickOrCross.tsx';
 import type { OptionsLayout } from './layout.ts';
@@ -11,11 +11,18 @@ import { slideText } from './text.ts';
 /** A show of hands. Its counts stay hidden until the answer is revealed, so that they don't sway the class. */
 export interface SlidePoll {
   readonly handCounts: readonly number[];
-  /** Makes each option a button. */
+  /** Makes each option a button that counts a hand. */
   readonly onCountHand?: ((option: number) => void) | undefined;
+  /** Makes each option a button, for a reader who answers without a class. */
+  readonly onChoose?: ((option: number) => void) | undefined;
+  /** That reader's answer. */
+  readonly chosenOption?: number | undefined;
   /** Renders a field for typing an option's count. */
   readonly renderCountField?: ((option: number) => ReactNode) | undefined;
 }
+
+/** A list of terms, whose spaces are widened so that it doesn't read as one number. */
+const LOG_PATTERN = /^\d+( \d+)+$/;
 
 interface Props {
   readonly choices: readonly AnswerOption[];
@@ -26,7 +33,7 @@ interface Props {
 
 /** The lettered options of a question. Revealing the answer changes neither their text nor their places. */
 export function SlideOptions({ choices, layout: { fontSize, widths, height }, isRevealed, poll }: Props) {
-  const { handCounts = [], onCountHand, renderCountField } = poll ?? {};
+  const { handCounts = [], onCountHand, onChoose, chosenOption, renderCountField } = poll ?? {};
   const highestCount = isRevealed ? (max(handCounts) ?? 0) : 0;
   const gridTemplateColumns = widths?.map((width) => `minmax(0, ${width}fr)`).join(' ');
   return (
@@ -42,13 +49,22 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
         return (
           <li key={i} className={styles.option} data-right={isCorrect || undefined}>
             <b className={styles.letter}>{letter}</b>{' '}
-            <span className={styles.label}>
-              <SlideText text={optionText(choice)} />
+            <span className={styles.label} data-log={LOG_PATTERN.test(choice.text) || undefined}>
+              {choice.detail ? (
+                <>
+                  <b>
+                    <SlideText text={`${choice.text}.`} />
+                  </b>{' '}
+                  <SlideText text={choice.detail} />
+                </>
+              ) : (
+                <SlideText text={choice.text} />
+              )}
             </span>
             {onCountHand && (
               <button
                 type="button"
-                className={styles.countButton}
+                className={styles.cover}
                 aria-label={slideText.countHandFor(letter)}
                 title={slideText.countHand}
                 // Keep a click from moving the focus, so that Enter still reveals the answer.
@@ -56,10 +72,21 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
                 onClick={() => onCountHand(i)}
               />
             )}
+            {onChoose && (
+              <button
+                type="button"
+                className={styles.cover}
+                aria-label={slideText.choose(letter)}
+                onClick={() => onChoose(i)}
+              />
+            )}
             {highestCount > 0 && <i className={styles.bar} style={{ width: `${(100 * count) / highestCount}%` }} />}
             <span className={styles.result}>
               {renderCountField?.(i)}
               {isCorrect && <TickOrCross isCorrect label={slideText.correct} />}
+              {isRevealed && !isCorrect && i === chosenOption && (
+                <TickOrCross isCorrect={false} label={questionText.yourAnswer} />
+              )}
               {highestCount > 0 && (
                 <b role="img" aria-label={slideText.answerCount(count)}>
                   {count}

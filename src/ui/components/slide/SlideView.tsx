@@ -79,14 +79,13 @@ export function SlideView({
       <div className={styles.picture}>
         {children ??
           (scene && (
-            <Picture {...{ scene, hidesVerdicts }} {...pictureSizeFor(size, footerHeight, scene.focus.views.length)} />
+            <Picture
+              {...{ scene, hidesVerdicts }}
+              {...pictureSizeFor(size, footerHeight, scene.comparison ? 2 : scene.focus.views.length)}
+            />
           ))}
       </div>
-      <SlideFooter
-        paragraphs={isApproaching ? [] : content.paragraphs}
-        fontSize={footer.fontSize}
-        height={footerHeight}
-      >
+      <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>
         {choices.length > 0 && (
           <SlideOptions {...{ choices, poll }} layout={footer.options} isRevealed={slide.kind === 'answer'} />
         )}

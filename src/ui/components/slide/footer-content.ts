@@ -25,7 +25,10 @@ export function footerContentOf(
   choices: readonly AnswerOption[],
   { handCounts, instruction }: FooterExtras = { handCounts: [], instruction: '' },
 ): FooterContent {
-  const { kind, caption, question } = slide;
+  const { kind, comparison, question } = slide;
+  if (question === null && comparison !== undefined)
+    return { paragraphs: [[{ text: slide.caption }], [{ text: comparison.caption }]], options: [], isSplit: true };
+  const caption = comparison === undefined ? slide.caption : `${slide.caption} ${comparison.caption}`;
   if (question === null) return { paragraphs: [[{ text: caption }, { text: instruction, isBold: true }]], options: [] };
   const options = choices.map(optionText);
   const questionRun = { text: pollQuestionText(question), isBold: true };

@@ -3,29 +3,31 @@
  * without a DOM. All lengths are slide units: the pixels of a 1280x720 slide.
  */
 import { max, sum } from 'd3';
+import { MAX_VIEW_HEIGHT, MIN_SCALE, MIN_VIEW_HEIGHT, stacksViews } from '../../geometry/picture/picture-size.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../geometry/picture/text.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
 
 export const SLIDE_SIZE: ElementSize = { width: 1280, height: 720 };
-/** The smallest text on any screen, in CSS pixels. */
-const MIN_SCREEN_TEXT_SIZE = 13;
 
 /** Returns the CSS pixels per slide unit. In a small box, the slide gets fewer units instead of unreadable text. */
 export const slideScaleFor = ({ width, height }: ElementSize): number =>
-  Math.max(MIN_SCREEN_TEXT_SIZE / MIN_TEXT_SIZE, Math.min(width / SLIDE_SIZE.width, height / SLIDE_SIZE.height));
+  Math.max(MIN_SCALE, Math.min(width / SLIDE_SIZE.width, height / SLIDE_SIZE.height));
 
 /** `narrow` is for a phone, where the buttons get their own row. `short` is for a small iframe. */
 export type SlideForm = 'full' | 'short' | 'narrow';
 
 export const slideFormOf = ({ width, height }: ElementSize): SlideForm =>
-  width < 900 ? 'narrow' : Math.round(height) < SLIDE_SIZE.height ? 'short' : 'full';
+  stacksViews(width) ? 'narrow' : Math.round(height) < SLIDE_SIZE.height ? 'short' : 'full';
 
 export const HEADER_HEIGHT: Readonly<Record<SlideForm, number>> = { full: 108, short: 80, narrow: 216 };
 export const MARGIN: Readonly<Record<SlideForm, number>> = { full: 36, short: 20, narrow: 20 };
 
+/** `lineWidth` is about a tenth too wide for ordinary sentences, which would waste lines. */
+const WIDTH_CORRECTION = 0.95;
+
 /** The width of text as a slide draws it, without backticks. */
 export const slideTextWidth = (text: string, fontSize: number, isBold = false): number =>
-  lineWidth(text.replaceAll('`', ''), fontSize, isBold);
+  WIDTH_CORRECTION * lineWidth(text.replaceAll('`', ''), fontSize, isBold);
 
 export interface TextRun {
   readonly text: string;
@@ -53,6 +55,8 @@ export function countLines(runs: readonly TextRun[], width: number, fontSize: nu
 export interface FooterContent {
   readonly paragraphs: readonly (readonly TextRun[])[];
   readonly options: readonly string[];
+  /** Each paragraph belongs below one half of a split view. */
+  readonly isSplit?: boolean;
 }
 
 export interface OptionsLayout {
@@ -63,6 +67,8 @@ export interface OptionsLayout {
 }
 
 export interface FooterLayout {
+  /** Whether the paragraphs are side by side. */
+  readonly hasColumns: boolean;
   readonly fontSize: number;
   readonly options: OptionsLayout;
   readonly height: number;
@@ -80,24 +86,27 @@ const MIN_OPTION_HEIGHT = 50;
 
 const MAX_LINES_IN_A_ROW = 4;
 const MIN_FOOTER_HEIGHT = 108;
-/** The views are designed for heights in this range. */
-const PICTURE_HEIGHT = { min: 440, max: 560 };
 const MAX_PICTURE_WIDTH = 1440;
 
 /**
  * Chooses the largest text that leaves the picture its height. Only a scenario's long note makes the footer taller, and
  * its text goes below the usual minimum only if the footer would take more than half of the slide.
  */
-export function layOutFooter({ paragraphs, options }: FooterContent, size: ElementSize): FooterLayout {
+export function layOutFooter({ paragraphs, options, isSplit = false }: FooterContent, size: ElementSize): FooterLayout {
   const form = slideFormOf(size);
   const width = size.width - 2 * MARGIN[form];
+  const hasColumns = isSplit && !stacksViews(size.width);
+  const countAllLines = (fontSize: number): number =>
+    hasColumns
+      ? max(paragraphs, (runs) => countLines(runs, width / 2 - MARGIN[form], fontSize))!
+      : sum(paragraphs, (runs) => countLines(runs, width, fontSize));
   const layOut = (fontSize: number): FooterLayout => {
     const optionsLayout = layOutOptions(options, width, Math.min(fontSize, 24), form);
-    const textHeight = sum(paragraphs, (runs) => countLines(runs, width, fontSize)) * fontSize * LINE_HEIGHT;
+    const textHeight = countAllLines(fontSize) * fontSize * LINE_HEIGHT;
     const height = FOOTER_PADDING + textHeight + (options.length > 0 ? GAP + optionsLayout.height : 0);
-    return { fontSize, options: optionsLayout, height: Math.ceil(height) };
+    return { hasColumns, fontSize, options: optionsLayout, height: Math.ceil(height) };
   };
-  const usualHeight = options.length > 0 ? size.height - HEADER_HEIGHT[form] - PICTURE_HEIGHT.min : MIN_FOOTER_HEIGHT;
+  const usualHeight = options.length > 0 ? size.height - HEADER_HEIGHT[form] - MIN_VIEW_HEIGHT : MIN_FOOTER_HEIGHT;
   const attempts = [
     ...(options.length > 0 ? [24] : [28, 26, 24]).map((fontSize) => ({ fontSize, maxHeight: usualHeight })),
     ...(form === 'full' ? [22, 20, 18, 16] : [22]).map((fontSize) => ({ fontSize, maxHeight: size.height / 2 })),
@@ -141,10 +150,10 @@ function narrowestWidth(text: string, lineCount: number, fontSize: number): numb
 export function pictureSizeFor(size: ElementSize, footerHeight: number, viewCount: number): ElementSize {
   const form = slideFormOf(size);
   const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight);
-  const stackedViewCount = form === 'narrow' ? viewCount : 1;
-  const enlargement = Math.max(1, PICTURE_HEIGHT.min / height);
+  const stackedViewCount = stacksViews(size.width) ? viewCount : 1;
+  const enlargement = Math.max(1, MIN_VIEW_HEIGHT / height);
   return {
     width: Math.round(Math.min(size.width * enlargement, MAX_PICTURE_WIDTH)),
-    height: Math.round(Math.min(height * enlargement, PICTURE_HEIGHT.max * stackedViewCount)),
+    height: Math.round(Math.min(height * enlargement, MAX_VIEW_HEIGHT * stackedViewCount)),
   };
 }

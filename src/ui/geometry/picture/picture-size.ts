@@ -12,11 +12,11 @@ export interface FittedPictureSize extends PictureSize {
 
 const MIN_WIDTH = 600;
 const MAX_WIDTH = 1280;
-const MIN_VIEW_HEIGHT = 440;
-const MAX_VIEW_HEIGHT = 560;
+export const MIN_VIEW_HEIGHT = 440;
+export const MAX_VIEW_HEIGHT = 560;
 const MIN_WIDTH_FOR_TWO_VIEWS = 1000;
 /** The smallest text has 22 units, and it must have 13 pixels on the screen. */
-const MIN_SCALE = 0.6;
+export const MIN_SCALE = 0.6;
 
 /** Whether a picture of this width draws its views above each other instead of side by side. */
 export const stacksViews = (width: number): boolean => width < MIN_WIDTH_FOR_TWO_VIEWS;

@@ -1,0 +1,80 @@
+import { render, screen } from '@testing-library/react';
+import type { ComponentProps } from 'react';
+import { expect, test } from 'vitest';
+import { slidesOf } from '../../../content/lessons/slides.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { SlideView } from './SlideView.tsx';
+
+const focus = { views: ['cluster'] } as const;
+const lesson = {
+  title: 'Elections',
+  sections: ['§5.2'],
+  runs: { run: { text: '' } },
+  steps: [
+    { id: 'start', text: '', slide: { headline: 'S1 times out', caption: 'No heartbeat arrived.', focus } },
+    {
+      id: 'votes',
+      text: '',
+      slide: { headline: 'S1 has two votes', caption: '', focus },
+      question: {
+        text: 'Does S1 win?',
+        prompt: {
+          kind: 'choice',
+          answers: [
+            { text: 'Yes', detail: 'Half is enough.', misconception: 'half of the votes win' },
+            { text: 'No', detail: 'It needs three.', right: true },
+          ],
+        },
+        answerSlide: { headline: 'S1 has no majority', caption: 'Two of four is only half.' },
+      },
+    },
+  ],
+} as unknown as Lesson;
+const [statement, question, answer] = slidesOf(lesson);
+
+const sceneWith = (changes: object = {}) =>
+  ({ focus, servers: [], violations: [], disabledRules: [], linearizability: null, ...changes }) as unknown as Scene;
+
+/** The children replace the picture, so the scene needs only the fields that the header and the footer read. */
+const slideView = (props: Partial<ComponentProps<typeof SlideView>>) => (
+  <SlideView lesson={lesson} slide={statement!} scene={sceneWith()} {...props}>
+    <div />
+  </SlideView>
+);
+const optionTexts = () => screen.getAllByRole('listitem').map(({ textContent }) => textContent);
+const textOf = (selector: string) => document.querySelector(selector)!.textContent;
+
+test('revealing the answer marks the correct option, and keeps the full text of all options', () => {
+  const { rerender } = render(slideView({ slide: question! }));
+  expect(optionTexts()).toEqual(['A Yes. Half is enough.', 'B No. It needs three.']);
+  expect(screen.queryByRole('img', { name: 'Correct' })).toBeNull();
+  rerender(slideView({ slide: answer! }));
+  expect(optionTexts()).toEqual(['A Yes. Half is enough.', 'B No. It needs three.']);
+  expect(screen.getByRole('img', { name: 'Correct' }).closest('li')!.textContent).toMatch(/^B/);
+  expect(textOf('header')).toBe('S1 has no majorityElections (§5.2) · Step 2 of 2');
+});
+
+test('the counts of a show of hands appear with the answer, together with the most common mistake', () => {
+  const poll = { handCounts: [12, 5] };
+  const { rerender } = render(slideView({ slide: question!, poll }));
+  expect(textOf('[data-slide-footer]')).not.toMatch(/12|mistake/);
+  rerender(slideView({ slide: answer!, poll }));
+  expect(screen.getByRole('img', { name: '12 answers' })).toBeDefined();
+  expect(textOf('[data-slide-footer]')).toContain('Most common mistake (A): “Half of the votes win.”');
+});
+
+test('the header reports a violation only if the picture shows it and no question is open', () => {
+  const { rerender } = render(slideView({ scene: sceneWith({ violations: [{ check: 'logMatching' }] }) }));
+  expect(textOf('header')).not.toContain('violated');
+  const scene = sceneWith({ violations: [{ check: 'electionSafety' }] });
+  rerender(slideView({ scene, slide: question! }));
+  expect(textOf('header')).not.toContain('violated');
+  rerender(slideView({ scene, slide: answer! }));
+  expect(textOf('header[data-broken]')).toContain('Election Safety is violated');
+});
+
+test('a slide states nothing while the run is still playing toward it', () => {
+  const { container } = render(slideView({ isApproaching: true }));
+  expect(container.textContent).toBe('ElectionsStep 1 of 2');
+});
