@@ -24,13 +24,21 @@ export const leaderIsolated: Lesson = {
       startMarker: 'two-committed',
       jumpsToMarker: true,
       text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
-      view: 'logs',
+      slide: {
+        headline: 'All five servers store two committed entries',
+        caption: 'S1 is the leader of term 1.',
+        focus: { views: ['logs'], fields: ['commitIndex'] },
+      },
     },
     {
       id: 'cut-off',
       startMarker: 'cut-off',
       text: 'A network partition isolates S1, which means that S1 cannot exchange messages with any other server. A client can still reach S1 and sends it three writes.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'A partition isolates the leader',
+        caption: 'A client can still reach S1 and sends it three writes.',
+        focus: { views: ['logs'], fields: ['commitIndex'] },
+      },
       question: {
         text: 'What will S1’s commitIndex be after S1 receives the three writes?',
         prompt: {
@@ -69,6 +77,19 @@ export const leaderIsolated: Lesson = {
         },
         because:
           'S1 appended entries 3 to 5, but its AppendEntries RPCs did not reach any follower, so its commitIndex stays at 2.',
+        answerSlide: {
+          headline: 'S1 appends three entries, but none is committed',
+          caption: 'No follower receives entries 3 to 5, so commitIndex stays at 2.',
+          focus: {
+            views: ['logs'],
+            fields: ['commitIndex'],
+            entries: [
+              { server: 1, index: 3 },
+              { server: 1, index: 4 },
+              { server: 1, index: 5 },
+            ],
+          },
+        },
       },
       claims: ['commits-with-a-majority', 'commit-index-grows'],
     },
@@ -76,7 +97,13 @@ export const leaderIsolated: Lesson = {
       id: 's2-leads',
       startMarker: 's2-leads',
       text: 'S2 stops receiving heartbeats, times out and wins the election for term 2 with votes from S3 and S4.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'The other side elects S2 in term 2',
+        caption:
+          'S2 stops receiving heartbeats and wins with votes from S3 and S4. S1 still considers itself the leader.',
+        focus: { views: ['cluster'] },
+        since: 'three-more',
+      },
       speakerNotes:
         'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
       claims: ['two-leaders-in-different-terms'],
@@ -86,19 +113,28 @@ export const leaderIsolated: Lesson = {
       startMarker: 'both-sides',
       jumpsToMarker: true,
       text: 'S2 accepts two new writes as entries 3 and 4. Four servers store these entries, so both entries are committed.',
-      highlight: [
-        { kind: 'entry', server: 2, index: 3 },
-        { kind: 'entry', server: 2, index: 4 },
-      ],
+      slide: {
+        headline: 'S2’s entries 3 and 4 are committed',
+        caption: 'Four servers store the two new writes. S1 has different entries at the same indexes.',
+        focus: {
+          views: ['logs'],
+          fields: ['commitIndex'],
+          entries: [
+            { server: 2, index: 3 },
+            { server: 2, index: 4 },
+          ],
+        },
+      },
     },
     {
       id: 's1-log',
       startMarker: 'healed',
       text: 'The partition heals. Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 2 },
-      ],
+      slide: {
+        headline: 'The partition heals',
+        caption: 'S2’s next AppendEntries carries entries 3 and 4.',
+        focus: { views: ['logs'], servers: [1, 2] },
+      },
       question: {
         text: 'What will S1’s log be after S2’s AppendEntries arrives? Enter the term of each entry.',
         prompt: {
@@ -144,6 +180,11 @@ export const leaderIsolated: Lesson = {
         },
         because:
           'Two entries conflict if they have the same index but different terms. The first conflict was at index 3, so S1 deleted entry 3 and every entry after it, and then appended S2’s entries (§5.3, rule AE-3).',
+        answerSlide: {
+          headline: 'S1 deletes its entries from the first conflict on',
+          caption: 'The terms differ at index 3, so S2’s entries replace entries 3 to 5.',
+          focus: { views: ['logs'], servers: [1, 2], messages: [{ type: 'AppendEntries', from: 2, to: 1 }] },
+        },
       },
       speakerNotes: 'Have students compare their predictions in pairs before you reveal the answer.',
       claims: ['leaders-only-append', 'terms-grow-along-a-log', 'removes-only-by-replacing'],
@@ -152,11 +193,23 @@ export const leaderIsolated: Lesson = {
       id: 'clients',
       startMarker: 'clients-told',
       text: 'S1 tells the client that the outcome of its three writes is unknown. In general, a leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
+      slide: {
+        headline: 'The outcome of S1’s three writes is unknown',
+        caption:
+          'A leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
+        focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
+      },
       claims: [],
     },
     {
       id: 'summary',
       text: 'Raft does not merge logs after a partition. The committed entries survived, and the three entries that were stored only on S1 were deleted.',
+      slide: {
+        headline: 'Raft does not merge logs after a partition',
+        caption: 'The committed entries survived. The three entries that only S1 stored were deleted.',
+        focus: { views: ['logs'] },
+        since: 'both-sides',
+      },
       claims: ['committed-entries-never-conflict'],
     },
   ],

@@ -25,6 +25,12 @@ export const normalElection: Lesson = {
       run: 'election',
       startMarker: 'followers',
       text: 'Five servers start as followers in term 0, with no leader. Each server picks a random election timeout, which is how long it will wait to hear from a leader before it starts an election (§5.2).',
+      slide: {
+        headline: 'Every follower has a random election timeout',
+        caption:
+          'Five servers start in term 0, with no leader. Each one waits until its election timer expires, and then starts an election.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
       speakerNotes:
         'Point to the rings, which show the election timers. Each server picks its timeout at random and does not know the other servers’ timeouts.',
     },
@@ -32,6 +38,11 @@ export const normalElection: Lesson = {
       id: 'who-campaigns',
       startMarker: 'nearly',
       text: 'The servers have now been waiting for 180 ms. When a follower’s election timer expires, the follower becomes a candidate.',
+      slide: {
+        headline: 'After 180 ms, the timers are still running',
+        caption: 'A follower becomes a candidate when its election timer expires.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
       question: {
         text: 'Which server will become a candidate first?',
         prompt: {
@@ -63,22 +74,39 @@ export const normalElection: Lesson = {
         },
         because:
           'S4’s election timer expired first. A follower that times out starts an election without asking for permission (§5.2, rule EL-1).',
+        answerSlide: {
+          headline: 'S4’s election timer expires first',
+          caption: 'S4 picked the shortest timeout, and it needs no permission to start an election.',
+        },
       },
       claims: [],
     },
     {
       id: 'asks-all',
       text: 'S4 increments its currentTerm to 1, votes for itself and sends RequestVote to all the other servers in parallel. RequestVote is a remote procedure call, or RPC: a request that the receiver answers with a reply.',
-      highlight: [
-        { kind: 'server', server: 4 },
-        { kind: 'message', message: { type: 'RequestVote', from: 4, to: 5 } },
-      ],
+      slide: {
+        headline: 'S4 votes for itself and requests votes',
+        caption: 'S4 increments its currentTerm to 1 and sends RequestVote to all the other servers in parallel.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', fields: ['term'] }], fields: ['votedFor'] },
+        since: 'nearly',
+      },
     },
     {
       id: 'first-voter',
       startMarker: 'first-voter',
       text: 'The first RequestVote reaches S5, which updates its currentTerm to 1 and votes for S4. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'S5 gives its one vote in term 1 to S4',
+        caption:
+          'S5 updates its currentTerm to 1. It records the vote in votedFor, because a server may vote for only one candidate per term.',
+        focus: {
+          views: ['cluster'],
+          servers: [4, 5],
+          messages: [{ type: 'RequestVote', to: 5, fields: ['term'] }],
+          fields: ['votedFor'],
+        },
+        since: 'nearly',
+      },
       speakerNotes:
         'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up-to-date as its own.',
       claims: ['one-vote-per-term'],
@@ -87,8 +115,13 @@ export const normalElection: Lesson = {
       id: 'which-vote',
       startMarker: 'all-voted',
       text: 'All four followers have voted for S4. Their RequestVote replies will arrive in this order: S5, S2, S1, S3.',
+      slide: {
+        headline: 'Four votes are on their way to S4',
+        caption: 'The replies will arrive in this order: S5, S2, S1, S3.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVoteResponse' }], fields: ['votedFor'] },
+      },
       question: {
-        text: 'Select the reply that will make S4 the leader.',
+        text: 'Which server’s reply will make S4 the leader? Select that reply.',
         prompt: {
           kind: 'message',
           correctAnswer: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
@@ -112,6 +145,11 @@ export const normalElection: Lesson = {
         },
         because:
           'S2’s vote gave S4 three of the five votes. A candidate becomes leader as soon as it has votes from a majority of the cluster (§5.2, rule EL-3).',
+        answerSlide: {
+          headline: 'Three of the five votes make S4 the leader',
+          caption: 'S4 has its own vote and S5’s, so S2’s vote completes a majority.',
+          focus: { views: ['votes'] },
+        },
       },
       speakerNotes: 'Before anyone explains, ask for a show of hands for each of the four replies.',
       claims: ['majority-stays-available'],
@@ -120,10 +158,22 @@ export const normalElection: Lesson = {
       id: 'late-votes',
       startMarker: 'late-votes',
       text: 'The votes from S1 and S3 arrive after S4 has already won, so they have no effect.',
+      slide: {
+        headline: 'The last two votes change nothing',
+        caption: 'The votes from S1 and S3 arrive after S4 has already won.',
+        focus: { views: ['cluster'], servers: [1, 3, 4], messages: [{ type: 'RequestVoteResponse' }] },
+        since: 'third-vote',
+      },
     },
     {
       id: 'next-election',
       text: 'As leader, S4 sends periodic heartbeats, which are AppendEntries RPCs with no log entries. The cluster will now run for 350 ms without any failures.',
+      slide: {
+        headline: 'The leader sends periodic heartbeats',
+        caption: 'Nothing fails.',
+        focus: { views: ['cluster'], messages: [{ type: 'AppendEntries' }], fields: ['electionTimer'] },
+        since: 'all-voted',
+      },
       question: {
         text: 'The maximum election timeout is 300 ms. How many new elections will start in the next 350 ms?',
         prompt: {
@@ -131,19 +181,19 @@ export const normalElection: Lesson = {
           answers: [
             {
               text: 'None',
-              detail: 'Each heartbeat resets the election timers.',
+              detail: 'Heartbeats reset the timers.',
               right: true,
             },
             {
               text: 'At least one',
-              detail: 'Every election timer expires within 350 ms.',
+              detail: 'Every timer expires in that time.',
               misconception: 'Election timers expire even while heartbeats are arriving.',
               because: 'A follower resets its election timer every time it receives a heartbeat from S4.',
               proof: 'heartbeat',
             },
             {
               text: 'Two',
-              detail: 'A leader serves for a fixed length of time.',
+              detail: 'A term has a fixed length.',
               misconception: 'A term lasts for a fixed length of time.',
               because: 'Terms have no fixed length. Term 1 continues until some server starts a new election.',
             },
@@ -162,11 +212,25 @@ export const normalElection: Lesson = {
         because:
           'S4’s heartbeats reset each follower’s election timer before it expires, so the cluster stays in term 1.',
         proof: 'heartbeat',
+        answerSlide: {
+          headline: 'Heartbeats keep the followers from timing out',
+          caption: 'Each heartbeat resets a follower’s election timer.',
+          focus: { views: ['timeline'], messages: [{ type: 'AppendEntries' }] },
+        },
       },
     },
     {
       id: 'summary',
+      startMarker: 'third-vote',
+      jumpsToMarker: true,
       text: 'Election timeouts determine which server becomes a candidate first, and a majority vote determines which candidate becomes leader. The next lesson shows what happens when two servers become candidates at the same time.',
+      slide: {
+        headline: 'A timeout starts an election, and a majority ends it',
+        caption:
+          'Election timeouts determine which server becomes a candidate first. A majority vote determines which candidate becomes leader.',
+        focus: { views: ['timeline'], messages: [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }] },
+        since: 'nearly',
+      },
     },
   ],
   quizItemIds: ['q01'],

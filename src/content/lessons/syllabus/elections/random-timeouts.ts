@@ -4,6 +4,7 @@
  */
 import type { Lesson } from '../../types.ts';
 import equalTimeouts from './equal-timeouts.json?raw';
+import randomAgain from './random-again.json?raw';
 
 export const randomTimeouts: Lesson = {
   id: 'random-timeouts',
@@ -19,30 +20,39 @@ export const randomTimeouts: Lesson = {
     'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
     'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
     'minutes. Next: An isolated leader rejoins.',
-  runs: { equal: { text: equalTimeouts } },
+  runs: { equal: { text: equalTimeouts }, random: { text: randomAgain } },
   steps: [
     {
       id: 'leader',
       run: 'equal',
       startMarker: 's3-leads',
       text: 'S3 is the leader. So far, each server has picked its election timeouts at random between 150 and 300 ms.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'Random timeouts give each timer its own length',
+        caption:
+          'S3 is the leader. So far, each server has picked its election timeouts at random between 150 and 300 ms.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
     },
     {
       id: 'equal',
       startMarker: 'together',
       text: 'Now we remove the randomness, so that every election timeout is exactly 150 ms. A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-        { kind: 'server', server: 5 },
-      ],
+      slide: {
+        headline: 'Now every election timeout is exactly 150 ms',
+        caption: 'A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
     },
     {
       id: 'who-asks',
       startMarker: 'crashed',
       text: 'S3 crashes, so the four followers stop receiving heartbeats.',
+      slide: {
+        headline: 'The leader crashes',
+        caption: 'The four followers stop receiving heartbeats.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
       question: {
         text: 'Which servers will become candidates next? Select all that apply.',
         prompt: {
@@ -74,12 +84,22 @@ export const randomTimeouts: Lesson = {
         },
         because:
           'All four election timers expired at the same time, so each of the four servers became a candidate in term 2 and voted for itself (§5.2, rule EL-1).',
+        answerSlide: {
+          headline: 'All four followers time out together',
+          caption: 'Each one becomes a candidate in term 2 and votes for itself.',
+          focus: { views: ['cluster'], fields: ['votedFor'] },
+        },
       },
       claims: [],
     },
     {
       id: 'how-long',
       text: 'The four candidates have sent their RequestVote RPCs. A candidate needs three of the five votes to win. In this run, every message takes exactly the same time to arrive.',
+      slide: {
+        headline: 'Four candidates each need three votes',
+        caption: 'Every message takes exactly the same time to arrive.',
+        focus: { views: ['cluster'], fields: ['votedFor', 'electionTimer'] },
+      },
       question: {
         text: 'When will the four remaining servers elect a leader?',
         prompt: {
@@ -87,7 +107,7 @@ export const randomTimeouts: Lesson = {
           answers: [
             {
               text: 'In term 2',
-              detail: 'The RequestVote RPCs will settle the election.',
+              detail: 'One candidate will win.',
               misconception: 'A candidate withdraws its vote for itself to support another candidate.',
               because:
                 'Each candidate has already voted for itself in term 2, and a vote is final for its term, so every vote request is denied (§5.2).',
@@ -95,20 +115,20 @@ export const randomTimeouts: Lesson = {
             },
             {
               text: 'In term 3',
-              detail: 'After one split vote, one server will time out before the others.',
+              detail: 'One server times out first.',
               misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
               because:
                 'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
               proof: 'term-3',
             },
             {
-              text: 'Not while the timeouts are equal',
-              detail: 'Every term will repeat the split vote.',
+              text: 'Not with equal timeouts',
+              detail: 'The tie repeats.',
               right: true,
             },
             {
               text: 'Never',
-              detail: 'The old leader, S3, has to take part in the election.',
+              detail: 'The old leader has to take part.',
               misconception: 'A cluster cannot hold an election without its old leader.',
               because:
                 'Four of the five servers are up, and a candidate needs only three votes. The elections fail because the votes keep splitting.',
@@ -127,6 +147,12 @@ export const randomTimeouts: Lesson = {
         },
         because:
           'With equal timeouts and no variation in timing, no server ever gets a head start, so term 3 starts exactly as term 2 did.',
+        answerSlide: {
+          headline: 'With equal timeouts, the split vote repeats',
+          caption: 'No server gets a head start, so term 3 starts exactly as term 2 did.',
+          focus: { views: ['timeline'] },
+          since: 'together',
+        },
       },
       speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
       claims: ['one-vote-per-term', 'majority-stays-available'],
@@ -136,6 +162,12 @@ export const randomTimeouts: Lesson = {
       startMarker: 'term-4',
       jumpsToMarker: true,
       text: 'Term 3 has also ended in a split vote. Try to break the tie yourself by making the election timeouts random again.',
+      slide: {
+        headline: 'Term 3 also ends in a split vote',
+        caption: 'Break the tie by making the election timeouts random again.',
+        focus: { views: ['timeline'] },
+        since: 'together',
+      },
       task: {
         instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
@@ -145,11 +177,28 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'chance',
-      text: 'With randomized election timeouts, one server timed out early enough that its RequestVote RPCs arrived while a majority could still vote for it. Raft relies on this randomness to make split votes rare and to resolve them quickly (§5.2, rule EL-2).',
+      run: 'random',
+      startMarker: 'tie-broken',
+      jumpsToMarker: true,
+      text: 'In this run, the maximum is 300 ms again. With randomized election timeouts, one server timed out early enough that its RequestVote RPCs arrived while a majority could still vote for it. Raft relies on this randomness to make split votes rare and to resolve them quickly (§5.2, rule EL-2).',
+      slide: {
+        headline: 'Random timeouts break the tie',
+        caption:
+          'One server times out early enough that its RequestVote RPCs arrive while a majority can still vote for it.',
+        focus: { views: ['timeline'] },
+        since: 'together',
+      },
     },
     {
       id: 'how-much',
       text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
+      slide: {
+        headline: 'A wider range trades split votes for waiting',
+        caption:
+          'A wider timeout range causes fewer split votes, but the average timeout is longer. The experiment in Figure 16 of the paper measures this trade-off.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+        since: 'tie-broken',
+      },
       relatedPage: 'experiment',
       speakerNotes:
         'Before you run the experiment, ask the class which range will have the lowest median election time.',

@@ -24,24 +24,31 @@ export const splitVote: Lesson = {
       run: 'tie',
       startMarker: 'second-candidate',
       text: 'This cluster has four servers, so a majority is three. S1 and S3 time out at almost the same time. Both become candidates in term 1, vote for themselves and send RequestVote RPCs.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'S1 and S3 both become candidates in term 1',
+        caption: 'They time out at almost the same time and vote for themselves. A majority of four is three.',
+        focus: { views: ['votes'] },
+      },
     },
     {
       id: 'first-come',
       startMarker: 'two-and-two',
       text: 'S2 receives S1’s RequestVote first and votes for S1, while S4 receives S3’s RequestVote first and votes for S3. Each server has one vote per term and grants it on a first-come, first-served basis (§5.2, rule RV-2).',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'Each follower votes for the first candidate to ask',
+        caption: 'S1’s RequestVote reaches S2 first, and S3’s reaches S4 first. Each server has one vote per term.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', only: 'delivered' }], fields: ['votedFor'] },
+      },
       claims: ['one-vote-per-term'],
     },
     {
       id: 'who-leads-term-1',
       text: 'The remaining RequestVote RPCs and their replies are about to be delivered.',
+      slide: {
+        headline: 'Two candidates compete for four votes',
+        caption: 'The remaining requests and replies are about to arrive.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', only: 'inFlight' }], fields: ['votedFor'] },
+      },
       question: {
         text: 'Which server will be the leader of term 1?',
         prompt: {
@@ -49,25 +56,25 @@ export const splitVote: Lesson = {
           answers: [
             {
               text: 'S1',
-              detail: 'S1 requested votes first.',
+              detail: 'It asked first.',
               misconception: 'The first candidate wins a tie.',
               because: 'S1 has only its own vote and S2’s, and two votes out of four are not a majority.',
             },
             {
               text: 'S1 or S3',
-              detail: 'One of the voters will change its vote.',
+              detail: 'A voter will change its vote.',
               misconception: 'A server can change its vote within a term.',
               because:
                 'S4 denied its vote to S1, and S2 denied its vote to S3, because a vote is final for its term (§5.2).',
               proof: 's4-refuses',
             },
             {
-              text: 'No server, now or later',
-              detail: 'All the votes have been cast.',
+              text: 'No server',
+              detail: 'All votes are cast.',
               right: true,
             },
             {
-              text: 'Both S1 and S3',
+              text: 'Both',
               detail: 'Each has half of the votes.',
               misconception: 'Half of the votes are enough to win an election.',
               because:
@@ -87,6 +94,11 @@ export const splitVote: Lesson = {
         },
         because:
           'Each candidate has two of the four votes, and every server has voted, so term 1 will never have a leader. An election in which the votes are divided and no candidate wins a majority is called a split vote (§5.2).',
+        answerSlide: {
+          headline: 'A split vote: term 1 will never have a leader',
+          caption: 'Both have two votes, and no votes are left.',
+          focus: { views: ['votes'] },
+        },
       },
       speakerNotes:
         'If students answer that both candidates win, show why a candidate needs more than half of the votes.',
@@ -96,17 +108,24 @@ export const splitVote: Lesson = {
       id: 'still-candidates',
       startMarker: 'clock-runs',
       text: 'S1 and S3 remain candidates. Each of them picked a new election timeout when it started its election, and those timers are now running.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'S1 and S3 remain candidates until they time out',
+        caption: 'Each candidate picked a new random timeout when it started its election.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+        since: 'nobody-wins',
+      },
     },
     {
       id: 'who-leads-next',
       startMarker: 'nearly',
       text: 'A server picks a new random timeout every time it resets its election timer (§5.2, rule EL-2). In this run, no two timers expire at the same time.',
+      slide: {
+        headline: 'The election timers have different lengths',
+        caption: 'Every reset picks a new random timeout.',
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+      },
       question: {
-        text: 'Select the server that will become the next leader.',
+        text: 'Which server will become the next leader?',
         prompt: {
           kind: 'server',
           correctAnswer: [1],
@@ -139,6 +158,11 @@ export const splitVote: Lesson = {
         },
         because:
           'When a candidate’s election timer expires, the candidate starts a new election in the next term (§5.2, rule EL-4). Every server could vote again in term 2, and S1 was the only candidate.',
+        answerSlide: {
+          headline: 'S1 times out first and wins term 2',
+          caption: 'Every server can vote again in term 2, and S1 is the only candidate.',
+          focus: { views: ['votes'] },
+        },
       },
       claims: ['a-later-term-ends-a-tie'],
     },
@@ -146,6 +170,12 @@ export const splitVote: Lesson = {
       id: 'summary',
       startMarker: 'end',
       text: 'Term 1 will never have a leader. The split vote delayed the election of a leader, but no log entries were lost.',
+      slide: {
+        headline: 'A split vote only delays the election',
+        caption: 'Term 1 will never have a leader. The next timeout started term 2, and no log entries were lost.',
+        focus: { views: ['timeline'] },
+        since: 'start',
+      },
       claims: ['a-tie-has-no-leader'],
     },
   ],

@@ -26,51 +26,61 @@ export const deposedLeader: Lesson = {
       startMarker: 'two-copies',
       jumpsToMarker: true,
       text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
-      view: 'logs',
-      highlight: [
-        { kind: 'entry', server: 1, index: 1 },
-        { kind: 'entry', server: 2, index: 1 },
-      ],
+      slide: {
+        headline: 'x=1 is on two of the five servers',
+        caption: 'S1 is the leader of term 1. S2 has stored and acknowledged the entry.',
+        focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
+      },
     },
     {
       id: 's2-leads',
       startMarker: 's2-leads',
       text: 'S2 times out and wins the election for term 2 with votes from S4 and S5. S1 is now a deposed leader: it has been replaced by a leader with a higher term. However, no message from term 2 has reached S1 or S3 yet.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S2 wins term 2, but S1 and S3 don’t know it',
+        caption: 'S1 is now a deposed leader. No message from term 2 has reached S1 or S3.',
+        focus: { views: ['votes'], elections: [{ candidate: 2 }] },
+      },
       speakerNotes: 'Write on the board that S1 and S3 are in term 1, while S2, S4 and S5 are in term 2.',
     },
     {
       id: 'what-becomes-of-x',
       text: 'S1 does not know about term 2. Its AppendEntries RPC with x=1 is about to reach S3, which is still in term 1.',
+      slide: {
+        headline: 'The deposed leader is still replicating x=1',
+        caption: 'S1’s AppendEntries is about to reach S3, which is still in term 1.',
+        focus: { views: ['logs'], messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'entries' }] },
+        since: 's1-leads',
+      },
       question: {
         text: 'What will happen to x=1?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'S3 rejects x=1',
+              text: 'S3 rejects it',
               detail: 'Term 1 is over.',
               misconception: 'Every server learns about a new term as soon as that term has a leader.',
               because: 'S3 has received no message from term 2, so S3 still accepts S1 as the current leader.',
             },
             {
-              text: 'S3 stores x=1, but it is not committed',
-              detail: 'S1 has been deposed.',
+              text: 'Stored, but not committed',
+              detail: 'S1 is deposed.',
               misconception: 'An old leader loses its authority the instant a new leader is elected.',
               because:
                 'Three servers, including S1, stored x=1 while they were in term 1, and the commit rule requires nothing more (§5.3).',
             },
             {
-              text: 'x=1 is committed, but S2 may overwrite it',
-              detail: 'S2 is the new leader.',
+              text: 'Committed, but S2 may overwrite it',
+              detail: 'S2 leads.',
               misconception: 'A new leader might be missing an entry that was committed in an earlier term.',
               because:
                 'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
               proof: 'two-copies',
             },
             {
-              text: 'x=1 is committed and will never be overwritten',
-              detail: 'S2 has the entry too.',
+              text: 'Committed for good',
+              detail: 'S2 has it too.',
               right: true,
             },
           ],
@@ -87,6 +97,11 @@ export const deposedLeader: Lesson = {
         },
         because:
           'S2 acknowledged x=1 while it was still in term 1. The copies on S1, S2 and S3 make three out of five, so x=1 is committed (§5.3, rule CM-1).',
+        answerSlide: {
+          headline: 'The deposed leader’s entry is committed',
+          caption: 'S1, S2 and S3 all stored x=1 while they were in term 1, and they are a majority.',
+          focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
+        },
       },
       speakerNotes: 'Give students two minutes to discuss the question with a neighbor before you reveal the answer.',
       claims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries', 'leaders-only-append'],
@@ -94,14 +109,23 @@ export const deposedLeader: Lesson = {
     {
       id: 'why-safe',
       text: 'The majority that stored x=1 in term 1 must overlap with the majority that elected S2. In this run, the server in both majorities is S2 itself, so the new leader has x=1. The paper uses this overlap to prove Leader Completeness: a committed entry is in the log of every leader of a later term (§5.4.3).',
-      highlight: [{ kind: 'entry', server: 2, index: 1 }],
+      slide: {
+        headline: 'The two majorities overlap, so S2 has x=1',
+        caption:
+          'S2 is in the majority that stored x=1 and in the majority that elected it. This overlap is the reason for Leader Completeness.',
+        focus: { views: ['replicas', 'votes'], entries: [{ server: 1, index: 1 }], elections: [{ candidate: 2 }] },
+      },
       claims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'takes-y',
       startMarker: 'takes-y',
       text: 'S1 still considers itself the leader, so it accepts another write, y=2, and sends the entry to all the other servers.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'S1 accepts another write, y=2',
+        caption: 'S1 still considers itself the leader.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
+      },
       question: {
         text: 'Which of the other servers would accept y=2 from S1? Select all that apply.',
         prompt: {
@@ -151,6 +175,14 @@ export const deposedLeader: Lesson = {
         },
         because:
           'S3 was the only follower still in term 1. S1 and S3 are just two of the five servers, so y=2 cannot be committed in term 1.',
+        answerSlide: {
+          headline: 'Servers in term 2 reject the old leader’s entry',
+          caption: 'Only S3 is still in term 1, so y=2 cannot be committed in that term.',
+          focus: {
+            views: ['cluster', 'logs'],
+            messages: [{ type: 'AppendEntries', from: 1, only: 'delivered', fields: ['term'] }],
+          },
+        },
       },
       claims: ['stale-leader-cannot-commit-new-entries', 'stale-requests-change-nothing'],
     },
@@ -158,16 +190,26 @@ export const deposedLeader: Lesson = {
       id: 's1-steps-down',
       startMarker: 's1-steps-down',
       text: 'S4’s rejection carries term 2, so S1 updates its currentTerm to 2 and steps down (§5.1, rule TM-1).',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'S1 learns of term 2 and steps down',
+        caption: 'S4’s rejection carries term 2, so S1 updates its currentTerm and becomes a follower.',
+        focus: {
+          views: ['cluster'],
+          servers: [1, 4],
+          messages: [{ type: 'AppendEntriesResponse', from: 4, to: 1, fields: ['term'] }],
+        },
+        since: 's4-refuses',
+      },
     },
     {
       id: 's3-log',
       startMarker: 'takes-z',
       text: 'S2 appends z=3 at index 2. Written as a list of terms, S2’s log is 1 2 and S3’s log is 1 1. S2’s AppendEntries RPCs are about to reach S3.',
-      highlight: [
-        { kind: 'log', server: 2 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'S2 appends z=3 at index 2',
+        caption: '',
+        focus: { views: ['logs'], servers: [2, 3] },
+      },
       question: {
         text: 'What will S3’s log be after S2’s AppendEntries RPCs arrive? Enter the term of each entry.',
         prompt: {
@@ -205,6 +247,11 @@ export const deposedLeader: Lesson = {
         },
         because:
           'S3 deleted y=2 because it conflicted with z=3 at index 2. S3 kept x=1 because S2’s log has the same entry at index 1.',
+        answerSlide: {
+          headline: 'S3 keeps x=1 and replaces y=2',
+          caption: 'y=2 conflicts with z=3 at index 2.',
+          focus: { views: ['logs'], servers: [2, 3], messages: [{ type: 'AppendEntries', from: 2, to: 3 }] },
+        },
       },
       claims: ['committed-entries-never-conflict', 'removes-only-by-replacing'],
     },
@@ -212,6 +259,13 @@ export const deposedLeader: Lesson = {
       id: 'summary',
       startMarker: 'all-agree',
       text: 'A deposed leader’s entry can still be committed in the old term, if a majority of the servers acknowledge it while they are in that term. In that case, the new leader is certain to have the entry. If the deposed leader appends an entry after a new leader is elected, that entry cannot be committed in the old term.',
+      slide: {
+        headline: 'x=1 survives the change of leader, but y=2 doesn’t',
+        caption:
+          'A majority stored x=1 in term 1, so the new leader has it. S1 appended y=2 after the election, too late to commit it in term 1.',
+        focus: { views: ['logs'], entries: [{ index: 1 }] },
+        since: 'takes-z',
+      },
       claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],

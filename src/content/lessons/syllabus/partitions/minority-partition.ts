@@ -25,16 +25,32 @@ export const minorityPartition: Lesson = {
       startMarker: 's1-leads',
       jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and all five servers voted for it.',
+      slide: {
+        headline: 'S1 is the leader of term 1',
+        caption: 'All five servers voted for S1, and they can all reach each other.',
+        focus: { views: ['cluster'] },
+      },
     },
     {
       id: 'cut',
       startMarker: 's1-takes',
       text: 'A network partition separates S1 and S2 from S3, S4 and S5. S1 is now in a minority partition, a group with fewer than half of the servers. A client sends x=1 to S1, which appends the write to its log.',
-      highlight: [{ kind: 'entry', server: 1, index: 1 }],
+      slide: {
+        headline: 'A partition leaves the leader in the minority',
+        caption:
+          'S1 and S2 are separated from the other three servers. A client sends x=1 to S1, which appends the write to its log.',
+        focus: { views: ['cluster', 'logs'], entries: [{ server: 1, index: 1 }] },
+      },
     },
     {
       id: 'who-can-win',
       text: 'S1’s heartbeats cannot cross the partition. Suppose that any of the followers could time out next.',
+      slide: {
+        headline: 'S1’s heartbeats cannot cross the partition',
+        caption: 'Suppose that any follower could time out next.',
+        focus: { views: ['cluster'] },
+        since: 's1-takes',
+      },
       question: {
         text: 'Which servers could win an election now? Select all that apply.',
         prompt: {
@@ -76,6 +92,11 @@ export const minorityPartition: Lesson = {
         because:
           'S3, S4 and S5 form a majority, so any of them could win. In this run, S3 won term 2 with three of the five votes, and none of its RequestVote RPCs reached S1.',
         proof: 's5-votes',
+        answerSlide: {
+          headline: 'The side with a majority can elect a leader',
+          caption: 'S3, S4 and S5 are three of the five servers. In this run, S3 wins.',
+          focus: { views: ['votes'], elections: [{ candidate: 3 }] },
+        },
       },
       speakerNotes: 'Ask for a show of hands on whether S1 is still a leader. Expect most students to say no.',
       claims: ['majority-stays-available'],
@@ -83,20 +104,30 @@ export const minorityPartition: Lesson = {
     {
       id: 'two-leaders',
       text: 'The cluster now has two leaders: S1 in term 1 and S3 in term 2. Raft allows leaders of different terms to coexist, because Election Safety requires only that each term has at most one leader (§5.2). The real danger would be split brain, in which both sides of the partition commit conflicting writes.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'Two leaders coexist, in different terms',
+        caption:
+          'Election Safety allows at most one leader per term. The danger would be split brain, in which both sides commit conflicting writes.',
+        focus: { views: ['cluster'] },
+        since: 's3-leads',
+      },
       claims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     },
     {
       id: 'who-commits',
       startMarker: 's3-takes',
       text: 'A client sends x=2 to S3. Each leader now has its own entry at index 1 and tries to replicate that entry with AppendEntries.',
-      highlight: [
-        { kind: 'entry', server: 1, index: 1 },
-        { kind: 'entry', server: 3, index: 1 },
-      ],
+      slide: {
+        headline: 'Each leader has its own entry at index 1',
+        caption: 'A client sends x=2 to S3.',
+        focus: {
+          views: ['cluster', 'logs'],
+          entries: [
+            { server: 1, index: 1 },
+            { server: 3, index: 1 },
+          ],
+        },
+      },
       question: {
         text: 'Which leaders can get their entry committed? Select all that apply.',
         prompt: {
@@ -130,6 +161,17 @@ export const minorityPartition: Lesson = {
         },
         because:
           'S5 was the third server to store x=2 and acknowledged it, so S3 advanced commitIndex to 1 (§5.3, rule CM-1). S1 cannot replicate x=1 on a majority.',
+        answerSlide: {
+          headline: 'Only S3’s entry reaches a majority',
+          caption: 'Three of the five servers store x=2, but S1 can reach only S2.',
+          focus: {
+            views: ['replicas'],
+            entries: [
+              { server: 1, index: 1 },
+              { server: 3, index: 1 },
+            ],
+          },
+        },
       },
       claims: ['stale-leader-cannot-commit-new-entries', 'commits-with-a-majority', 'followers-learn-of-commits'],
     },
@@ -137,11 +179,17 @@ export const minorityPartition: Lesson = {
       id: 'healed',
       startMarker: 'healed',
       text: 'The partition heals. S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
+      slide: {
+        headline: 'The partition heals',
+        caption: 'S1 is still the leader of term 1.',
+        focus: { views: ['logs'], servers: [1, 3] },
+      },
       question: {
-        text: 'Select the entry that will be deleted when S3’s AppendEntries reaches S1.',
+        text: 'Which entry will be deleted when S3’s AppendEntries reaches S1? Select that entry.',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 1, index: 1 }],
+          wrongOptions: [{ server: 3, index: 1 }],
           defaultFeedback: {
             misconception: 'The old leader’s entry is kept because it was written first.',
             because:
@@ -160,6 +208,11 @@ export const minorityPartition: Lesson = {
         },
         because:
           'S1 saw the higher term and became a follower (§5.1, rule TM-1). S1’s entry x=1 conflicted with x=2 at index 1, so S1 deleted x=1 (§5.3, rule AE-3).',
+        answerSlide: {
+          headline: 'S1 steps down and replaces x=1 with x=2',
+          caption: 'S1 sees term 2, and x=1 was never committed.',
+          focus: { views: ['logs'], servers: [1, 3], messages: [{ type: 'AppendEntries', from: 3, to: 1 }] },
+        },
       },
       speakerNotes:
         'Point out that this AppendEntries is the first message from term 2 to reach S1. Until now, S1 had no way of knowing that it had been replaced.',
@@ -169,10 +222,22 @@ export const minorityPartition: Lesson = {
       id: 'clients',
       startMarker: 'done-told',
       text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
+      slide: {
+        headline: 'The client learns that the committed write succeeded',
+        caption: 'S3 tells the client that x=2 succeeded. S1 reports that the outcome of x=1 is unknown.',
+        focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
+      },
     },
     {
       id: 'summary',
       text: 'Each term has at most one leader, and each log index has at most one committed entry. A stale leader that cannot reach a majority cannot get any new entries committed.',
+      slide: {
+        headline: 'Two leaders, but one committed entry per index',
+        caption:
+          'A stale leader that cannot reach a majority cannot get any new entries committed. Its uncommitted entry is replaced.',
+        focus: { views: ['logs'] },
+        since: 's3-commits',
+      },
       claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },
   ],
