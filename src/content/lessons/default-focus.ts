@@ -12,8 +12,8 @@ import type { Run } from '../../sim/index.ts';
 
 /** What all pictures of one scenario have in common. */
 export interface ScenarioSubject {
-  /** Every picture has this view, unless the step needs two others. */
-  readonly mainView: FocusView;
+  /** The view of a step whose text calls for no other. */
+  readonly mainView: 'cluster' | 'logs' | 'timeline';
   /** The servers that any step names. */
   readonly servers: readonly number[];
   readonly clients: readonly number[];
@@ -40,25 +40,20 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
 
 type Cues<Value> = readonly (readonly [pattern: RegExp, value: Value])[];
 
-/** The words that call for a view, with the most specific view first. */
-const VIEW_CUES: Cues<FocusView> = [
-  [/\bleases?\b|linearizab|\bstale value/i, 'timeline'],
-  [/\bsessions?\b|state machines?|\bdisk\b|votedFor/i, 'state'],
-  [/partition|isolat|\blinks?\b|\breach only|can(not)? reach/i, 'cluster'],
-  [/seconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|many elections/i, 'timeline'],
-  [/\blogs?\b|\bentr(y|ies)\b|commit|\bstore[sd]?\b|\bappends?\b|\bappl(y|ies|ied)\b|snapshot|\bindex\b/i, 'logs'],
-  [/\bclients?\b|\bC\d|RequestVote|PreVote request|TimeoutNow|times out|\btimers?\b/i, 'cluster'],
-];
+const ABOUT_LOGS = /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
+/** The logs and the timeline can draw a partition, but not single links. */
+const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
+const ABOUT_TIME =
+  /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
+const ABOUT_STATE = /state machines?|votedFor/i;
 /** A tally shows the latest election, so it suits only text about votes that have been cast. */
-const CAST_VOTES =
-  /\bvotes (from|for|in)\b|\bof (the )?\w+ votes\b|’s vote\b|'s vote\b|\bvote for S|their votes|disjoint/;
-const COUNTED_REPLICAS =
-  /\b(two|three|four) of (the )?\w+ (servers|voters)\b|\ba majority of|\bon a majority|replicas/i;
-const STORED_ENTRY = /commit|\bstore|\bentry\b/i;
+const CAST_VOTES = /\bvotes from\b|\bof (the )?\w+ votes\b|[’']s vote\b|\bvote[sd]? for S|their votes|disjoint/;
+/** A tally shows the leader's last entry by default, so it doesn't suit text that goes on to append another one. */
+const COUNTED_REPLICAS = /^(?!.*append)(?=.*(commit|store|entry)).*(\b(two|three|four) of (the )?\w+ |majorit)/i;
 
 const FIELD_CUES: Cues<FocusField> = [
-  [/votedFor|already voted|\bvotes? for S|not voted/, 'votedFor'],
-  [/election time|times out|\btimers?\b/i, 'electionTimer'],
+  [/votedFor|already voted|not voted/, 'votedFor'],
+  [/election timeouts?\b(?! (has|range))|\btimers?\b/i, 'electionTimer'],
   [/commitIndex|leaderCommit/, 'commitIndex'],
   [/lastApplied/, 'lastApplied'],
   [/nextIndex/, 'nextIndex'],
@@ -90,29 +85,32 @@ const REPLY_TYPES: Readonly<Partial<Record<FocusMessageType, FocusMessageType>>>
 export function defaultFocus(note: string, question: string, subject: ScenarioSubject): Focus {
   const text = `${note} ${question}`;
   const views = viewsFor(note, text, subject);
-  const hasTimeline = views.includes('timeline');
-  const namesServers = subject.servers.length > 0 && (subject.isLargeCluster || views.join() === 'timeline');
-  const showsClients = /\bclients?\b|\bC\d/i.test(text) || (hasTimeline && subject.mainView === 'timeline');
-  return {
-    views,
-    ...(namesServers && { servers: subject.servers }),
-    ...(showsClients && { clients: subject.clients }),
+  const namesServers = subject.isLargeCluster || views.join() === 'timeline';
+  const showsClients = /\bclients?\b|\bC\d/i.test(text) || subject.mainView === 'timeline';
+  const lists = {
+    servers: namesServers ? subject.servers : [],
+    clients: showsClients ? subject.clients : [],
     messages: messagesIn(note),
     entries: numbersAfter(/\b(?:entry|index) (\d+)\b/gi, note).map((index) => ({ index })),
-    fields: matching(FIELD_CUES, text),
+    // A field that only the last sentence of the question names could be its answer.
+    fields: matching(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
   };
+  return { views, ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) };
 }
 
+/** Prefers a single view, because it gets the whole width. */
 function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioSubject): readonly FocusView[] {
-  const tally = CAST_VOTES.test(note)
-    ? 'votes'
-    : changesMembership && COUNTED_REPLICAS.test(text) && STORED_ENTRY.test(note)
-      ? 'replicas'
-      : null;
-  const mentionedViews = matching(VIEW_CUES, text);
-  if (tally !== null) return tally === 'votes' && mentionedViews.includes('logs') ? ['logs', tally] : [tally];
-  const otherView = mentionedViews.find((view) => view !== mainView);
-  return otherView === undefined ? [mainView] : [mainView, otherView];
+  const isAboutLogs = ABOUT_LOGS.test(text);
+  if (mainView === 'timeline') {
+    if (ABOUT_LINKS.test(note)) return ['cluster', 'timeline'];
+    return ABOUT_STATE.test(text) ? ['state', 'timeline'] : ['timeline'];
+  }
+  if (CAST_VOTES.test(note)) return isAboutLogs ? ['logs', 'votes'] : ['votes'];
+  if (changesMembership && COUNTED_REPLICAS.test(note)) return ['replicas'];
+  if (ABOUT_LINKS.test(note)) return isAboutLogs ? ['cluster', 'logs'] : ['cluster'];
+  if (mainView === 'logs') return ['logs'];
+  if (ABOUT_TIME.test(note)) return isAboutLogs ? ['logs', 'timeline'] : ['timeline'];
+  return isAboutLogs ? ['logs'] : ['cluster'];
 }
 
 function messagesIn(note: string): readonly MessagePattern[] {

@@ -7,10 +7,10 @@ import type { SlideContent } from './types.ts';
 
 export type NarratedStep = Omit<StoryStep, 'index'>;
 
-/** The longest headline that fits on one line of a slide at full size, in characters. */
-const MAX_HEADLINE_LENGTH = 56;
+/** The longest headline that fits on one line of a slide, in characters. */
+const MAX_HEADLINE_LENGTH = 64;
 /** A clause before one of these words is true by itself. That doesn't hold for "but", "unless" or "if". */
-const END_OF_CLAUSE = /, (?:so|because|which|even though|although) /;
+const END_OF_CLAUSE = /, (?:and|so|because|which|even though|although) /;
 
 /** Returns one slide for each step of the story. */
 export function slidesOfStory(

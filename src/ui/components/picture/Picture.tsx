@@ -4,13 +4,14 @@ import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { stacksViews } from '../../geometry/picture/picture-size.ts';
 import { ClusterPicture } from './cluster/ClusterPicture.tsx';
 import { LogsPicture } from './logs/LogsPicture.tsx';
-import { LastingTermsContext } from './parts/TermColor.tsx';
+import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import styles from './Picture.module.css';
 import { SplitPicture } from './split/SplitPicture.tsx';
 import { StatePicture } from './state/StatePicture.tsx';
 import { TallyPicture } from './tally/TallyPicture.tsx';
 import { TimelinePicture } from './timeline/TimelinePicture.tsx';
 import type { PictureViewProps } from './types.ts';
+import { sceneForView } from './view-scene.ts';
 
 const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   cluster: ClusterPicture,
@@ -57,7 +58,7 @@ function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
     return (
       <g key={i} transform={`translate(${isStacked ? `0 ${start * height}` : `${start * width} 0`})`}>
         <LastingTermsContext value={scene.lastingTerms}>
-          <View scene={scene} {...box} hidesVerdicts={hidesVerdicts} />
+          <View scene={sceneForView(scene, scene.focus.views[i]!)} {...box} hidesVerdicts={hidesVerdicts} />
         </LastingTermsContext>
       </g>
     );

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { termColorSlot } from '../term-colors.ts';
+import { useTermColorSlot } from './use-term-color-slot.ts';
 import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes, outlinePath, type RoleOutline } from './outlines.ts';
 import styles from './glyphs.module.css';
@@ -25,7 +25,7 @@ interface ShapeProps {
 
 /** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
 export const RoleShape = memo(function RoleShape({ role, status, term, radius, membership }: ShapeProps) {
-  const colorSlot = termColorSlot(term);
+  const colorSlot = useTermColorSlot(term);
   if (status === 'down') {
     const armLength = radius * 0.95;
     return (

@@ -1,5 +1,6 @@
 import { memo } from 'react';
-import { termRimCount, termColorSlot } from '../term-colors.ts';
+import { termRimCount } from '../term-colors.ts';
+import { useTermColorSlot } from './use-term-color-slot.ts';
 import styles from './glyphs.module.css';
 
 interface ShapeProps {
@@ -32,7 +33,7 @@ export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) 
   const halfWidth = fillHalfWidth(term, radius);
   const size = fontSizeFor(radius);
   return (
-    <g data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
+    <g data-term={useTermColorSlot(term)} transform={`translate(${x} ${y})`}>
       {Array.from({ length: rimCount + 1 }, (_, i) => {
         const outset = (rimCount - i) * RIM_SPACING;
         return (

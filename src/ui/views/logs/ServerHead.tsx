@@ -15,7 +15,6 @@ const selectHead = (id: number) => (state: State) => {
     isSelected: selection.kind === 'server' && selection.server === id,
     // While the user views the cluster as another server, this server's role is unknown.
     isUnknown: viewAsServer !== 0 && viewAsServer !== id,
-    // A lesson highlights a whole log with the mark "log".
   };
 };
 
