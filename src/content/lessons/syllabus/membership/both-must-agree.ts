@@ -172,7 +172,7 @@ export const jointConsensus: Lesson = {
         headline: 'S2 wins both majorities and completes the change',
         caption:
           'In term 3, S3’s vote gives S2 a majority of C_old. S2 finds C_old,new in its log, so it appends C_new as entry 4.',
-        focus: { views: ['votes', 'logs'], entries: [{ server: 2, index: 4 }] },
+        focus: { views: ['votes', 'logs'], servers: [2, 3, 4], entries: [{ server: 2, index: 4 }] },
       },
     },
     {

@@ -85,15 +85,15 @@ export const removingTheLeader: Lesson = {
           answers: [
             {
               text: 'S1 loses the election',
-              detail: 'S2 and S3 deny their votes to a removed server.',
+              detail: 'S1 was removed.',
               misconception: 'Every server knows which servers have been removed.',
               because:
                 'S2 and S3 have not received C_new, and S1’s log is more up-to-date than theirs, so both vote for S1.',
             },
-            { text: 'S1 wins and steps down again', detail: 'S1 is not in its own latest configuration.', right: true },
+            { text: 'S1 wins and steps down again', detail: 'S1 is not in C_new.', right: true },
             {
               text: 'S1 wins and remains the leader',
-              detail: 'S1 completes the membership change.',
+              detail: 'It finishes the change.',
               misconception:
                 'Even with the rule turned off, a leader that removes itself stays the leader until the other servers have C_new.',
               because:

@@ -32,7 +32,7 @@ export const disjointMajorities: Lesson = {
       text: 'S4 and S5 have caught up with the leader’s log, and S1 has appended entry 2. Entry 2 is a configuration entry: it replaces the old configuration, C_old, with the five-server configuration C_new. So far, only S1 and S4 have entry 2. The configuration that each server uses is shown next to its log.',
       slide: {
         headline: 'Only S1 and S4 have the new configuration',
-        caption: 'Entry 2 replaces C_old with the five-server C_new.',
+        caption: 'C_old is S1–3, and C_new is S1–5.',
         focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
       },
       question: {
@@ -156,7 +156,7 @@ export const disjointMajorities: Lesson = {
       slide: {
         headline: 'Joint consensus prevents the second leader',
         caption: 'S4 uses C_new, so three of five votes make it a second leader of term 2.',
-        focus: { views: ['votes'] },
+        focus: { views: ['votes'], elections: [{ candidate: 4 }] },
         comparison: {
           enabled: 'rule',
           caption: 'S4 uses C_old,new. It gets the same votes, but no majority of C_old.',

@@ -19,6 +19,9 @@ interface Props {
   readonly outsiderNote?: string;
 }
 
+/** A narrower cell has no marks, and is drawn only if its server has agreed. */
+const MIN_MARKED_WIDTH = 22;
+
 /** One server's part in a decision: a filled cell with a check mark, or a dashed cell with the reason why there is none. */
 export function TallyCellShape({ cell, x, y, width, height, usesSymbols, outsiderNote }: Props) {
   const text = cellText(cell);
@@ -26,6 +29,8 @@ export function TallyCellShape({ cell, x, y, width, height, usesSymbols, outside
   const look = isOutsider ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
   const isPending = !cell.hasAgreed && text?.outlook === 'pending';
   const box = { width, height };
+  if (width < MIN_MARKED_WIDTH)
+    return cell.hasAgreed && <rect className={look} x={x - width / 2} y={y - height / 2} {...box} />;
   return (
     <g transform={`translate(${x} ${y})`}>
       <rect

@@ -43,7 +43,8 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   });
   const frames = adjacentRuns(members).map(spanOf);
   return (
-    <TermColor term={term}>
+    // A pre-vote is for a term that has not started, so it has the color of the current one.
+    <TermColor term={decision.kind === 'preVotes' ? term - 1 : term}>
       {frames.map((frame) => (
         <rect
           key={frame.x}

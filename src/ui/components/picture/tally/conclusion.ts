@@ -4,7 +4,7 @@ import type { ServerId } from '../../../../raft/core/types.ts';
 import type { ElectionTally, ReplicaTally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { Tone } from '../parts/tones.ts';
-import { cellText } from './cell-text.ts';
+import { type CellText, cellText } from './cell-text.ts';
 import { agreeingServersOf, type TallyRow } from './rows.ts';
 
 export interface Conclusion {
@@ -18,18 +18,24 @@ export interface Conclusion {
 const MAX_NAMED_SERVERS = 4;
 
 /** Returns null if the rows say everything. */
-export function conclusionOf(
-  { tally: { decisions }, violations }: Scene,
-  rows: readonly TallyRow[],
-): Conclusion | null {
+export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusion | null {
+  const { decisions } = scene.tally;
   const rowsOf = (decision: TallyDecision) => rows.filter((row) => row.decision === decision);
   const decided = decisions.filter((decision) => rowsOf(decision).every(({ hasMajority }) => hasMajority));
   const [first, second] = decided;
   if (first && second && decided.length === 2 && mustOverlap(first, second))
-    return overlapOf(first, second, violations.length > 0);
+    return overlapOf(first, second, scene.violations.length > 0);
   const elections = decisions.filter((decision) => 'candidate' in decision);
   const [only] = decisions;
-  if (decisions.length > 1) return elections.length === decisions.length ? contestOf(elections, rowsOf) : null;
+  if (decisions.length > 1 && decisions.every(({ kind }) => kind === 'replicas')) {
+    // A majority looks like a commit, so the conclusion is about an entry for which that is wrong.
+    const misleading = decided
+      .filter((entry) => entry.kind === 'replicas')
+      .find(({ status }) => status === 'uncommitted');
+    return misleading ? commitResult(misleading, rowsOf(misleading)) : null;
+  }
+  if (decisions.length > 1)
+    return elections.length === decisions.length ? contestOf(elections, rowsOf) : incompleteLeaderOf(scene);
   if (only === undefined) return null;
   if ('candidate' in only) return electionResult(only, rowsOf(only));
   return only.kind === 'replicas' ? commitResult(only, rowsOf(only)) : null;
@@ -37,7 +43,8 @@ export function conclusionOf(
 
 /** Safety depends on the overlap of two elections, of an election and a commit, or of two commits at one index. */
 function mustOverlap(a: TallyDecision, b: TallyDecision): boolean {
-  return a.kind !== 'replicas' || b.kind !== 'replicas' || a.index === b.index;
+  if (a.kind === 'replicas' && b.kind === 'replicas') return a.index === b.index;
+  return [a, b].every(({ kind }) => kind === 'votes' || kind === 'replicas');
 }
 
 function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): Conclusion {
@@ -49,11 +56,13 @@ function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): C
   return { text: `${subject} in both majorities`, tone: hasViolation ? 'danger' : 'ink', sharedServers };
 }
 
-/** Lists the voters of a row that may still agree. */
-const pendingVoters = ({ members, decision }: TallyRow): readonly ServerId[] =>
-  members.filter(
-    (id) => !decision.cells[id - 1]!.hasAgreed && cellText(decision.cells[id - 1]!)?.outlook === 'pending',
+function missingVoters({ members, decision }: TallyRow, hasOutlook: (outlook?: CellText['outlook']) => boolean) {
+  return members.filter(
+    (id) => !decision.cells[id - 1]!.hasAgreed && hasOutlook(cellText(decision.cells[id - 1]!)?.outlook),
   );
+}
+const pendingVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlook === 'pending');
+const undecidedVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlook !== 'denied');
 
 const canGetMajority = (row: TallyRow): boolean =>
   row.agreeingServers.length + pendingVoters(row).length >= row.quorumSize;
@@ -88,18 +97,29 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
     const text = kind === 'preVotes' ? `${name} did not start an election` : `${name} was not elected in term ${term}`;
     return { text, tone: 'ink' };
   }
-  const deniedCount = ({ members }: TallyRow): number =>
-    members.filter((id) => cellText(election.cells[id - 1]!)?.outlook === 'denied').length;
-  if (lacking.some((group) => group.members.length - deniedCount(group) < group.quorumSize))
+  if (lacking.some((group) => group.agreeingServers.length + undecidedVoters(group).length < group.quorumSize))
     return { text: `${name} can’t get ${isJoint(configuration) ? 'both majorities' : 'a majority'}`, tone: 'ink' };
   const noun = kind === 'preVotes' ? 'pre-vote' : 'vote';
   const count = row.quorumSize - row.agreeingServers.length;
-  if (!isJoint(configuration))
-    return { text: `${name} needs ${count} more ${plural(count, noun, `${noun}s`)}`, tone: 'ink' };
-  const [lastVoter, ...others] = pendingVoters(row);
-  const isDecisive = lacking.length === 1 && count === 1 && lastVoter !== undefined && others.length === 0;
-  const need = isDecisive && lastVoter !== candidate ? `, so ${name} needs S${lastVoter}’s ${noun}` : '';
-  return { text: `C_old,new requires both majorities${need}`, tone: 'ink' };
+  const remainingVoters = canGetMajority(row) ? pendingVoters(row) : undecidedVoters(row);
+  const [lastVoter] = remainingVoters;
+  const dependsOnOne = lacking.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
+  const need = `${name} needs ${dependsOnOne ? `S${lastVoter}’s ${noun}` : `${count} more ${plural(count, noun, `${noun}s`)}`}`;
+  if (!isJoint(configuration)) return { text: need, tone: 'ink' };
+  return { text: `C_old,new requires both majorities${dependsOnOne ? `, so ${need}` : ''}`, tone: 'ink' };
+}
+
+/** Reports a leader that was elected without a committed entry, which violates Leader Completeness. */
+function incompleteLeaderOf({ tally: { decisions }, violations }: Scene): Conclusion | null {
+  const entry = decisions.find((decision) => decision.kind === 'replicas');
+  const election = decisions.find((decision) => 'candidate' in decision);
+  if (!entry || election?.status !== 'won' || entry.cells[election.candidate - 1]!.hasAgreed) return null;
+  const isViolated = violations.some(
+    ({ check, index, servers }) =>
+      check === 'leaderCompleteness' && index === entry.index && servers.includes(election.candidate),
+  );
+  if (!isViolated || !entry.status.startsWith('committed')) return null;
+  return { text: `S${election.candidate} is elected without the committed entry ${entry.index}`, tone: 'danger' };
 }
 
 function commitResult(replicas: ReplicaTally, rows: readonly TallyRow[]): Conclusion | null {

@@ -23,17 +23,18 @@ export function describeServers(scene: Scene, showsConfigurations: boolean): str
 }
 
 export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
-  const { title, groupName, detail, members, decision } = row;
-  const agreeing = agreeingServersOf(decision);
+  const { title, groupName, detail, members, decision, agreeingServers } = row;
+  const outsiders = agreeingServersOf(decision).filter((id) => !members.includes(id));
   const notes = members.flatMap((id) => {
     const text = cellText(decision.cells[id - 1]!);
     return text === null ? [] : `S${id}: ${text.lines.join(' ')}.`;
   });
   return [
     `${[title, groupName && `in ${groupName}`, detail && `(${detail})`].filter(Boolean).join(' ')}:`,
-    `${agreeing.length === 0 ? 'none' : serverNames(agreeing)}.`,
+    `${agreeingServers.length === 0 ? 'none' : serverNames(agreeingServers)}.`,
     `The voters are ${serverNames(members)}.`,
     ...notes,
+    ...(outsiders.length === 0 ? [] : [`Also ${serverNames(outsiders)}, outside these voters.`]),
     ...(hidesVerdicts ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
   ].join(' ');
 }

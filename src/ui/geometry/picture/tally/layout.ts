@@ -54,15 +54,17 @@ export function layOutTally({ width, height, serverCount, rowCount, showsConfigu
   const headerBottom = serversBottom + (hasConfigurations ? (isWide ? 40 : 32) : 0);
 
   const gap = isWide ? 14 : ROW_HEADING_HEIGHT + 4;
+  const minFrameHeight = isWide ? 54 : isLow ? 24 : 38;
+  const bottomMargin = isWide ? 12 : 4;
   const rowsThatFit = (reserved: number): number =>
-    Math.floor((height - headerBottom - Math.max(4, reserved)) / (gap + (isWide ? 54 : 30)));
+    Math.floor((height - headerBottom - Math.max(bottomMargin, reserved)) / (gap + minFrameHeight));
   const fullConclusionHeight = isWide ? 74 : 58;
   // The rows matter more than the conclusion, which follows from them.
   const fitsOnlyWithoutConclusion = rowsThatFit(fullConclusionHeight) < rowCount && rowsThatFit(0) >= rowCount;
   const conclusionHeight = isLow || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
-  const space = height - headerBottom - Math.max(4, conclusionHeight);
+  const space = height - headerBottom - Math.max(bottomMargin, conclusionHeight);
   const visibleRowCount = Math.max(1, Math.min(rowCount, rowsThatFit(conclusionHeight)));
-  const frameHeight = Math.max(24, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
+  const frameHeight = Math.max(minFrameHeight, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
   const firstTop = headerBottom + gap + Math.max(0, space - visibleRowCount * (frameHeight + gap)) / 3;
   const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (frameHeight + gap));
   const rowsBottom = frameTops.at(-1)! + frameHeight;

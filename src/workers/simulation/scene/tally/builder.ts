@@ -1,7 +1,7 @@
 /** Builds the quorum tally of a scene. */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { History, Moment } from '../../../../history/index.ts';
-import { configurationAt, isJoint, latestConfiguration } from '../../../../raft/core/configuration.ts';
+import { configurationAt, configurationOf, isJoint, latestConfiguration } from '../../../../raft/core/configuration.ts';
 import type { World } from '../../../../sim/state/world.ts';
 import { acknowledgmentTallies } from './acknowledgments.ts';
 import { electionTallies } from './elections.ts';
@@ -18,7 +18,7 @@ export function buildTally(history: History, focus: Focus, since: Moment): Tally
   return { decisions, change: latestChange(history.world) };
 }
 
-/** Returns null unless there is exactly one latest change. Leaders of different terms may have started competing ones. */
+/** Returns null if a server uses a third configuration, which is left from an earlier change or from a competing one. */
 function latestChange({ nodes, options }: World): Tally['change'] {
   const changes = nodes.flatMap(({ server: { persistent } }) => {
     const { log } = persistent;
@@ -35,6 +35,9 @@ function latestChange({ nodes, options }: World): Tally['change'] {
   if (newest === undefined) return null;
   const { oldVoters, newVoters } = newest;
   const names = new Set([oldVoters, newVoters].map(String));
-  const hasThirdConfiguration = changes.some((change) => !names.has(String(change.newVoters)));
+  const hasThirdConfiguration = nodes.some(({ server }) => {
+    const { voters } = configurationOf(server, options);
+    return voters.length > 0 && !names.has(String(voters));
+  });
   return names.size === 2 && !hasThirdConfiguration ? { oldVoters, newVoters } : null;
 }

@@ -1,0 +1,81 @@
+import { describe, expect, test } from 'vitest';
+import type { Focus } from '../../../../formats/focus.ts';
+import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+
+const VOTES: Focus = { views: ['votes'] };
+const replicasOf = (index: number, server = 1): Focus => ({ views: ['replicas'], entries: [{ server, index }] });
+const tallyAt = async (scenario: string, marker: string, focus: Focus, hidesVerdicts = false): Promise<string> =>
+  describePicture(await sceneOfScenario(scenario, marker, { focus }), hidesVerdicts);
+
+describe('a tally of votes', () => {
+  test('gives each of two leaders a row in its own configuration, and finds no shared server', async () => {
+    const text = await tallyAt('figure-10', 'two-leaders', VOTES);
+    expect(text).toContain('Votes for S2 in C_old: S2 and S3. The voters are S1, S2 and S3. S1: voted for S4. 2 of 3');
+    expect(text).toContain('Votes for S4 in C_new: S1, S4 and S5.');
+    expect(text).toContain('No server is in both majorities');
+  });
+
+  test('gives a candidate in C_old,new two rows, and names the vote that it needs', async () => {
+    const text = await tallyAt('figure-11-crash-after', 'not-yet', VOTES);
+    expect(text).toMatch(/in C_old: S2\..* S1: down\. S3: no reply yet\..* 1 of 3, no majority\..*3 of 5, majority\./);
+    expect(text).toContain('so S2 needs S3’s vote');
+  });
+
+  test('states no count or conclusion while a question is open', async () => {
+    expect(await tallyAt('figure-11-crash-after', 'not-yet', VOTES, true)).not.toMatch(/majorit|\d of \d|needs/);
+  });
+
+  test('shows no votes of an election that has not started', async () => {
+    const focus = { ...VOTES, elections: [{ candidate: 4, term: 2 }] };
+    expect(await tallyAt('figure-10', 's2-leads', focus)).toContain('Votes for S4 in C_new (not started): none.');
+  });
+
+  test('reports a split vote only when no vote can still arrive', async () => {
+    expect(await tallyAt('split-vote', 'second-candidate', VOTES)).toContain('No candidate has a majority yet');
+    expect(await tallyAt('split-vote', 'nobody-wins', VOTES)).toContain('Split vote');
+  });
+
+  test('gives the reason why a vote or a pre-vote was denied', async () => {
+    expect(await tallyAt('bug-of-2015-cured', 'refused', VOTES)).toMatch(
+      /S3: has a newer log.*S1 can’t get a majority/,
+    );
+    expect(await tallyAt('prevote-alone', 's2-says-no', VOTES)).toMatch(/Pre-votes for S1.*S2: hears a leader/);
+  });
+});
+
+describe('a tally of replicas', () => {
+  test('does not call an entry from an earlier term committed because a majority has it', async () => {
+    expect(await tallyAt('figure-8-own-term', 'on-majority', replicasOf(2))).toContain(
+      '3 of 5, majority. Not committed: entry 2 is from term 2, and S1 leads term 4',
+    );
+    expect(await tallyAt('figure-8-own-term', 'both-committed', replicasOf(2))).toContain(
+      'Entry 2 is committed, because a later entry is',
+    );
+  });
+
+  test('tells a stored replica from an acknowledged one', async () => {
+    expect(await tallyAt('figure-8-own-term', 'third-copy', replicasOf(2))).toContain('S2: not acknowledged yet');
+  });
+
+  test('does not count a learner', async () => {
+    expect(await tallyAt('learner', 'two-copies', replicasOf(3))).toMatch(
+      /: S1\..*Also S4, outside these voters\. 1 of 3, no majority/,
+    );
+  });
+
+  test('keeps both rows of C_old,new after the leader has moved on to C_new', async () => {
+    expect(await tallyAt('other-members', 'agreed', replicasOf(2))).toMatch(/in C_old.*in C_new.*is committed/);
+  });
+
+  test('shares its columns with an election, and reports a leader without a committed entry', async () => {
+    const focus: Focus = { ...replicasOf(1), views: ['replicas', 'votes'] };
+    const text = await tallyAt('old-name-empty-disk', 's2-leads', focus);
+    expect(text.match(/Quorum tally/g)).toHaveLength(1);
+    expect(text).toMatch(/S3: lost the entry.*S2 is elected without the committed entry 1/);
+  });
+});
+
+test('a tally of acknowledgments keeps the quorum check that made a leader step down', async () => {
+  const text = await tallyAt('isolated-leader-steps-down', 'steps-down', { views: ['acknowledgments'] });
+  expect(text).toMatch(/since its last check\): S\d\. .*1 of 5, no majority/);
+});
