@@ -111,5 +111,3 @@ function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMa
     because: correctExplanation(question),
   };
 }
-
-export { stepMarker };

@@ -1,22 +1,25 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Stage } from '../../views/stage/Stage.tsx';
-import { Frame, type FrameRegions } from '../frame/Frame.tsx';
+import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
 import { readEmbedAttributes, type EmbedAttributes } from './attributes.ts';
 import styles from './EmbedLayout.module.css';
+import { EmbedCaption } from './EmbedCaption.tsx';
 import { EmbedLogs } from './EmbedLogs.tsx';
 import { EmbedTransport } from './EmbedTransport.tsx';
 import { startEmbedPlayback, isPlaybackOver, toggleEmbedPlayback } from './playback.ts';
+import { selectHasSlides, showSlides, startsAsSlides } from './slides.ts';
 import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-const selectViewFromLink = ({ historyView, singleView }: State): View =>
+const selectView = ({ historyView, singleView }: State): View =>
   historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
@@ -35,37 +38,54 @@ const regionsByView: Readonly<Record<View, FrameRegions>> = {
 
 const closeDialog = () => actions.openDialog('none');
 
-/** The compact layout for embedding in another page. Users can play the run, inject faults and open the full app. */
+const EmbedSlides = lazyComponent(async () => (await import('./EmbedSlides.tsx')).EmbedSlides);
+
+/** The layout for embedding in another page: slides for a lesson or a scenario with notes, and otherwise a player. */
 export function EmbedLayout() {
   const [{ attributes, problems }] = useState(() => readEmbedAttributes(window.location.search));
-  const [play] = useState(() => () => toggleEmbedPlayback(attributes));
-  const [shortcuts] = useState(() => createEmbedShortcuts(play));
-  const loading = useStore((state) => state.phase === 'loading');
-  const viewFromLink = useStore(selectViewFromLink);
-  const hasOperationDialog = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
-  const [requestedView, setRequestedView] = useState(attributes.view);
-  const view = requestedView ?? viewFromLink;
+  const openLesson = useStore((state) => state.lesson);
+  const title = useStore(({ lesson, scenario }) => lesson?.lesson.title || scenario?.title || embedText.untitled);
+  const [isStarting, setStarting] = useState(true);
 
   useLayoutEffect(() => {
     if (attributes.theme !== null) actions.setTheme(attributes.theme);
   }, [attributes]);
-  useEffect(() => startEmbedPlayback(attributes), [attributes]);
   useEffect(() => {
-    // Apply the `view` parameter after the link has set its own view. From then on, the user can change the view.
-    void afterFirstPaint().then(() => {
-      if (attributes.view !== null) showView(attributes.view);
-      setRequestedView(null);
+    let stopPlayback = () => {};
+    // The link has set its own view and time by then, and the parameters override them.
+    void afterFirstPaint().then(async () => {
+      const state = useStore.getState();
+      if (state.lesson === null && startsAsSlides(attributes, state, window.innerHeight))
+        await actions.openScenarioAsLesson();
+      else if (state.lesson === null) {
+        if (attributes.view !== null) showView(attributes.view);
+        stopPlayback = startEmbedPlayback(attributes);
+      }
+      setStarting(false);
     });
+    return () => stopPlayback();
   }, [attributes]);
   useEffect(() => problems.forEach((problem) => actions.showNotice(problem)), [problems]);
+  useEffect(() => void (document.title = title), [title]);
 
+  if (isStarting) return <LoadingPlaceholder />;
+  return openLesson === null ? <EmbedPlayer attributes={attributes} /> : <EmbedSlides openLesson={openLesson} />;
+}
+
+/** Users can play the run, inject faults and open the full app. */
+function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
+  const [play] = useState(() => () => toggleEmbedPlayback(attributes));
+  const [shortcuts] = useState(() => createEmbedShortcuts(play));
+  const view = useStore(selectView);
+  const hasSlides = useStore(selectHasSlides);
+  const hasOperationDialog = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
   return (
     <>
       <Frame
         kind="embed"
         className={styles.embed}
         headline={<EmbedHeadline />}
-        main={loading ? {} : regionsByView[view]}
+        main={{ ...regionsByView[view], caption: hasSlides && <EmbedCaption /> }}
         outsideMain={{ transport: <EmbedTransport onPlay={play} /> }}
         shortcuts={shortcuts}
         autoDismiss
@@ -81,9 +101,6 @@ export function EmbedLayout() {
 function EmbedHeadline() {
   const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
-  useEffect(() => {
-    document.title = title || embedText.untitled;
-  }, [title]);
   return (
     <header className={styles.headline} data-broken={isViolation || undefined}>
       <TermBullet term={term} size={34} label={`term ${term}`} />
@@ -116,5 +133,6 @@ const sharedShortcuts = shortcutsExcept(
 /** An embed has its own `play`, which respects the `from` and `to` parameters. */
 const createEmbedShortcuts = (play: () => void): readonly Shortcut[] => [
   { chords: ['Space'], group: 'time', action: 'togglePlay', run: play },
+  { chords: ['PageDown', 'PageUp', 'Shift+P'], group: 'presentation', action: 'presentNext', run: showSlides },
   ...sharedShortcuts,
 ];

@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import { type MouseEvent, type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type PointerEvent, useLayoutEffect, useMemo, useRef } from 'react';
 import { useSize } from '../../hooks/use-size.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { timeSliderProps } from '../../components/time-axis/time-slider.ts';
@@ -9,6 +9,7 @@ import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, live, useStore, type State } from '../../store/index.ts';
 import { RunThumbnail } from '../../views/spacetime/MiniMap.tsx';
 import styles from './EmbedLayout.module.css';
+import { OpenLink } from './OpenLink.tsx';
 import { isRunEmpty, isPlaybackOver } from './playback.ts';
 import { embedText } from './text.ts';
 
@@ -41,38 +42,10 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
       </IconButton>
       <EmbedTimeline />
       <span className={styles.clock}>{clock}</span>
-      <OpenLink clock={clock} />
+      <OpenLink className={styles.open} label={embedText.openIn(clock)}>
+        {embedText.open}
+      </OpenLink>
     </section>
-  );
-}
-
-/** Opens the full app in a new tab, at the current time. */
-function OpenLink({ clock }: { readonly clock: string }) {
-  const [pageUrl] = useState(() => window.location.href.replace(/[?#].*$/s, ''));
-  const openInNewTab = (event: MouseEvent) => {
-    actions.pause();
-    // Building the link is asynchronous, but browsers allow a new tab only during the click, so open an empty tab
-    // first. If that is blocked or a modifier key is held, the browser follows `href`, which is the embed's original
-    // link.
-    const tab = event.metaKey || event.ctrlKey || event.shiftKey ? null : window.open('', '_blank');
-    if (tab === null) return;
-    event.preventDefault();
-    tab.opener = null;
-    void actions
-      .fetchLink('moment')
-      .then((link) => tab.location.replace(pageUrl + (link?.hash ?? window.location.hash)));
-  };
-  return (
-    <a
-      className={styles.open}
-      href={pageUrl + window.location.hash}
-      target="_blank"
-      rel="noopener"
-      aria-label={embedText.openIn(clock)}
-      onClick={openInNewTab}
-    >
-      {embedText.open}
-    </a>
   );
 }
 

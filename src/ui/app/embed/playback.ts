@@ -1,7 +1,6 @@
 /** Plays the time range that an embed's parameters specify, either automatically or when the user presses Play. */
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import type { EmbedAttributes } from './attributes.ts';
 import { isManualClockIdle } from '../../store/run/position.ts';
 
@@ -9,20 +8,13 @@ type Span = Pick<EmbedAttributes, 'from' | 'to'>;
 
 /** Seeks to `from`, and autoplays unless motion is reduced. Returns a cleanup function. */
 export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () => void {
-  let cancelled = false;
-  void afterFirstPaint().then(async () => {
-    if (cancelled) return;
-    if (from !== null) await goTo(from);
+  void (from === null ? Promise.resolve() : goTo(from)).then(() => {
     if (autoplay && !useStore.getState().reducedMotion) toggleEmbedPlayback({ from, to });
   });
-  const unsubscribe = useStore.subscribe(({ playing, clock }) => {
+  return useStore.subscribe(({ playing, clock, lesson }) => {
     // The clock updates only about twelve times a second, so playback overshoots `to` and has to seek back.
-    if (to !== null && playing && clock >= to) actions.seek(to);
+    if (to !== null && playing && clock >= to && lesson === null) actions.seek(to);
   });
-  return () => {
-    cancelled = true;
-    unsubscribe();
-  };
 }
 
 /**

@@ -16,6 +16,11 @@ export const embedText = {
   position: (clock: string, end: string) => `${clock} s of ${end} s`,
   open: 'Open',
   openIn: (clock: string) => `Open in Raftarium at ${clock} (new tab)`,
+  openStep: 'Open this step in Raftarium (new tab)',
+  slides: 'Slides',
+  backToSlide: 'Back to the slide',
+  explore: 'Explore the run at this moment',
+  notes: 'Notes',
   logs: 'Logs',
   untitled: 'Raft',
   invalidChoice: (name: string, text: string, allowedValues: readonly string[]) =>

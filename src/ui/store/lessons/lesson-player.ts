@@ -1,10 +1,5 @@
 /** Opens lessons, advances through their steps, records the progress, and keeps the run in step with the lesson. */
-import {
-  type LinkedQuestion,
-  lessonFromQuestion,
-  lessonFromScenario,
-  stepMarker,
-} from '../../../content/lessons/from-scenario.ts';
+import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { gradeAnswer } from '../../../content/lessons/grading.ts';
 import {
   startLesson,
@@ -14,6 +9,7 @@ import {
   type LessonPosition,
   playbackTargetFor,
 } from '../../../content/lessons/player.ts';
+import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { Lesson, LessonTask } from '../../../content/lessons/types.ts';
 import type { BranchActions } from '../commands/branches.ts';
 import { deepEqual } from '../deep-equal.ts';
@@ -277,6 +273,7 @@ export function createLessonPlayer({
     const { scenario, branches } = getState();
     const sourceRun = branches.length > 1 ? capture.getCurrent() : null;
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
+    const { lessonFromScenario } = await import('../../../content/lessons/from-scenario.ts');
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
     if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
     const reachedMarkers = Array.from({ length: getCurrentStoryStepIndex(getState()) + 1 }, (_, step) =>
@@ -307,11 +304,12 @@ export function createLessonPlayer({
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  function openLinkedQuestion(
+  async function openLinkedQuestion(
     question: LinkedQuestion,
     sharedLinkHash: string,
     openMode: LessonOpenMode,
   ): Promise<string> {
+    const { lessonFromQuestion } = await import('../../../content/lessons/from-scenario.ts');
     const lesson = lessonFromQuestion(question);
     return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }

@@ -1,5 +1,5 @@
 /** Loads the runs of a lesson, and resolves the lesson's markers to moments in them. */
-import { stepMarker } from '../../../content/lessons/from-scenario.ts';
+import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { InlineLessonRun, Lesson, RunMarker, LessonRunSource } from '../../../content/lessons/types.ts';
 import type { Moment } from '../../../history/index.ts';
 import type { RunState } from '../run/state.ts';

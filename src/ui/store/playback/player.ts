@@ -147,7 +147,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
   });
 
-  /** Playback pauses at a scenario's next question, so that the user can answer it. An embed shows no questions. */
+  /** Playback pauses at a scenario's next question, so that the user can answer it. An embed's player doesn't pause. */
   function findQuestionToStopAt(): Moment | null {
     const state = store.getState();
     if (!live.playing || guidedPlayback !== null || state.embedded || state.scenario === null) return null;

@@ -51,6 +51,9 @@ function showLarge(opensAt: LinkStart): void {
   actions.openDialog('qrCode');
 }
 
+/** Nobody types a longer URL, so it gets smaller text, and scrolls if necessary. */
+const MAX_TYPABLE_URL_LENGTH = 100;
+
 /** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
@@ -65,6 +68,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.url ?? '';
   const isFileUrl = text.startsWith('file:');
+  const isLongUrl = text.length > MAX_TYPABLE_URL_LENGTH;
   const code = useMemo(() => (text === '' || isFileUrl ? null : encodeQrCode(text)), [text, isFileUrl]);
   useCloseOnClicker(onClose);
   return (
@@ -74,34 +78,39 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
       className={styles.codeDialog}
     >
-      <div className={styles.large} aria-busy={isLoading}>
-        {code && <QrPicture code={code} />}
-        {!code && text !== '' && (
-          <>
-            <p>{isFileUrl ? shareText.fileUrlWarning : shareText.tooLongForQrCode}</p>
-            <DownloadFallback />
-          </>
-        )}
-        {!isLoading && !link && <p>{shareText.noLink}</p>}
-      </div>
-      <div className={styles.opens}>
-        <p>{shareText.qrCodeDescriptions[opensAt](clock)}</p>
-        {hasQuestionTarget && opensAt !== 'page' && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
-        <Button onClick={() => actions.openDialog('share')}>{shareText.otherWaysToShare}</Button>
-      </div>
-      <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
-        {text}
-      </p>
-      {link?.isLocal && !isFileUrl && !editsBaseUrl && (
-        <div className={styles.opens}>
-          <p className={styles.note} data-problem>
-            {shareText.localLinkWarning(text)}
-          </p>
-          <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
+      <div className={styles.codeLayout}>
+        <div className={styles.large} aria-busy={isLoading}>
+          {code && <QrPicture code={code} />}
+          {!code && text !== '' && (
+            <>
+              <p>{isFileUrl ? shareText.noQrCodeForFile : shareText.tooLongForQrCode}</p>
+              <DownloadFallback />
+            </>
+          )}
+          {!isLoading && !link && <p>{shareText.noLink}</p>}
         </div>
-      )}
-      {editsBaseUrl && <BaseUrlSection link={link} onChanged={rebuildLink} />}
-      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.qrCodeTooDense}</p>}
+        <div className={styles.codeDetails}>
+          {link?.isLocal && !editsBaseUrl && (
+            <div className={styles.warning} role="alert">
+              <b>{shareText.localQrCodeTitle}</b>
+              <p>{isFileUrl ? shareText.fileUrlWarning : shareText.localLinkWarning(text)}</p>
+              <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
+            </div>
+          )}
+          {editsBaseUrl && <BaseUrlSection link={link} onChanged={rebuildLink} />}
+          {!link?.isLocal && <p className={styles.description}>{shareText.qrCodeDescriptions[opensAt](clock)}</p>}
+          {hasQuestionTarget && opensAt !== 'page' && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
+          <p
+            className={styles.readable}
+            data-length={isLongUrl ? 'long' : 'short'}
+            tabIndex={isLongUrl ? 0 : undefined}
+          >
+            {text}
+          </p>
+          {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.qrCodeTooDense}</p>}
+          <Button onClick={() => actions.openDialog('share')}>{shareText.otherWaysToShare}</Button>
+        </div>
+      </div>
     </Dialog>
   );
 }

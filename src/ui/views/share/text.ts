@@ -86,6 +86,8 @@ export const shareText = {
   qrCodeTooDense:
     'This QR code is too dense to scan from across a room. For a simpler QR code, link to the start of the run or to a run with fewer actions.',
   tooLongForQrCode: 'The link is too long for a QR code. Share the scenario file instead.',
+  localQrCodeTitle: 'Phones cannot open this link',
+  noQrCodeForFile: 'There is no QR code for a local file.',
   qrCodeTitle: 'Scan to open',
   qrCodeDescriptions: {
     page: () => 'The QR code opens this page.',

@@ -1,0 +1,27 @@
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import { getCurrentStoryStepIndex, useStore } from '../../store/index.ts';
+import styles from './EmbedLayout.module.css';
+import { showSlides } from './slides.ts';
+import { embedText } from './text.ts';
+
+/** The scenario's current note and question in the player, and the button that switches to the slides. */
+export function EmbedCaption() {
+  const story = useStore(({ scenario }) => scenario?.story) ?? [];
+  const currentStep = useStore(getCurrentStoryStepIndex);
+  const isOnDetour = useStore(({ detour }) => detour !== null);
+  return (
+    <section className={styles.caption} aria-label={embedText.notes}>
+      {/* All notes share one grid cell, so the cluster doesn't move when the note changes. */}
+      <div tabIndex={story.length > 0 ? 0 : undefined}>
+        {story.map(({ note, question }, i) => (
+          <p key={i} data-current={i === currentStep || undefined}>
+            <SubscriptText text={note} />{' '}
+            <b>{question && question.text !== note && <SubscriptText text={question.text} />}</b>
+          </p>
+        ))}
+      </div>
+      <Button onClick={showSlides}>{isOnDetour ? embedText.backToSlide : embedText.slides}</Button>
+    </section>
+  );
+}

@@ -1,0 +1,60 @@
+import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
+import { ScaledSlide } from '../../components/slide/ScaledSlide.tsx';
+import { IconButton, icons } from '../../kit/controls/index.ts';
+import { actions, type OpenLesson } from '../../store/index.ts';
+import { ClickerButtons } from '../../views/projector/ClickerButtons.tsx';
+import { LessonSlide } from '../../views/projector/LessonSlide.tsx';
+import projectorStyles from '../../views/projector/projector.module.css';
+import { Frame } from '../frame/Frame.tsx';
+import type { Shortcut } from '../keyboard/shortcuts.ts';
+import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from '../keyboard/slide-shortcuts.ts';
+import styles from './EmbedSlides.module.css';
+import { OpenLink } from './OpenLink.tsx';
+import { embedText } from './text.ts';
+
+const explore = () => actions.startDetour('run');
+
+const shortcuts: readonly Shortcut[] = [
+  ...clickerShortcuts,
+  ...slideArrowShortcuts,
+  slideSpaceShortcut,
+  { chords: ['Enter'], group: 'presentation', action: 'reveal', run: actions.presentNext },
+  { chords: ['Shift+P'], group: 'presentation', action: 'detourToPlayground', run: explore },
+];
+
+const controls = (
+  <nav className={projectorStyles.nav} aria-label={embedText.slides}>
+    <ClickerButtons />
+    <span className={projectorStyles.tools}>
+      <IconButton variant="headline" label={embedText.explore} onClick={explore}>
+        <icons.Pentagon />
+      </IconButton>
+      <OpenLink className={styles.open} label={embedText.openStep}>
+        <icons.External />
+      </OpenLink>
+    </span>
+  </nav>
+);
+
+/** An embedded lesson or scenario, as the same slides that a presentation shows. */
+export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson }) {
+  const poll = readerPollOf(openLesson);
+  return (
+    <Frame
+      className={styles.slides}
+      main={{ whole: <ScaledSlide>{(size) => <LessonSlide {...{ openLesson, size, controls, poll }} />}</ScaledSlide> }}
+      shortcuts={shortcuts}
+      autoDismiss
+    />
+  );
+}
+
+/** A reader answers by choosing an option, which is recorded as a show of hands with one hand. */
+function readerPollOf({ position, handCounts }: OpenLesson): SlidePoll {
+  if (position.phase !== 'asking') return { handCounts: [], chosenOption: handCounts.indexOf(1) };
+  const onChoose = (chosenOption: number) => {
+    handCounts.forEach((_, option) => actions.setHandCount(option, option === chosenOption ? 1 : 0));
+    actions.revealAnswer();
+  };
+  return { handCounts: [], onChoose };
+}
