@@ -9,6 +9,8 @@ export interface RunOutcome {
   readonly leader: { readonly server: ServerId; readonly term: Term; readonly canCommit: boolean } | null;
   /** The number of elections that were won since the start of the picture's time range. */
   readonly electionCount: number;
+  /** Whether the run has had more than one leader. */
+  readonly hasChangedLeader: boolean;
 }
 
 export function outcomeOf({ history: { world }, since }: ComparedRun): RunOutcome {
@@ -21,5 +23,6 @@ export function outcomeOf({ history: { world }, since }: ComparedRun): RunOutcom
       canCommit: whyLeaderIsStuck(world, leader) === '',
     },
     electionCount: elections.filter(({ electionEventId }) => electionEventId >= since.events).length,
+    hasChangedLeader: elections.length > 1,
   };
 }

@@ -41,11 +41,12 @@ function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other
   const violation = violationText(scene);
   if (violation !== '') return { text: violation, tone: 'danger' };
   if (violationText(otherScene) !== '') return { text: 'No violation', tone: 'safe' };
-  const { leader, electionCount } = outcome;
+  const { leader, electionCount, hasChangedLeader } = outcome;
   if (electionCount > 1) return { text: `${electionCount} leaders elected`, tone: 'danger' };
   if (leader === null) return { text: 'No leader', tone: 'danger' };
   if (!leader.canCommit) return { text: `S${leader.server} can’t commit`, tone: 'danger' };
   if (electionCount === 0) return { text: `S${leader.server} is still leader`, tone: 'safe' };
+  if (!hasChangedLeader) return { text: `S${leader.server} is the leader`, tone: 'safe' };
   // An election is an improvement only if the other run has no working leader.
   return { text: `S${leader.server} is the new leader`, tone: other.leader?.canCommit ? 'ink' : 'safe' };
 }

@@ -27,7 +27,7 @@ export function replicaTallies(world: World, focus: Focus): readonly ReplicaTall
   );
   return entries
     .filter((entry, i) => entries.findIndex((other) => other.index === entry.index && sameEntry(other, entry)) === i)
-    .map((entry) => tallyOf(world, entry));
+    .map((entry) => tallyOf(world, entry, focus.entries?.filter(({ index }) => index === entry.index) ?? []));
 }
 
 const logOf = (node: SimNode) => persistentStateOf(node).log;
@@ -37,11 +37,13 @@ function lastEntryOf(world: World): EntryPattern {
   return { server: node.id, index: lastIndex(logOf(node)) };
 }
 
-function tallyOf(world: World, entry: Entry): ReplicaTally {
+/** Counts for a leader that has the entry: one that `patterns` names, or else the newest. */
+function tallyOf(world: World, entry: Entry, patterns: readonly EntryPattern[]): ReplicaTally {
   const hasEntry = (node: SimNode): boolean => isInLog(world, logOf(node), entry);
-  const [leader] = leadersOf(world)
+  const leaders = leadersOf(world)
     .filter(hasEntry)
     .toSorted((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
+  const leader = leaders.find(({ id }) => patterns.some(({ server }) => server === id)) ?? leaders[0];
   const cells = world.nodes.map((node) => cellOf(world, entry, node, leader));
   const status = statusOf(world, entry);
   return {

@@ -30,7 +30,7 @@ export interface ReplicaTally extends DecisionBase {
   /** The entry's command or configuration as text; '' for a no-op. */
   readonly command: string;
   readonly isConfigurationEntry: boolean;
-  /** The newest leader that has the entry; null if there is none. */
+  /** The leader that counts the replicas; null if no leader has the entry. */
   readonly leader: { readonly server: ServerId; readonly term: Term; readonly commitIndex: Index } | null;
   /** It is `unknown` whether an entry of the starting logs was committed before the run. */
   readonly status: 'committed' | 'committedWithLaterEntry' | 'uncommitted' | 'unknown';
