@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
 /** The lesson phases that wait for the presenter. The other phases advance by themselves. */
-type WaitingPhase = 'reading' | 'asking' | 'observing' | 'explaining' | 'ended';
-const WAITING_PHASES = /^(reading|asking|observing|explaining|ended)$/;
+type WaitingPhase = 'reading' | 'asking' | 'explaining' | 'ended';
+const WAITING_PHASES = /^(reading|asking|explaining|ended)$/;
 
 interface SmallText {
   readonly text: string;
@@ -17,16 +17,16 @@ export class Presentation {
   readonly backButton: Locator;
   /** The forward button, whose label changes with the state. */
   readonly nextButton: Locator;
-  /** The chart of a poll's results. */
-  readonly voteChart: Locator;
+  /** The options of a question. */
+  readonly options: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.root = page.locator('[data-presentation]');
-    this.revealButton = this.root.getByRole('complementary').getByRole('button', { name: 'Reveal' });
-    this.backButton = this.button('Back');
-    this.nextButton = this.root.getByRole('navigation').getByRole('button').last();
-    this.voteChart = this.root.getByRole('list', { name: 'Votes for each answer' });
+    this.revealButton = this.button('Reveal');
+    this.backButton = this.button('Previous');
+    this.nextButton = this.root.getByRole('navigation').getByRole('button').nth(1);
+    this.options = this.root.getByRole('list', { name: 'Answers' }).getByRole('listitem');
   }
 
   button(name: string | RegExp): Locator {
@@ -57,8 +57,6 @@ export class Presentation {
     for (let presses = 0; presses < 20; presses++) {
       await expect(this.root).toHaveAttribute('data-lesson', WAITING_PHASES);
       if ((await phase()) === targetPhase) return;
-      // The button is briefly disabled when a question appears, so that the class has time to read it.
-      await expect(this.nextButton).toBeEnabled();
       const before = await moment();
       await press();
       await expect.poll(moment, { intervals: [20, 50] }).not.toBe(before);

@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1920, height: 1080 } });
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('votes are tallied privately in the presentation and the notes, then revealed with the correct answer', async ({
+test('hands are counted privately in the presentation and the notes, then revealed with the correct answer', async ({
   page,
   context,
 }) => {
@@ -33,27 +33,26 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await expectAccessible(notes);
   });
 
-  await test.step('the votes for each answer stay hidden', async () => {
+  await test.step('the counts stay hidden', async () => {
     await presentation.advanceTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
-    expect(await presentation.findSmallText()).toEqual([]);
-    await presentation.button(/^A: /).click();
-    // A digit counts one vote for the answer with that number, and U undoes the last vote.
+    await presentation.button('Count a hand for A').click();
+    // A digit counts one hand for the option at that position, and U undoes the last hand.
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
-    await expect(presentation.root.getByText('3 votes')).toBeVisible();
-    // Going back a step by accident and then forward again keeps the votes.
+    await expect(presentation.root.getByText('3 answers')).toBeVisible();
+    // Going back a step by accident and then forward again keeps the counts.
     await page.keyboard.press('PageUp');
     await expect(presentation.revealButton).toBeHidden();
     await presentation.advanceTo('asking');
     await expect(presentation.revealButton).toBeVisible();
-    await expect(presentation.root.getByText('3 votes')).toBeVisible();
-    await expect(presentation.voteChart).toBeHidden();
+    await expect(presentation.root.getByText('3 answers')).toBeVisible();
+    await expect(presentation.options.getByRole('img')).toHaveCount(0);
     await expectAccessible(page);
   });
 
   await test.step('the notes control the presentation', async () => {
     await notes.getByRole('button', { name: 'Add a vote for B' }).click();
     await notes.getByLabel('Votes for A').fill('12');
-    await expect(presentation.root.getByText('15 votes')).toBeVisible();
+    await expect(presentation.root.getByText('15 answers')).toBeVisible();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
     await notes.getByRole('button', { name: 'Show screen' }).click();
@@ -67,7 +66,7 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await notes.close();
     const reopenedNotes = await openNotes();
     await expect(reopenedNotes.getByRole('button', { name: 'Stop' })).toBeVisible();
-    await expect(reopenedNotes.getByText(/^15 votes/)).toBeVisible();
+    await expect(reopenedNotes.getByText(/^15 answers/)).toBeVisible();
     await page.mouse.move(900, 500);
     await presentation.button('Exit').click();
     await expect(reopenedNotes.getByRole('status').first()).toHaveText(/^The presentation has closed/);
@@ -78,58 +77,40 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await expect(reopenedNotes.getByRole('button', { name: 'Stop' })).toBeVisible();
   });
 
-  await test.step('the correct answer is revealed, with the votes for each answer', async () => {
+  await test.step('the correct answer is revealed, with the counts', async () => {
     await page.keyboard.press('Enter');
     await expect(presentation.revealButton).toBeHidden();
     await presentation.advanceTo('explaining');
-    await expect(presentation.voteChart.getByRole('listitem')).toHaveText([/12 votes, correct/, /3 votes/, /0 votes/]);
-    expect(await presentation.findSmallText()).toEqual([]);
+    await expect(presentation.options).toHaveText([/^A .*12$/, /^B .*3$/, /^C .*0$/]);
+    await expect(presentation.options.first().getByRole('img', { name: 'Correct' })).toBeVisible();
     await expectAccessible(page);
   });
 });
 
-test('a question in the presentation gives nothing away; votes can be typed, and Enter reveals the answer', async ({
-  page,
-}) => {
+test('typed counts are kept however a field is left, and Enter reveals the answer', async ({ page }) => {
   const presentation = new Presentation(page);
-  await presentation.presentLesson('log-replication/appended');
+  await presentation.presentLesson('normal-election/who-campaigns');
   await presentation.advanceTo('asking');
-  await expect(presentation.revealButton).toBeVisible();
-
-  // The usual headline and replica counts would reveal the answer, so they are hidden.
   const headline = presentation.root.getByRole('heading', { level: 1 });
-  await expect(headline).toHaveText('Replicating and committing an entry');
-  for (const spoiler of await presentation.root.locator('[data-spoiler]').all()) await expect(spoiler).toBeHidden();
-  // `data-beyond` marks the part of the timeline after the playhead.
-  const placeholder = await presentation.root
-    .locator('[data-beyond]')
-    .evaluate((element) => getComputedStyle(element, '::after').content);
-  expect(placeholder).toContain('Predict first');
+  await expect(headline).not.toContainText('S4');
+  const measureOptions = () =>
+    presentation.options.evaluateAll((options) => options.map((option) => option.getBoundingClientRect().toJSON()));
+  await expect(presentation.options).toHaveCount(5);
+  const boxesBefore: unknown = await measureOptions();
 
-  // For a large class, the presenter types the total for each answer in turn. The total is hidden during typing.
+  // The total is hidden during typing, because it would reveal the first count.
   await page.keyboard.press('v');
-  for (const votes of ['12', '60']) {
-    await page.keyboard.type(votes);
-    await page.keyboard.press('Enter');
-  }
-  await expect(presentation.root.getByText('72 votes')).toBeHidden();
-  await page.keyboard.press('Escape');
-  await expect(presentation.root.getByText('72 votes')).toBeVisible();
-  for (let vote = 0; vote < 72; vote++) await page.keyboard.press('u');
+  for (const key of ['1', '2', 'Enter', '6', '0', 'Tab', 'Tab', '7', 'Shift+Tab', '3']) await page.keyboard.press(key);
+  await expect(presentation.root.getByText('82 answers')).toBeHidden();
+  await headline.click();
+  await expect(presentation.root.getByText('82 answers')).toBeVisible();
 
-  await page.keyboard.press('3');
-  await expect(presentation.root.getByText('1 vote')).toBeVisible();
-  // Clicking a server (`data-thing`) focuses it, but C can't crash the server while the question is open.
-  await presentation.root.locator('[data-thing]').first().click();
-  await page.keyboard.press('c');
-  await expect(presentation.root.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(presentation.revealButton).toBeHidden();
   await presentation.advanceTo('explaining');
-  await expect(presentation.voteChart.getByRole('listitem').filter({ hasText: 'correct' })).toHaveText(
-    /3, 1 vote, correct/,
-  );
-  await expect(headline).toHaveText('S1 is the leader of term 1');
+  await expect(headline).toContainText('S4');
+  await expect(presentation.options).toHaveText(['A S112', 'B S260', 'C S33', 'D S47', 'E S50']);
+  await expect(presentation.root.getByText('Most common mistake (B):')).toBeVisible();
+  expect(await measureOptions()).toEqual(boxesBefore);
 });
 
 test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {
@@ -138,7 +119,6 @@ test('after the last step the presentation names the next lesson, and one more p
   const endScreen = presentation.root.getByRole('status', { name: 'Lesson complete' });
   await presentation.advanceTo('ended');
   await expect(endScreen.getByRole('heading', { name: /^Next: / })).toBeVisible();
-  expect(await presentation.findSmallText()).toEqual([]);
   await expectAccessible(page);
   // Going back shows the last step again.
   await page.keyboard.press('PageUp');

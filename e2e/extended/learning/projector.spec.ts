@@ -140,29 +140,29 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
   });
 });
 
-test('two labeled buttons move forward and back without a clicker, and do not cover the cluster', async ({ page }) => {
+test('two labeled buttons move forward and back without a clicker, and do not cover the picture', async ({ page }) => {
   // Turn off full screen, so that the test can resize the window.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
   const { root, nextButton, backButton } = presentation;
-  const headline = root.getByRole('heading', { level: 1 });
+  const header = root.locator('header');
   await page.goto('./#figure-8');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await presentation.startPresenting();
-  await expect(nextButton).toHaveText('Next step');
+  await expect(nextButton).toHaveAccessibleName('Next slide');
 
   await test.step('pressing the button while a step plays skips to the end of that step', async () => {
     await nextButton.click();
-    await expect(nextButton).toHaveText('PlayingSkip ahead');
+    await expect(nextButton).toHaveAccessibleName('Skip the animation');
     await nextButton.click();
-    await expect(nextButton).toHaveText('Next step');
-    await expect(headline).toHaveText('S1 is the leader of term 2');
+    await expect(nextButton).toHaveAccessibleName('Next slide');
+    await expect(header).toContainText('Step 2 of');
     await backButton.click();
-    await expect(headline).toHaveText('S2 is the leader of term 1');
+    await expect(header).toContainText('Step 1 of');
     await nextButton.press('Enter');
-    await expect(nextButton).toHaveText('PlayingSkip ahead');
+    await expect(nextButton).toHaveAccessibleName('Skip the animation');
     await page.keyboard.press('PageDown');
-    await expect(headline).toHaveText('S1 is the leader of term 2');
+    await expect(header).toContainText('Step 2 of');
   });
 
   await test.step('the buttons are large enough to tap at every screen size', async () => {
@@ -173,12 +173,13 @@ test('two labeled buttons move forward and back without a clicker, and do not co
       [390, 844],
     ] as const) {
       await page.setViewportSize({ width, height });
-      const clusterBox = (await root.locator('[data-picture="stage"]').boundingBox())!;
+      await expect.poll(async () => Math.round((await header.boundingBox())!.width)).toBe(width);
+      const pictureBox = (await root.locator('svg[data-picture]').boundingBox())!;
       for (const button of [backButton, nextButton]) {
         await expect(button).toBeInViewport({ ratio: 0.999 });
         const box = (await button.boundingBox())!;
         expect(Math.min(box.width, box.height), `${width}`).toBeGreaterThanOrEqual(40);
-        expect(box.y + box.height, `${width}`).toBeLessThanOrEqual(clusterBox.y);
+        expect(box.y + box.height, `${width}`).toBeLessThanOrEqual(pictureBox.y);
       }
     }
     await expectAccessible(page);
@@ -199,8 +200,8 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
 
   await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
     const heightOf = async (selector: string) => (await presentation.root.locator(selector).boundingBox())?.height ?? 0;
-    expect(await heightOf('header')).toBeCloseTo(140, 0);
-    expect(await heightOf('[data-picture="stage"]')).toBeGreaterThan(600);
+    expect(await heightOf('header')).toBeCloseTo(162, 0);
+    expect(await heightOf('[data-picture="stage"]')).toBeGreaterThan(580);
     expect(await heightOf('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
     for (const size of [
       { width: 1440, height: 900 },

@@ -5,8 +5,6 @@
  * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
  */
 import { actions, useStore, type State } from '../../store/index.ts';
-import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
-import { choiceOfDigit } from '../../views/projector/choices.ts';
 import { selectShowsLiveViews, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
@@ -97,9 +95,8 @@ const pollShortcuts = shortcutsInGroup('presentation', [
     chords: ['1', '2', '3', '4', '5'],
     action: 'countHand',
     run: ({ state, chord }) => {
-      const question = getOpenQuestion(state);
-      const option = question ? choiceOfDigit(pollChoicesFor(question.prompt, state.serverCount), chord) : -1;
-      if (option >= 0) actions.countHand(option);
+      const option = Number(chord) - 1;
+      if (getOpenQuestion(state) && option < state.lesson!.handCounts.length) actions.countHand(option);
     },
   },
   { chords: ['U'], action: 'undoHand', run: ({ state }) => getOpenQuestion(state) && actions.undoLastHand() },

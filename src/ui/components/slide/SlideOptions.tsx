@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { questionText } from '../question/text.ts';
 import { TickOrCross } from '../question/TickOrCross.tsx';
-import type { OptionsLayout } from './layout.ts';
+import { isListOfTerms, type OptionsLayout } from './layout.ts';
 import styles from './SlideFooter.module.css';
 import { SlideText } from './SlideText.tsx';
 import { slideText } from './text.ts';
@@ -20,9 +20,6 @@ export interface SlidePoll {
   /** Renders a field for typing an option's count. */
   readonly renderCountField?: ((option: number) => ReactNode) | undefined;
 }
-
-/** A list of terms, whose spaces are widened so that it doesn't read as one number. */
-const LOG_PATTERN = /^\d+( \d+)+$/;
 
 interface Props {
   readonly choices: readonly AnswerOption[];
@@ -49,7 +46,7 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
         return (
           <li key={i} className={styles.option} data-right={isCorrect || undefined}>
             <b className={styles.letter}>{letter}</b>{' '}
-            <span className={styles.label} data-log={LOG_PATTERN.test(choice.text) || undefined}>
+            <span className={styles.label} data-log={isListOfTerms(choice.text) || undefined}>
               {choice.detail ? (
                 <>
                   <b>

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../content/lessons/types.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
-import { Picture } from '../picture/Picture.tsx';
+import { countPictureParts, Picture } from '../picture/Picture.tsx';
 import { choicesOf, footerContentOf, footerHeightOf } from './footer-content.ts';
 import { layOutFooter, pictureSizeFor, SLIDE_SIZE } from './layout.ts';
 import { SlideFooter } from './SlideFooter.tsx';
@@ -79,10 +79,7 @@ export function SlideView({
       <div className={styles.picture}>
         {children ??
           (scene && (
-            <Picture
-              {...{ scene, hidesVerdicts }}
-              {...pictureSizeFor(size, footerHeight, scene.comparison ? 2 : scene.focus.views.length)}
-            />
+            <Picture {...{ scene, hidesVerdicts }} {...pictureSizeFor(size, footerHeight, countPictureParts(scene))} />
           ))}
       </div>
       <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>

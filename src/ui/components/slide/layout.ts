@@ -116,8 +116,13 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
   return { ...layout, height: Math.min(Math.max(layout.height, MIN_FOOTER_HEIGHT), size.height * 0.6) };
 }
 
+/** The spaces in such an option are widened, so that it doesn't read as one number. */
+export const isListOfTerms = (text: string): boolean => /^\d+( \d+)+$/.test(text);
+
 /** Puts the options in one row with as few lines as possible, or below each other if that takes too many. */
-function layOutOptions(options: readonly string[], width: number, maxFontSize: number, form: SlideForm): OptionsLayout {
+function layOutOptions(texts: readonly string[], width: number, maxFontSize: number, form: SlideForm): OptionsLayout {
+  // A period is about as wide as the extra space after a term.
+  const options = texts.map((text) => (isListOfTerms(text) ? text.replaceAll(' ', '. ') : text));
   const heightOf = (lineCount: number, fontSize: number) =>
     Math.max(MIN_OPTION_HEIGHT, OPTION_FRAME_HEIGHT + lineCount * fontSize * OPTION_LINE_HEIGHT);
   const smallSize = Math.min(maxFontSize, MIN_TEXT_SIZE);
@@ -147,13 +152,13 @@ function narrowestWidth(text: string, lineCount: number, fontSize: number): numb
  * Returns the size to draw the picture at. If the space is too low, the picture is drawn larger and then scaled down. If
  * the space is too large, the picture is centered in it.
  */
-export function pictureSizeFor(size: ElementSize, footerHeight: number, viewCount: number): ElementSize {
+export function pictureSizeFor(size: ElementSize, footerHeight: number, partCount: number): ElementSize {
   const form = slideFormOf(size);
   const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight);
-  const stackedViewCount = stacksViews(size.width) ? viewCount : 1;
+  const rowCount = stacksViews(size.width) ? partCount : 1;
   const enlargement = Math.max(1, MIN_VIEW_HEIGHT / height);
   return {
     width: Math.round(Math.min(size.width * enlargement, MAX_PICTURE_WIDTH)),
-    height: Math.round(Math.min(height * enlargement, MAX_VIEW_HEIGHT * stackedViewCount)),
+    height: Math.round(Math.min(height * enlargement, MAX_VIEW_HEIGHT * rowCount)),
   };
 }

@@ -26,7 +26,8 @@ export const leaderIsolated: Lesson = {
       text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
       slide: {
         headline: 'All five servers store two committed entries',
-        caption: 'S1 is the leader of term 1.',
+        caption: 'S1 is the leader of term 1, and every server knows that entries 1 and 2 are committed.',
+        since: 'two-committed',
         focus: { views: ['logs'], fields: ['commitIndex'] },
       },
     },
@@ -118,7 +119,6 @@ export const leaderIsolated: Lesson = {
         caption: 'Four servers store the two new writes. S1 has different entries at the same indexes.',
         focus: {
           views: ['logs'],
-          fields: ['commitIndex'],
           entries: [
             { server: 2, index: 3 },
             { server: 2, index: 4 },
@@ -183,7 +183,7 @@ export const leaderIsolated: Lesson = {
         answerSlide: {
           headline: 'S1 deletes its entries from the first conflict on',
           caption: 'The terms differ at index 3, so S2’s entries replace entries 3 to 5.',
-          focus: { views: ['logs'], servers: [1, 2], messages: [{ type: 'AppendEntries', from: 2, to: 1 }] },
+          focus: { views: ['logs'], servers: [1, 2] },
         },
       },
       speakerNotes: 'Have students compare their predictions in pairs before you reveal the answer.',
@@ -197,6 +197,7 @@ export const leaderIsolated: Lesson = {
         headline: 'The outcome of S1’s three writes is unknown',
         caption:
           'A leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
+        since: 's1-follows',
         focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
       },
       claims: [],

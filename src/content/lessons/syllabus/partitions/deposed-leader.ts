@@ -59,28 +59,24 @@ export const deposedLeader: Lesson = {
           answers: [
             {
               text: 'S3 rejects it',
-              detail: 'Term 1 is over.',
               misconception: 'Every server learns about a new term as soon as that term has a leader.',
               because: 'S3 has received no message from term 2, so S3 still accepts S1 as the current leader.',
             },
             {
-              text: 'Stored, but not committed',
-              detail: 'S1 is deposed.',
+              text: 'S3 stores it, but it is not committed',
               misconception: 'An old leader loses its authority the instant a new leader is elected.',
               because:
                 'Three servers, including S1, stored x=1 while they were in term 1, and the commit rule requires nothing more (§5.3).',
             },
             {
-              text: 'Committed, but S2 may overwrite it',
-              detail: 'S2 leads.',
+              text: 'It is committed, but S2 may overwrite it',
               misconception: 'A new leader might be missing an entry that was committed in an earlier term.',
               because:
                 'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
               proof: 'two-copies',
             },
             {
-              text: 'Committed for good',
-              detail: 'S2 has it too.',
+              text: 'It is committed and is never overwritten',
               right: true,
             },
           ],
@@ -176,10 +172,10 @@ export const deposedLeader: Lesson = {
         because:
           'S3 was the only follower still in term 1. S1 and S3 are just two of the five servers, so y=2 cannot be committed in term 1.',
         answerSlide: {
-          headline: 'Servers in term 2 reject the old leader’s entry',
+          headline: 'Servers in term 2 reject the old leader',
           caption: 'Only S3 is still in term 1, so y=2 cannot be committed in that term.',
           focus: {
-            views: ['cluster', 'logs'],
+            views: ['logs'],
             messages: [{ type: 'AppendEntries', from: 1, only: 'delivered', fields: ['term'] }],
           },
         },

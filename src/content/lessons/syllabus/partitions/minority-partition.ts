@@ -58,6 +58,11 @@ export const minorityPartition: Lesson = {
           correctAnswer: [3, 4, 5],
           wrongAnswerFeedback: [
             {
+              answer: [2, 3, 4, 5],
+              misconception: 'Each side of a partition can elect its own leader.',
+              because: 'A candidate needs three of the five votes, and S2’s side has two servers.',
+            },
+            {
               answer: 2,
               misconception: 'The server closest to the old leader takes over.',
               because: 'S2 can reach only S1, and two votes out of five are not a majority.',
@@ -223,8 +228,9 @@ export const minorityPartition: Lesson = {
       startMarker: 'done-told',
       text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
       slide: {
-        headline: 'The client learns that the committed write succeeded',
-        caption: 'S3 tells the client that x=2 succeeded. S1 reports that the outcome of x=1 is unknown.',
+        headline: 'x=2 succeeds, and the outcome of x=1 is unknown',
+        caption: 'S3 confirms its committed write. S1 stepped down before x=1 was committed, so it reports no result.',
+        since: 's1-follows',
         focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
       },
     },
@@ -232,7 +238,7 @@ export const minorityPartition: Lesson = {
       id: 'summary',
       text: 'Each term has at most one leader, and each log index has at most one committed entry. A stale leader that cannot reach a majority cannot get any new entries committed.',
       slide: {
-        headline: 'Two leaders, but one committed entry per index',
+        headline: 'Only the write on the majority’s side survives',
         caption:
           'A stale leader that cannot reach a majority cannot get any new entries committed. Its uncommitted entry is replaced.',
         focus: { views: ['logs'] },
