@@ -1,7 +1,13 @@
 /** Selects the messages of a scene: for each pattern of the focus, the latest message on each link. */
 import type { Focus, FocusMessageType, MessageCondition, MessagePattern } from '../../../formats/focus.ts';
-import { describeRecordedEvent, type EventOutcome, type History, type Moment } from '../../../history/index.ts';
-import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import {
+  describeRecordedEvent,
+  eventById,
+  type EventOutcome,
+  type History,
+  type Moment,
+} from '../../../history/index.ts';
+import type { Command, Index, ServerId, Term } from '../../../raft/core/types.ts';
 import { entryText } from '../../../sim/index.ts';
 import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { endsMessage } from '../../../sim/network/message-end.ts';
@@ -9,6 +15,7 @@ import { messagesInFlight, messagesWaiting, scheduledMessages } from '../../../s
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import {
   CLIENT,
+  type EventId,
   EventMark,
   type LossReason,
   type MessageId,
@@ -24,6 +31,7 @@ export interface SceneMessage extends MessageSummary {
   readonly id: MessageId;
   readonly type: FocusMessageType;
   readonly term: Term;
+  readonly sendEventId: EventId;
   /** A `queued` message has arrived at a paused server, which has not handled it yet. */
   readonly status: 'inFlight' | 'queued' | 'delivered' | 'lost';
   readonly lossReason: LossReason | null;
@@ -35,6 +43,8 @@ export interface SceneMessage extends MessageSummary {
   /** The first entries of an AppendEntries request. `entryCount` counts all of them. */
   readonly entries: readonly { readonly index: Index; readonly term: Term; readonly text: string }[];
   readonly entryCount: number;
+  /** The command that a response to a client answers. */
+  readonly answeredCommand?: Command | undefined;
   /** What the recipient did with a delivered message. */
   readonly outcomes: readonly EventOutcome[];
 }
@@ -83,7 +93,10 @@ export function sceneMessages(history: History, focus: Focus, since: Moment): re
     for (const sighting of sightings) {
       const { envelope } = sighting;
       if (!matchesPattern(envelope, pattern, focus) || !meetsCondition(sighting, pattern.only)) continue;
-      const link = [envelope.body.type, envelope.from, envelope.to, clientOfEnvelope(envelope)].join();
+      const { body, from, to } = envelope;
+      // Each of a client's requests in flight has its own command, so none of them repeats another.
+      const request = body.type === 'ClientRequest' && sighting.status === 'inFlight' ? body.request : 0;
+      const link = [body.type, from, to, clientOfEnvelope(envelope), request].join();
       if (!takenLinks.has(link) && !selected.has(sighting)) selected.set(sighting, pattern);
       takenLinks.add(link);
     }
@@ -141,6 +154,7 @@ function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePa
     id,
     type: FOCUS_TYPES[body.type],
     term: messageTerm(envelope),
+    sendEventId: envelope.sendEventId,
     status,
     lossReason: status === 'lost' ? (endEvent?.lossReason ?? 'cut') : null,
     progress: isMoving ? (history.world.now - sentAt) / Math.max(1, deliverAt - sentAt) : null,
@@ -153,6 +167,12 @@ function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePa
       .slice(0, MAX_ENTRIES)
       .map((entry) => ({ index: entry.index, term: entry.term, text: entryText(entry) })),
     entryCount: entries.length,
+    ...(body.type === 'ClientAnswer' && { answeredCommand: answeredCommand(history, envelope) }),
     outcomes: status === 'delivered' ? describeRecordedEvent(history, endEvent!).outcomes : [],
   };
 }
+
+const answeredCommand = (history: History, { sendEventId, body }: Envelope): Command | undefined =>
+  eventById(history, sendEventId)?.servedRequests.find(
+    ({ response }) => 'request' in body && response.request === body.request,
+  )?.request.command;

@@ -10,7 +10,7 @@ export interface ServerActivity {
   readonly electionTimer: { readonly timeLeft: Micros; readonly timeout: Micros } | null;
   /**
    * The outcomes of the latest events since `since`, newest first, in which the server changed its role, started an
-   * election or handled one of the scene's messages.
+   * election, handled one of the scene's messages or sent one of its replies.
    */
   readonly recentOutcomes: readonly (readonly EventOutcome[])[];
 }
@@ -26,7 +26,11 @@ export function serverActivity(
   const { nodes, now } = history.world;
   const timers = timersOf(history.world);
   const deliveredIds = new Set(messages.filter(({ status }) => status === 'delivered').map(({ id }) => id));
-  const isRelevant = ({ marks, kind, envelope }: SimEvent): boolean =>
+  const replyEventIds = new Set(
+    messages.filter(({ type }) => type.endsWith('Response')).map(({ sendEventId }) => sendEventId),
+  );
+  const isRelevant = ({ id, marks, kind, envelope }: SimEvent): boolean =>
+    replyEventIds.has(id) ||
     (marks & EventMark.roleChange) !== 0 ||
     (kind === 'timeout' && (marks & EventMark.termChange) !== 0) ||
     (envelope !== null && deliveredIds.has(envelope.id));

@@ -4,6 +4,7 @@
  */
 import type { Lesson } from '../../types.ts';
 import majority from './majority.json?raw';
+import overlappingMajorities from './overlapping-majorities.json?raw';
 
 export const majorities: Lesson = {
   id: 'a-majority',
@@ -17,7 +18,7 @@ export const majorities: Lesson = {
     'Write three numbers on the board: 5 servers, a majority of 3, and 2 crashes tolerated. Watch for students who ' +
     'compute the majority from the servers that are up instead of from the whole cluster. Allow five minutes. ' +
     'Next: The replicated log.',
-  runs: { main: { text: majority } },
+  runs: { main: { text: majority }, overlap: { text: overlappingMajorities } },
   steps: [
     {
       id: 'all-five',
@@ -123,7 +124,7 @@ export const majorities: Lesson = {
       text: 'Now S3 has crashed too, leaving only S1 and S2. S1 receives another write, x=3.',
       slide: {
         headline: 'S3 has crashed too, and S1 appends x=3',
-        caption: 'Only S1 and S2 are still up.',
+        caption: '',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }] },
       },
       startMarker: 'taken-3',
@@ -134,24 +135,21 @@ export const majorities: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'Committed',
-              detail: 'All running servers store it.',
+              text: 'It is committed once S2 stores it',
               misconception: 'A majority means more than half of the servers that are up.',
               because:
                 'S2 has stored x=3, but the entry is not committed, because two servers out of five are not a majority.',
               proof: 'two-copies',
             },
-            { text: 'Stored, not committed', detail: 'Too few copies.', right: true },
+            { text: 'It is stored but not committed', right: true },
             {
-              text: 'Rejected',
-              detail: 'S1 knows of the crashes.',
+              text: 'S1 rejects it',
               misconception: 'A leader knows which servers are up.',
               because:
                 'S1 knows only which followers have replied. S1 stores x=3 and sends it to all four followers as usual.',
             },
             {
-              text: 'S1 steps down',
-              detail: 'It has no majority.',
+              text: 'S1 immediately stops being leader',
               misconception: 'A leader steps down as soon as it loses its majority.',
               because:
                 'In basic Raft (Figure 2 of the paper), a leader steps down only when it learns of a newer election. Some implementations also check that the leader can reach a majority, but that check takes time.',
@@ -192,11 +190,15 @@ export const majorities: Lesson = {
     },
     {
       id: 'why-a-majority',
-      text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry.',
+      text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry. In this new run, S1, S2 and S3 stored x=1. Later, S3, S4 and S5 elected the next leader, so S3 is in both majorities.',
+      run: 'overlap',
+      startMarker: 's3-leads',
+      jumpsToMarker: true,
       slide: {
         headline: 'Any two majorities share at least one server',
-        caption: 'S1, S2 and S3 stored x=3. Later, S3, S4 and S5 form the majority, and S3 still has x=3.',
-        focus: { views: ['replicas', 'votes'], entries: [{ server: 3, index: 3 }] },
+        caption:
+          'In this new run, S1, S2 and S3 stored x=1. Later, S3, S4 and S5 elected the next leader, and S3 is in both majorities.',
+        focus: { views: ['replicas', 'votes'], entries: [{ server: 3, index: 1 }] },
       },
     },
   ],

@@ -46,27 +46,23 @@ export const failureRecovery: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'A follower times out',
-              detail: 'Heartbeats stop.',
+              text: 'A follower’s election timer expires',
               right: true,
             },
             {
-              text: 'S1 names the next leader',
-              detail: 'Only S1 can.',
+              text: 'S1 transfers its leadership',
               misconception: 'A crashed leader can still choose the next leader.',
               because: 'A crashed server sends no messages. S4 started the election on its own.',
               proof: 'first-candidate',
             },
             {
-              text: 'A client reports it',
-              detail: 'Its write fails.',
+              text: 'A client reports the failure',
               misconception: 'An election starts when a client gets no response.',
               because: 'S4 started an election even though no client had sent a request since the crash.',
               proof: 'first-candidate',
             },
             {
-              text: 'An operator decides',
-              detail: 'Servers can’t.',
+              text: 'An operator chooses a leader',
               misconception: 'Someone outside the cluster chooses the leader.',
               because: 'The servers elect a leader by voting, with no outside help.',
             },

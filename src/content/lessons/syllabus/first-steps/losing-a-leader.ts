@@ -114,7 +114,6 @@ export const unreachableLeader: Lesson = {
         caption: 'S4’s RequestVote is about to reach S5. S1 and S2 are still in term 3.',
         focus: {
           views: ['cluster'],
-          fields: ['votedFor'],
           messages: [
             { type: 'RequestVote', from: 4, to: 5 },
             { type: 'RequestVoteResponse', from: 3, to: 4 },
@@ -145,27 +144,23 @@ export const unreachableLeader: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'Committed',
-              detail: 'S1 is still a leader.',
+              text: 'It is committed',
               misconception: 'Every write that a leader accepts is committed.',
               because:
                 'A write has to be stored on a majority to be committed. S1 can reach only S2, so x=8 is stored on just two of the five servers.',
             },
             {
-              text: 'Stored, not committed',
-              detail: 'Too few copies.',
+              text: 'It is stored but not committed',
               right: true,
             },
             {
-              text: 'Rejected',
-              detail: 'S1 knows it was replaced.',
+              text: 'S1 rejects it',
               misconception: 'A leader knows immediately when it has been replaced.',
               because:
                 'No message from term 4 can reach S1, so S1 appends x=8 to its log and tries to replicate it as usual.',
             },
             {
-              text: 'Committed on S1’s side',
-              detail: 'It has its own log.',
+              text: 'Both leaders commit it',
               misconception: 'Each side of a partition keeps working as a separate cluster.',
               because:
                 'A majority is three of the five servers, so only one side of a partition can have a majority. S1’s side has just two servers.',
@@ -213,7 +208,7 @@ export const unreachableLeader: Lesson = {
         caption: 'A reply tells S1 about term 4, so S1 becomes a follower.',
         focus: {
           views: ['logs'],
-          messages: [{ type: 'AppendEntriesResponse', to: 1, only: 'rejected', fields: ['term'] }],
+          messages: [{ type: 'AppendEntriesResponse', to: 1, from: 4, only: 'rejected', fields: ['term'] }],
         },
       },
       startMarker: 's1-steps-down',

@@ -8,10 +8,8 @@ import { TermColor } from '../parts/TermColor.tsx';
 import { TONE_CLASSES } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import styles from './cluster.module.css';
-import type { DrawnMessage } from './drawing.ts';
+import type { DrawnMessage } from './routing.ts';
 
-/** The share of its route that the arrow of a message in flight covers, when it has just left and when it is due. */
-const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
 /** The number of points at the end of a route that the arrowhead covers. */
 const HEAD_POINTS = 5;
 
@@ -19,11 +17,10 @@ const HEAD_POINTS = 5;
  * A delivered message is an arrow that reaches its recipient. A message in flight is a shorter arrow, with dots for the
  * rest of its way. A lost message ends in a cross.
  */
-export function MessageArrow({ message, route }: DrawnMessage) {
-  const { id, kind, term, status, progress, client } = message;
+export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
+  const { id, kind, term, status, client } = message;
   const tone = client === undefined ? 'term' : 'ink';
-  const share = status === 'inFlight' ? LEAVING_SHARE + (ARRIVING_SHARE - LEAVING_SHARE) * (progress ?? 0.4) : 1;
-  const covered = routeUpTo(route, share);
+  const covered = routeUpTo(route, coveredShare);
   const tip = covered.at(-1)!;
   const headStart = Math.max(0, covered.length - HEAD_POINTS);
   return (
@@ -34,7 +31,7 @@ export function MessageArrow({ message, route }: DrawnMessage) {
     >
       <TermColor term={colorTermOfMessage(kind, term)}>
         <g className={TONE_CLASSES[tone]} data-draws={messageToken(message)}>
-          {share < 1 && <path className={styles.remainingWay} d={routePath(route.slice(covered.length - 1))} />}
+          {coveredShare < 1 && <path className={styles.remainingWay} d={routePath(route.slice(covered.length - 1))} />}
           <path className={styles.shaft} d={routePath(covered.slice(0, headStart + 2))} />
           {status === 'lost' ? (
             <VerdictMark kind="cross" {...tip} size={30} />

@@ -5,8 +5,9 @@ import { type Box, distance, pointBetween } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import styles from './cluster.module.css';
-import type { ClusterDrawing, DrawnLinkFault } from './drawing.ts';
+import type { ClusterDrawing } from './drawing.ts';
 import { workingLinks } from './faults.ts';
+import type { DrawnLinkFault } from './routing.ts';
 
 /** The links between the servers, and their faults. Lines are interrupted where they would run through a label. */
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {

@@ -70,6 +70,8 @@ function actionLines({ focus, activity }: Scene, { id, role, status }: ServerSta
     if (outcome.what === 'votes') return !focus.fields?.includes('votedFor');
     // The bullet already shows a follower's new term.
     if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
+    if (outcome.what === 'followsLeader') return outcome.previousRole !== 'follower';
+    if (outcome.what === 'receivesHeartbeat' && !focus.fields?.includes('electionTimer')) return false;
     if (outcome.what === 'learnsCommit') return focus.fields?.includes('commitIndex') === true;
     return outcomeLabel(outcome) !== '';
   };
@@ -93,9 +95,9 @@ function voteLines(
   if (votes.length === 0 || !isAboutVotes) return [];
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
   const voters = servers.filter((server) => votes[server.id] === 1).map((server) => server.id);
-  const noun = role === 'candidate' ? 'Votes' : 'Pre-votes';
+  const noun = role === 'candidate' ? 'votes' : 'pre-votes';
   return quorumRows(configuration, voters).map(({ group, members, agreeingServers }) => ({
-    text: `${noun} received: ${agreeingServers.length} of ${members.length}${group === 'all' ? '' : ` in C_${group}`}`,
+    text: `Has ${agreeingServers.length} of ${members.length} ${noun}${group === 'all' ? '' : ` in C_${group}`}`,
   }));
 }
 
@@ -103,8 +105,8 @@ export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean
   const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
-    { text: 'Client', isBold: true },
-    { text: status },
+    { text: 'Client', tone: 'muted', isOptional: status !== '' },
+    { text: status, isBold: true },
     { text: verdict, isBold: true, tone: 'danger' },
     { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
   ];

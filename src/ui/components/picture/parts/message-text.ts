@@ -20,11 +20,20 @@ export const messageLines = (message: SceneMessage): readonly string[] => [
   ...message.chosenFields.map((field) => fieldText(field, message)),
 ];
 
+/** Names a message's sender and recipient, such as C1 and S3. The id 0 stands for a client. */
+export function endpointNames({
+  from,
+  to,
+  client,
+}: Pick<SceneMessage, 'from' | 'to' | 'client'>): readonly [string, string] {
+  const nameOf = (id: number): string => (id === 0 ? `C${client}` : `S${id}`);
+  return [nameOf(from), nameOf(to)];
+}
+
 /** Describes a message for screen readers: "RequestVote from S1 to S3, term 2, in flight". */
 export function describeMessage(message: SceneMessage): string {
   const [name, ...fields] = messageLines(message);
-  // The id 0 stands for a client.
-  const [from, to] = [message.from, message.to].map((id) => (id === 0 ? `C${message.client}` : `S${id}`));
+  const [from, to] = endpointNames(message);
   return [`${name} from ${from} to ${to}`, ...fields, MESSAGE_STATUS_LABELS[message.status]].join(', ');
 }
 
@@ -42,6 +51,9 @@ function messageName(message: SceneMessage): string {
       return `Response: ${responseText(message)}`;
     case 'stored':
       return 'Reply: success';
+    case 'oldTerm':
+      // Next to the reply's own term, "stale term" would seem to describe that term instead of the request's.
+      return message.chosenFields.length > 0 ? 'Reply: rejected' : STATE_TEXT.nameParts.message.oldTerm;
     case 'snapshot':
       return `InstallSnapshot ${formatEntryRange(Number(fieldOf(message, 'lastIncludedIndex')))}`;
     default:
@@ -53,10 +65,11 @@ function responseText(message: SceneMessage): string {
   const [status, leaderId, result] = ['status', 'leaderId', 'result'].map((name) => fieldOf(message, name));
   if (status === 'notLeader') return leaderId && leaderId !== message.from ? `try S${String(leaderId)}` : 'rejected';
   if (status === 'unknown') return 'outcome unknown';
-  if (result !== undefined) return String(result);
-  if (status === 'read') return 'no value';
-  // An applied command without a result has a remark if it was not executed or found no value.
-  return String(fieldOf(message, 'remark') ?? 'success');
+  const { op, key, value } = message.answeredCommand ?? {};
+  if (op === 'register') return 'session opened';
+  if (result === undefined) return String(fieldOf(message, 'remark') ?? 'success');
+  if (op === 'set') return `${key}=${value} succeeded`;
+  return key === undefined ? String(result) : op === 'delete' ? 'success' : `${key}=${String(result)}`;
 }
 
 function fieldText([name, value]: MessageField, message: SceneMessage): string {

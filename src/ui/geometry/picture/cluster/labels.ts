@@ -58,8 +58,11 @@ interface Size {
 
 /** The widths at which lines wrap, in multiples of the text size. They are tried in this order. */
 const WRAP_WIDTHS = [15, 10, 6.8];
+const NO_BREAK_SPACE = '\u00A0';
 const ROUTE_CLEARANCE = 11;
 const ROUTE_FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/** The number of places, from the start of the list of candidates, that count as the usual ones for a label. */
+const USUAL_PLACE_COUNT = 18;
 const DIRECTIONS = range(32).map((i) => ({ x: Math.cos((i * Math.PI) / 16), y: Math.sin((i * Math.PI) / 16) }));
 
 /**
@@ -117,15 +120,22 @@ function placeLabel<Line extends LabelLine>(
     );
   };
   const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
-  // A message's label has the color of its arrow, so as a last resort it may be just as close to another arrow.
-  const tests = subject.kind === 'routes' ? [isClear, isFree] : [isClear];
+  // A smaller label in the usual place is better than a larger one elsewhere. A message's label has the color of its
+  // arrow, so as a last resort it may be just as close to another arrow.
+  const searches = [
+    { accepts: isClear, placeCount: USUAL_PLACE_COUNT },
+    { accepts: isClear, placeCount: Infinity },
+    ...(subject.kind === 'routes' ? [{ accepts: isFree, placeCount: Infinity }] : []),
+  ];
   const required = requiredLines(request);
   const shorterTexts = range(required.length, 0, -1).map((count) => required.slice(0, count));
   for (const text of required.length < request.lines.length ? [request.lines, ...shorterTexts] : shorterTexts)
-    for (const accepts of tests)
+    for (const { accepts, placeCount } of searches)
       for (const { lines, size, extent } of formsOf(text, textSize)) {
         if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
-        const boxes = candidateCenters(subject, extent).map((center) => boxInFrame(center, extent, frame));
+        const boxes = candidateCenters(subject, extent)
+          .slice(0, placeCount)
+          .map((center) => boxInFrame(center, extent, frame));
         const box = boxes.find(accepts);
         const omittedCount = Math.max(0, required.length - text.length);
         if (box) return { box, anchor: anchorOf(box, subject), size, lines, omittedCount };
@@ -149,9 +159,14 @@ function* formsOf<Line extends LabelLine>(unwrappedLines: readonly Line[], textS
 
 /** Wraps a line into pieces of similar width. `maxWidth` is in multiples of the text size. */
 function wrapEvenly({ text, isBold }: LabelLine, maxWidth: number): readonly string[] {
-  // Names such as lastIncludedIndex stay in one piece.
-  const wordWidth = Math.min(WRAP_WIDTHS[0]!, Math.max(...text.split(' ').map((word) => lineWidth(word, 1, isBold))));
-  const wrap = (width: number): readonly string[] => wrapText(text, Math.max(width, wordWidth), 1, isBold);
+  // A name such as lastIncludedIndex stays in one piece, and a short value stays with the word before it.
+  const gluedText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
+  const wordWidth = Math.min(
+    WRAP_WIDTHS[0]!,
+    Math.max(...gluedText.split(' ').map((word) => lineWidth(word, 1, isBold))),
+  );
+  const wrap = (width: number): readonly string[] =>
+    wrapText(gluedText, Math.max(width, wordWidth), 1, isBold).map((piece) => piece.replace(NO_BREAK_SPACE, ' '));
   const pieces = wrap(maxWidth);
   if (pieces.length === 1) return pieces;
   return (

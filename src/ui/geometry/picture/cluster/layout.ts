@@ -53,10 +53,10 @@ function ring(serverCount: number, width: number, height: number): Arrangement {
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   // A narrow picture has no room for labels beside its lowest servers, so they go below.
   const labelSpace = width < 1000 && height >= 380 ? 0.11 * height : 0;
-  const top = 1.5 * radius + 6;
+  const top = 1.5 * radius + 8;
   const bottom = height - Math.max(1.5 * radius, serverBox({ x: 0, y: 0 }, radius).bottom) - 6 - labelSpace;
   const radiusY = (bottom - top) / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
-  const halfWidth = Math.min((width < 1000 ? 0.29 : 0.235) * width, 2.6 * radiusY);
+  const halfWidth = Math.min((width < 1000 ? 0.29 : 0.225) * width, 2.6 * radiusY);
   const radiusX = halfWidth / Math.max(...angles.map(Math.sin));
   const positions = angles.map((angle) => ({
     x: width / 2 + radiusX * Math.sin(angle),

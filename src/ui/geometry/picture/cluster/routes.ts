@@ -10,14 +10,15 @@ export interface Disc extends Point {
 }
 
 const POINT_SPACING = 6;
+const LANE_WIDTH = 26;
 /** The sideways distances of a curve's control point that are tried, in order. */
 const BENDS = [0, 50, -50, 90, -90, 130, -130, 180, -180, 240, -240];
 
 interface RouteQuery {
   readonly from: Point;
   readonly to: Point;
-  /** Shifts the route to its right, so that several arrows between the same symbols run side by side. */
-  readonly offset: number;
+  /** The number of routes, which run side by side. */
+  readonly laneCount: number;
   /** The areas of the two symbols, which are cut off the route's ends. */
   readonly ends: readonly Disc[];
   readonly obstacles: readonly Disc[];
@@ -27,16 +28,17 @@ interface RouteQuery {
 const isInside = (point: Point, discs: readonly Disc[]): boolean =>
   discs.some((disc) => distance(point, disc) < disc.radius);
 
-/** Returns the straightest route that avoids the obstacles, or else the one that touches them least. */
-export function findRoute({ from, to, offset, ends, obstacles, frame }: RouteQuery): Route {
+/** Returns the straightest routes that avoid the obstacles, or else the ones that touch them least. */
+export function findRoutes({ from, to, laneCount, ends, obstacles, frame }: RouteQuery): readonly Route[] {
   const length = distance(from, to);
   const shift = ({ x, y }: Point, by: number): Point => ({
     x: x - ((to.y - from.y) / length) * by,
     y: y + ((to.x - from.x) / length) * by,
   });
-  const [start, end] = [shift(from, offset), shift(to, offset)];
   const steps = Math.ceil(length / POINT_SPACING);
-  const curve = (bend: number): Route => {
+  const curve = (bend: number, lane: number): Route => {
+    const offset = (lane - (laneCount - 1) / 2) * LANE_WIDTH;
+    const [start, end] = [shift(from, offset), shift(to, offset)];
     const control = shift(pointBetween(start, end, 0.5), bend);
     const points = range(steps + 1).map((step) =>
       pointBetween(pointBetween(start, control, step / steps), pointBetween(control, end, step / steps), step / steps),
@@ -48,10 +50,11 @@ export function findRoute({ from, to, offset, ends, obstacles, frame }: RouteQue
       ? points.slice(Math.floor(steps / 2) - 1, Math.floor(steps / 2) + 2)
       : visiblePoints;
   };
-  const collisions = (route: Route): number =>
-    route.filter((point) => isInside(point, obstacles) || distanceToBox(point, frame) > 0).length;
-  const straight = curve(0);
-  return collisions(straight) === 0 ? straight : least(BENDS.map(curve), collisions)!;
+  const lanes = (bend: number): readonly Route[] => range(laneCount).map((lane) => curve(bend, lane));
+  const collisions = (routes: readonly Route[]): number =>
+    routes.flat().filter((point) => isInside(point, obstacles) || distanceToBox(point, frame) > 0).length;
+  const straight = lanes(0);
+  return collisions(straight) === 0 ? straight : least(BENDS.map(lanes), collisions)!;
 }
 
 export const pointOnRoute = (route: Route, fraction: number): Point =>

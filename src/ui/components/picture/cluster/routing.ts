@@ -1,0 +1,129 @@
+/** Routes the lines of the cluster picture: the arrows of messages, and the links that have a fault. */
+import { greatest, groups } from 'd3';
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import { CLIENT_SIZE, type ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
+import { type Disc, findRoutes, pointOnRoute, type Route } from '../../../geometry/picture/cluster/routes.ts';
+import { serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../../../geometry/picture/server.ts';
+import { type Box, boxAround, distance, distanceToSegment, type Point } from '../../../geometry/plane.ts';
+import type { PartitionBand } from '../../../geometry/stage/partition.ts';
+import { endpointNames } from '../parts/message-text.ts';
+import type { LinkFault } from './faults.ts';
+
+export interface DrawnMessage {
+  readonly message: SceneMessage;
+  readonly route: Route;
+  /** The share of the route that the message has covered. */
+  readonly coveredShare: number;
+}
+
+export interface DrawnLinkFault extends LinkFault {
+  readonly route: Route;
+  /** Where the cross of a cut goes. */
+  readonly mark: Point;
+}
+
+/** A server or a client. */
+interface Endpoint {
+  readonly center: Point;
+  readonly box: Box;
+  readonly discs: readonly Disc[];
+}
+
+interface Surroundings {
+  readonly endpoints: ReadonlyMap<string, Endpoint>;
+  readonly bands: readonly PartitionBand[];
+  readonly frame: Box;
+}
+
+type Line = SceneMessage | LinkFault;
+
+/** The share of its route that the arrow of a message in flight covers, when it has just left and when it is due. */
+const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
+/** A held message makes no progress, so it gets a fixed place. */
+const HELD_PROGRESS = 0.4;
+
+/** Returns the servers and clients by their names, such as S1 and C1. */
+export function endpointsOf(
+  { positions, radius }: ClusterLayout,
+  clients: ReadonlyMap<number, Point>,
+): ReadonlyMap<string, Endpoint> {
+  const bullet = termBulletOffset(radius);
+  const endpoints = new Map<string, Endpoint>();
+  positions.forEach((center, i) => {
+    const bulletDisc = { x: center.x + bullet.x, y: center.y + bullet.y, radius: TERM_BULLET_RADIUS + 8 };
+    endpoints.set(`S${i + 1}`, {
+      center,
+      box: serverBox(center, radius),
+      discs: [{ ...center, radius: 1.42 * radius }, bulletDisc],
+    });
+  });
+  for (const [id, center] of clients)
+    endpoints.set(`C${id}`, {
+      center,
+      box: boxAround(center, CLIENT_SIZE),
+      discs: [{ ...center, radius: 0.68 * CLIENT_SIZE.width }],
+    });
+  return endpoints;
+}
+
+export function routeLines(
+  allMessages: readonly SceneMessage[],
+  allFaults: readonly LinkFault[],
+  surroundings: Surroundings,
+): { readonly messages: readonly DrawnMessage[]; readonly linkFaults: readonly DrawnLinkFault[] } {
+  const { endpoints, bands } = surroundings;
+  const messages = allMessages.filter((message) => endpointNames(message).every((name) => endpoints.has(name)));
+  const faults = allFaults.filter((fault) => !messages.some((message) => wasLostAt(message, fault)));
+  const routes = routesOf([...messages, ...faults], surroundings);
+  return {
+    messages: messages.map((message) => {
+      const route = routes.get(message)!;
+      return { message, route, coveredShare: coveredShare(message, route, bands) };
+    }),
+    linkFaults: faults.map((fault) => {
+      const route = routes.get(fault)!;
+      return { ...fault, route, mark: clearestPoint(route, [...routes.values()]) };
+    }),
+  };
+}
+
+/** The arrow of such a message already marks the cut. */
+const wasLostAt = ({ from, to, lossReason }: SceneMessage, fault: LinkFault): boolean =>
+  lossReason === 'cut' &&
+  ((from === fault.from && to === fault.to) || (fault.kind === 'cut' && from === fault.to && to === fault.from));
+
+/** Lines between the same two symbols run side by side. */
+function routesOf(lines: readonly Line[], { endpoints, frame }: Surroundings): ReadonlyMap<Line, Route> {
+  const routes = new Map<Line, Route>();
+  for (const [, sameLink] of groups(lines, (line) => String(endpointNames(line).toSorted()))) {
+    const [fromName, toName] = endpointNames(sameLink[0]!);
+    const [from, to] = [endpoints.get(fromName)!, endpoints.get(toName)!];
+    const obstacles = [...endpoints.values()].flatMap((other) => (other === from || other === to ? [] : other.discs));
+    const ends = [...from.discs, ...to.discs];
+    const lanes = findRoutes({ from: from.center, to: to.center, laneCount: sameLink.length, ends, obstacles, frame });
+    sameLink.forEach((line, i) =>
+      routes.set(line, endpointNames(line)[0] === fromName ? lanes[i]! : lanes[i]!.toReversed()),
+    );
+  }
+  return routes;
+}
+
+/** A lost message stops at the partition, in front of a crashed recipient, or else about halfway. */
+function coveredShare(
+  { status, progress, lossReason }: SceneMessage,
+  route: Route,
+  bands: readonly PartitionBand[],
+): number {
+  if (status === 'inFlight') return LEAVING_SHARE + (ARRIVING_SHARE - LEAVING_SHARE) * (progress ?? HELD_PROGRESS);
+  if (status !== 'lost') return 1;
+  const atBand = route.findIndex((point) => bands.some(({ a, b }) => distanceToSegment(point, a, b) < 24));
+  if (lossReason === 'cut' && atBand >= 0) return atBand / (route.length - 1);
+  return lossReason === 'down' ? 0.88 : 0.6;
+}
+
+/** Returns a point near the middle of a route that clearly belongs to no other route. */
+function clearestPoint(route: Route, allRoutes: readonly Route[]): Point {
+  const otherPoints = allRoutes.filter((other) => other !== route).flat();
+  const candidates = [0.5, 0.6, 0.4, 0.7, 0.3].map((fraction) => pointOnRoute(route, fraction));
+  return greatest(candidates, (point) => Math.min(24, ...otherPoints.map((other) => distance(point, other))))!;
+}
