@@ -24,10 +24,12 @@ export function Network({ scene, drawing }: { readonly scene: Scene; readonly dr
       const inset = (1.15 * layout.radius) / distance(a, b);
       return piecesOutside(pointBetween(a, b, inset), pointBetween(b, a, inset), labelBoxes, 2);
     });
+  const hasCutLinks = network.cuts.length > 0 && bands.length === 0;
   const bandPath = segmentsPath(bands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
   return (
     <g data-draws={network.cuts.length > 0 ? 'partition' : undefined}>
-      <path className={styles.link} d={segmentsPath(links)} />
+      {/* Among cut links, the ones that still work are the point. */}
+      <path className={hasCutLinks ? styles.workingLink : styles.link} d={segmentsPath(links)} />
       <path className={styles.bandOutline} d={bandPath} />
       <path className={styles.band} d={bandPath} />
       {linkFaults.map((fault) => (

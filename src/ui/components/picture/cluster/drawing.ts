@@ -37,7 +37,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   ];
   const layout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0);
   const clients = clientPositions(clientIds.slice(0, CORNER_COUNT), layout);
-  const endpoints = endpointsOf(layout, clients);
+  const endpoints = endpointsOf(layout, clients, scene.focus.fields?.includes('electionTimer') === true);
   const { bands, links, notes } = networkFaults(scene.network, layout);
   const { messages, linkFaults } = routeLines(scene.messages, links, { endpoints, bands, frame: layout.frame });
 
@@ -130,11 +130,12 @@ function noteRequest(lines: readonly string[], { frame }: ClusterLayout): Reques
 }
 
 function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLinkFault[]): readonly Request[] {
+  const points = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5].flatMap((fraction) =>
+    bands.map(({ a, b }) => pointBetween(a, b, fraction)),
+  );
+  const bandRequest: Request = { subject: { kind: 'points', points }, lines: [faultLine('Partition')] };
   return [
-    ...bands.map(({ a, b }): Request => {
-      const points = [0, 1, 0.1, 0.9, 0.2, 0.8, 0.35, 0.65, 0.5].map((fraction) => pointBetween(a, b, fraction));
-      return { subject: { kind: 'points', points }, lines: [faultLine('Partition')] };
-    }),
+    ...(bands.length > 0 ? [bandRequest] : []),
     ...groups(links, ({ label }) => label).map(([label, group]): Request => {
       const routes = group.map(({ route, mark }) =>
         pointsAlong(pointBetween(mark, route[0]!, 0.3), pointBetween(mark, route.at(-1)!, 0.3)),

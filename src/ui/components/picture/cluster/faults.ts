@@ -1,11 +1,11 @@
 /** Decides how the cluster picture shows network faults: a band for a partition, and marks on single links. */
-import { cross, groups, least } from 'd3';
+import { cross, groups } from 'd3';
 import { formatDuration, formatPerMille, serversText } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
+import { partitionBands } from '../../../geometry/picture/cluster/bands.ts';
 import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
-import { distance } from '../../../geometry/plane.ts';
-import { type PartitionBand, separatingBand } from '../../../geometry/stage/partition.ts';
+import type { PartitionBand } from '../../../geometry/stage/partition.ts';
 
 export interface LinkFault {
   readonly kind: 'cut' | 'oneWayCut' | 'degraded';
@@ -46,28 +46,6 @@ export function networkFaults(network: NetworkState, layout: ClusterLayout): Net
     settings.loss > 0 ? [`Message loss: ${formatPerMille(settings.loss)}`] : [],
   ];
   return { bands, links: canMarkLinks ? links : [], notes: notes.filter(({ length }) => length > 0) };
-}
-
-/** Returns one band around each side but the largest, or none at all if straight bands can't separate the sides. */
-function partitionBands(
-  sides: NetworkState['sides'],
-  { positions, radius, frame, shape }: ClusterLayout,
-): readonly PartitionBand[] {
-  if (shape === 'grid' || sides.length > 3) return [];
-  const largestSide = least(sides, (side) => -side.length);
-  const bands = sides
-    .filter((side) => side !== largestSide)
-    .map((side) => {
-      const [inside, outside] = [true, false].map((wanted) =>
-        positions.filter((_, i) => side.includes(i + 1) === wanted),
-      );
-      const band = separatingBand(inside!, outside!, 1.4 * radius, frame);
-      // Servers in a row give the band no length, so it spans the picture's height instead.
-      return band && shape === 'row' ? { a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } } : band;
-    });
-  return bands.every((band) => band !== null && distance(band.a, band.b) > 0)
-    ? bands.filter((band) => band !== null)
-    : [];
 }
 
 function cutFaults(cuts: NetworkState['cuts']): readonly LinkFault[] {

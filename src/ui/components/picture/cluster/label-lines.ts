@@ -30,8 +30,9 @@ export function serverDetailLines(scene: Scene, server: ServerState): readonly C
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
   return [
     ...fieldLines(scene, server),
-    ...timerLines(scene, server),
     ...actionLines(scene, server),
+    ...timerLines(scene, server),
+    ...(server.transferee ? [{ text: `Transferring to S${server.transferee}`, isBold: true }] : []),
     ...voteLines(scene, server),
     ...clockLines.map((text) => ({ text, tone: 'danger' as const })),
   ];

@@ -4,7 +4,7 @@ import type { SceneMessage } from '../../../../workers/simulation/scene/messages
 import { CLIENT_SIZE, type ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
 import { type Disc, findRoutes, pointOnRoute, type Route } from '../../../geometry/picture/cluster/routes.ts';
 import { serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../../../geometry/picture/server.ts';
-import { type Box, boxAround, distance, distanceToSegment, type Point } from '../../../geometry/plane.ts';
+import { type Box, boxAround, distance, distanceToSegment, insetBox, type Point } from '../../../geometry/plane.ts';
 import type { PartitionBand } from '../../../geometry/stage/partition.ts';
 import { endpointNames } from '../parts/message-text.ts';
 import type { LinkFault } from './faults.ts';
@@ -46,6 +46,7 @@ const HELD_PROGRESS = 0.4;
 export function endpointsOf(
   { positions, radius }: ClusterLayout,
   clients: ReadonlyMap<number, Point>,
+  hasTimerRings: boolean,
 ): ReadonlyMap<string, Endpoint> {
   const bullet = termBulletOffset(radius);
   const endpoints = new Map<string, Endpoint>();
@@ -53,7 +54,7 @@ export function endpointsOf(
     const bulletDisc = { x: center.x + bullet.x, y: center.y + bullet.y, radius: TERM_BULLET_RADIUS + 8 };
     endpoints.set(`S${i + 1}`, {
       center,
-      box: serverBox(center, radius),
+      box: insetBox(serverBox(center, radius), hasTimerRings ? -0.2 * radius : 0),
       discs: [{ ...center, radius: 1.42 * radius }, bulletDisc],
     });
   });

@@ -1,0 +1,34 @@
+/** Finds the bands that show a partition in the cluster picture. */
+import { greatest } from 'd3';
+import { distance, pointBetween } from '../../plane.ts';
+import { clipSegment, type PartitionBand, separatingBand } from '../../stage/partition.ts';
+import type { ClusterLayout } from './layout.ts';
+
+const MAX_SIDES = 3;
+
+/** Fences off each side but the largest. Returns no bands at all if some side can't be fenced off. */
+export function partitionBands(sides: readonly (readonly number[])[], layout: ClusterLayout): readonly PartitionBand[] {
+  if (layout.shape === 'grid' || sides.length > MAX_SIDES) return [];
+  const largestSide = greatest(sides, ({ length }) => length);
+  const fences = sides.filter((side) => side !== largestSide).map((side) => fenceOf(side, layout));
+  return fences.some(({ length }) => length === 0) ? [] : fences.flat();
+}
+
+function fenceOf(side: readonly number[], layout: ClusterLayout): readonly PartitionBand[] {
+  const { positions, radius, frame, shape } = layout;
+  const inside = positions.filter((_, i) => side.includes(i + 1));
+  const outside = positions.filter((position) => !inside.includes(position));
+  const band = separatingBand(inside, outside, 1.4 * radius, frame);
+  if (band === null) return shape === 'ring' && side.length === 1 ? bentFence(side[0]! - 1, layout) : [];
+  // Servers in a row give the band almost no length, so it spans the picture's height instead.
+  return shape === 'row' ? [{ a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } }] : [band];
+}
+
+/** On a flat ring, no straight band fits between a server and the others. Two bands in a V do. */
+function bentFence(position: number, { positions, center, radius, frame }: ClusterLayout): readonly PartitionBand[] {
+  const server = positions[position]!;
+  const apex = pointBetween(server, center, (1.3 * radius + 42) / distance(server, center));
+  return [positions.at(position - 1)!, positions[(position + 1) % positions.length]!].map((neighbor) =>
+    clipSegment(apex, pointBetween(apex, pointBetween(server, neighbor, 0.55), 1.45), frame),
+  );
+}
