@@ -6,30 +6,17 @@ import { Arrow } from '../parts/Arrow.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import styles from './cluster.module.css';
 import type { ClusterDrawing } from './drawing.ts';
-import { workingLinks } from './faults.ts';
 import type { DrawnLinkFault } from './routing.ts';
 
 /** The links between the servers, and their faults. Lines are interrupted where they would run through a label. */
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {
-  const { layout, bands, linkFaults, labels, messages } = drawing;
-  const { network, servers } = scene;
+  const { links, stressesLinks, bands, linkFaults, labels } = drawing;
   const labelBoxes = labels.map(({ box }) => box);
-  const ids = layout.shape === 'ring' || servers.length === 2 ? servers.map(({ id }) => id) : [];
-  const arrowLinks = [...messages.map(({ message }) => message), ...linkFaults];
-  const links = workingLinks(network, ids)
-    .filter((link) => !arrowLinks.some(({ from, to }) => link.includes(from) && link.includes(to)))
-    .flatMap(([from, to]) => {
-      const [a, b] = [layout.positions[from - 1]!, layout.positions[to - 1]!];
-      // A dimmed server is translucent, so a link stops at its edge.
-      const inset = (1.15 * layout.radius) / distance(a, b);
-      return piecesOutside(pointBetween(a, b, inset), pointBetween(b, a, inset), labelBoxes, 2);
-    });
-  const hasCutLinks = network.cuts.length > 0 && bands.length === 0;
+  const linkPath = segmentsPath(links.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)));
   const bandPath = segmentsPath(bands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
   return (
-    <g data-draws={network.cuts.length > 0 ? 'partition' : undefined}>
-      {/* Among cut links, the ones that still work are the point. */}
-      <path className={hasCutLinks ? styles.workingLink : styles.link} d={segmentsPath(links)} />
+    <g data-draws={scene.network.cuts.length > 0 ? 'partition' : undefined}>
+      <path className={stressesLinks ? styles.workingLink : styles.link} d={linkPath} />
       <path className={styles.bandOutline} d={bandPath} />
       <path className={styles.band} d={bandPath} />
       {linkFaults.map((fault) => (

@@ -11,7 +11,7 @@ import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
 import type { PictureViewProps } from '../types.ts';
-import { networkFaults } from './faults.ts';
+import { networkFaults, plainLinks } from './faults.ts';
 import { clientLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
 import { type DrawnLinkFault, type DrawnMessage, endpointsOf, routeLines } from './routing.ts';
 
@@ -19,6 +19,10 @@ export interface ClusterDrawing {
   readonly layout: ClusterLayout;
   readonly clients: ReadonlyMap<number, Point>;
   readonly messages: readonly DrawnMessage[];
+  /** The working links that have no arrow on them. */
+  readonly links: readonly { readonly a: Point; readonly b: Point }[];
+  /** Set if single links are cut, in which case the ones that still work are the point. */
+  readonly stressesLinks: boolean;
   readonly bands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
   /** `term` is the term whose color the label's lines may use. */
@@ -38,8 +42,8 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   const layout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0);
   const clients = clientPositions(clientIds.slice(0, CORNER_COUNT), layout);
   const endpoints = endpointsOf(layout, clients, scene.focus.fields?.includes('electionTimer') === true);
-  const { bands, links, notes } = networkFaults(scene.network, layout);
-  const { messages, linkFaults } = routeLines(scene.messages, links, { endpoints, bands, frame: layout.frame });
+  const { bands, links: faults, notes } = networkFaults(scene.network, layout);
+  const { messages, linkFaults } = routeLines(scene.messages, faults, { endpoints, bands, frame: layout.frame });
 
   const symbolRequest = (name: string, lines: readonly ClusterLabelLine[], direction: Point): Request => ({
     subject: { kind: 'symbol', box: endpoints.get(name)!.box, preferredDirection: direction },
@@ -70,7 +74,9 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     ...linkFaults.map(({ mark }) => boxAround(mark, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
-  const barriers = bands.map(({ a, b }) => pointsAlong(a, b));
+  const stressesLinks = scene.network.cuts.length > 0 && bands.length === 0;
+  const links = plainLinks(scene.network, layout, [...scene.messages, ...linkFaults]);
+  const barriers = [...bands, ...(stressesLinks ? links : [])].map(({ a, b }) => pointsAlong(a, b));
   const labels = placeLabels(requests, {
     frame: layout.frame,
     symbols,
@@ -78,7 +84,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     barriers,
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
-  return { layout, clients, messages, bands, linkFaults, labels };
+  return { layout, clients, messages, links, stressesLinks, bands, linkFaults, labels };
 }
 
 /** Each client keeps its corner if it can. */

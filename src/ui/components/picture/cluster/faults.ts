@@ -5,6 +5,7 @@ import type { ServerId } from '../../../../raft/core/types.ts';
 import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
 import { partitionBands } from '../../../geometry/picture/cluster/bands.ts';
 import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
+import { distance, type Point, pointBetween } from '../../../geometry/plane.ts';
 import type { PartitionBand } from '../../../geometry/stage/partition.ts';
 
 export interface LinkFault {
@@ -82,11 +83,21 @@ function degradedFaults({ degradedLinks }: NetworkState): readonly LinkFault[] {
   });
 }
 
-/** Lists the pairs of servers that have a working link in at least one direction. */
-export function workingLinks(
+/** Returns the links that work in at least one direction, except those on which one of `otherLines` is drawn. */
+export function plainLinks(
   { cuts }: NetworkState,
-  ids: readonly ServerId[],
-): readonly (readonly [ServerId, ServerId])[] {
-  const keys = new Set(cuts.map((cut) => cut.join()));
-  return cross(ids, ids).filter(([a, b]) => a < b && !(keys.has(`${a},${b}`) && keys.has(`${b},${a}`)));
+  { positions, radius, shape }: ClusterLayout,
+  otherLines: readonly Pick<LinkFault, 'from' | 'to'>[],
+): readonly { readonly a: Point; readonly b: Point }[] {
+  const ids = shape === 'ring' || positions.length === 2 ? positions.map((_, i) => i + 1) : [];
+  const isCut = (from: ServerId, to: ServerId): boolean => cuts.some((cut) => cut[0] === from && cut[1] === to);
+  return cross(ids, ids)
+    .filter(([from, to]) => from < to && !(isCut(from, to) && isCut(to, from)))
+    .filter((link) => !otherLines.some(({ from, to }) => link.includes(from) && link.includes(to)))
+    .map(([from, to]) => {
+      const [a, b] = [positions[from - 1]!, positions[to - 1]!];
+      // A dimmed server is translucent, so a link stops at its edge.
+      const inset = (1.15 * radius) / distance(a, b);
+      return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset) };
+    });
 }

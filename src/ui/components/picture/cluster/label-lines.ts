@@ -65,9 +65,14 @@ function timerLines({ focus, activity }: Scene, { id, status }: ServerState): re
   return [{ text, draws: `field:electionTimer:${id}` }];
 }
 
-function actionLines({ focus, activity }: Scene, { id, role, status }: ServerState): readonly ClusterLabelLine[] {
+function actionLines(
+  { focus, activity }: Scene,
+  { id, role, status, currentTerm }: ServerState,
+): readonly ClusterLabelLine[] {
   if (status === 'down') return [];
   const isWorthSaying = (outcome: EventOutcome): boolean => {
+    // A vote or a leader of an earlier term would be mistaken for a current one.
+    if ((outcome.what === 'votes' || outcome.what === 'followsLeader') && outcome.term < currentTerm) return false;
     if (outcome.what === 'votes') return !focus.fields?.includes('votedFor');
     // The bullet already shows a follower's new term.
     if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
@@ -103,7 +108,10 @@ function voteLines(
 }
 
 export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
-  const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+  const { status: fullStatus, verdict } = clientLabel(scene, client, hidesVerdicts);
+  // The arrow of a response already names the result.
+  const latestMessage = scene.messages.findLast((message) => message.client === client);
+  const status = latestMessage?.type === 'ClientResponse' && latestMessage.status === 'delivered' ? '' : fullStatus;
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
     { text: 'Client', tone: 'muted', isOptional: status !== '' },
