@@ -39,6 +39,8 @@ export const FOCUS_FIELDS = [
 ] as const;
 export type FocusField = (typeof FOCUS_FIELDS)[number];
 
+export const FOCUS_SPACINGS = ['time', 'events'] as const;
+
 export interface Focus {
   /** One view, or two views side by side. Two tallies share their columns instead. */
   readonly views: readonly FocusView[];
@@ -53,6 +55,11 @@ export interface Focus {
   /** The elections that the `votes` view tallies. By default, it tallies the latest one. */
   readonly elections?: readonly { readonly candidate: ServerId; readonly term?: Term }[];
   readonly fields?: readonly FocusField[];
+  /**
+   * Whether distances on the timeline stand for `time`, or only show the order of `events`. The default is `events` if
+   * the timeline has messages but no leases or timers. The manual clock always uses `events`.
+   */
+  readonly spacing?: (typeof FOCUS_SPACINGS)[number];
 }
 
 /** Selects messages. An omitted property matches every message, and server 0 stands for a client. */

@@ -14,6 +14,8 @@ export interface OperationBar {
   /** The value that a `set` writes or that another operation returned; null if there is no value or no response. */
   readonly value: string | null;
   readonly outcome: OperationOutcome;
+  /** The server that the client contacted last; absent if it has sent no request yet. */
+  readonly server?: ServerId;
   /** The number of retries; absent if there were none. */
   readonly retries?: number;
   /** Set if the operation ended because its session had expired (CL-4). */

@@ -42,6 +42,7 @@ export {
   type TimelineQuery,
   type TimelineTrack,
 } from './queries/timeline.ts';
+export type { LeasePeriod } from './record/lease-record.ts';
 export type { TimelineCommit } from './record/commit-record.ts';
 export type { TimelineMark, TrackSegment } from './record/timeline-record.ts';
 export { parseMoment } from './record/parse-moment.ts';

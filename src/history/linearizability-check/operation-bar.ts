@@ -11,7 +11,11 @@ export function toOperationBar(operation: SimOperation): OperationBar {
   const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
   const end = outcome === 'pending' ? { to: Infinity, event: invokeEventId } : { to: returnedAt, event: returnEventId };
-  const { retries } = operation;
-  const flags = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { sessionExpired: true as const }) };
+  const { retries, contactedServer: server } = operation;
+  const flags = {
+    ...(server > 0 && { server }),
+    ...(retries > 0 && { retries }),
+    ...(remark === 'expired' && { sessionExpired: true as const }),
+  };
   return { id, client, op, key: operationKey(operation), value, outcome, from: invokedAt, ...end, ...flags };
 }

@@ -14,6 +14,7 @@ import {
 import type { ClientStatus } from '../../sim/clients/knowledge.ts';
 import { commitsBetween, type TimelineCommit } from '../record/commit-record.ts';
 import type { History } from '../record/history.ts';
+import type { LeasePeriod } from '../record/lease-record.ts';
 import { countWhile, sampleEvenly } from '../../sim/util/binary-search.ts';
 import { eventsBetween, messagesBetween } from './timeline-details.ts';
 import type { PartitionPoint, ConfigurationPoint, TimelineMark, TrackSegment } from '../record/timeline-record.ts';
@@ -41,6 +42,8 @@ export interface TimelineData {
   readonly partitions: readonly TimelinePartition[];
   /** The period of each configuration; empty if the membership has never changed. */
   readonly configurations: readonly TimelineConfiguration[];
+  /** The latest leases that were valid in the range, sorted by their start. Absent if there are none. */
+  readonly leases?: readonly LeasePeriod[];
   /** Sorted by time. */
   readonly events: readonly TimelineEvent[];
   readonly eventsOmitted: boolean;
@@ -105,6 +108,7 @@ export interface TimelineConfiguration {
 const MAX_TRACK_SEGMENTS = 2000;
 const MAX_MARKS = 250;
 const MAX_COMMITS = 250;
+const MAX_LEASES = 40;
 
 export function queryTimeline(history: History, { from, to, maxMessages, maxEvents }: TimelineQuery): TimelineData {
   const { tracks, marks, partitions, configurations, commits } = history.timeline;
@@ -114,6 +118,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const recordedMarks = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
+  const leases = history.timeline.leases.items.filter(({ at, until }) => at <= to && until > from).slice(-MAX_LEASES);
   return {
     from,
     to,
@@ -124,6 +129,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
     messagesOmitted: messages === null,
     partitions: partitionsBetween(partitions.items, from, to),
     configurations: configurationsBetween(configurations.items, from, to),
+    ...(leases.length > 0 && { leases }),
     events: events ?? [],
     eventsOmitted: events === null,
   };

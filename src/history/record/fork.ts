@@ -36,7 +36,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     openSegment,
     segmentCache,
     rowCache: new Map(),
-    timeline: forkTimeline(history.timeline, events, world.nodes.length),
+    timeline: forkTimeline(history.timeline, world),
     linearization: forkLinearizationRecord(history.linearization, events),
     // The linearizability violation is kept only if it happened before the fork.
     linearizabilityConflict:

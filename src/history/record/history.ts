@@ -9,6 +9,7 @@ import { type EventId, EventMark, type Run, type SimEvent } from '../../sim/stat
 import type { EventRow } from '../describe/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';
 import { type Checkpoint, thinCheckpoints } from './checkpoint.ts';
+import { updateLeases } from './lease-record.ts';
 import { createSegmentCache, type SegmentCache } from './segment-cache.ts';
 import { emptyTally, type RuleNumbers, type Tally, extendTally } from './tally.ts';
 import { addToTimeline, createTimelineRecord, type TimelineRecord } from './timeline-record.ts';
@@ -78,6 +79,7 @@ export function recordEvent(history: History): void {
   const { currentEvent: event } = end;
   openSegment.push(event);
   if (event.marks !== 0) addToTimeline(timeline, end, event);
+  if (end.options.leases === true || event.command !== null) updateLeases(timeline.leases, end);
   if (event.command !== null) commandEvents.push(event.id);
   if (openSegment.length === history.segmentSize) closeSegment(history);
   else if ((event.marks & EventMark.apply) !== 0 && isSlowToReplay(event)) addCheckpoint(history);

@@ -19,6 +19,7 @@ import {
 } from '../../sim/state/types.ts';
 import { nodeOf, type World } from '../../sim/state/world.ts';
 import { addCommit, type CommitRecord, createCommitRecord, forkCommits } from './commit-record.ts';
+import { type LeasePeriod, leasesAsOf } from './lease-record.ts';
 import { createBoundedList, type BoundedList, pushBounded } from './bounded-list.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 
@@ -34,6 +35,7 @@ export interface TimelineRecord {
   /** The first item is the initial configuration. */
   readonly configurations: BoundedList<ConfigurationPoint>;
   readonly commits: CommitRecord;
+  readonly leases: BoundedList<LeasePeriod>;
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
 
@@ -97,6 +99,7 @@ export function createTimelineRecord(world: World): TimelineRecord {
     partitions: createBoundedList(MAX_MARKS),
     configurations,
     commits: createCommitRecord(),
+    leases: createBoundedList(MAX_MARKS),
   };
 }
 
@@ -185,12 +188,12 @@ export function messageOfCommand(
   return message === undefined ? {} : { message };
 }
 
-/** Returns a copy of the record up to event `id`, at which point there were `serverCount` servers. */
+/** Returns a copy of the record as it was in an earlier world of the same history. */
 export function forkTimeline(
-  { tracks, marks, partitions, configurations, commits }: TimelineRecord,
-  id: EventId,
-  serverCount: number,
+  { tracks, marks, partitions, configurations, commits, leases }: TimelineRecord,
+  world: World,
 ): TimelineRecord {
+  const id = world.events;
   const copyBeforeFork = <T extends { readonly event: EventId }>({
     items,
     capacity,
@@ -202,7 +205,7 @@ export function forkTimeline(
     capacity,
   });
   return {
-    tracks: tracks.slice(0, serverCount).map(copyBeforeFork),
+    tracks: tracks.slice(0, world.nodes.length).map(copyBeforeFork),
     marks: {
       command: copyBeforeFork(marks.command),
       timeout: copyBeforeFork(marks.timeout),
@@ -213,6 +216,7 @@ export function forkTimeline(
     partitions: copyBeforeFork(partitions),
     configurations: copyBeforeFork(configurations),
     commits: forkCommits(commits, id),
+    leases: { ...leases, items: leasesAsOf(leases, world) },
   };
 }
 

@@ -13,27 +13,30 @@ export function barLabels(bar: OperationBar): readonly string[] {
 const timesSent = ({ retries = 0 }: OperationBar): string =>
   retries === 0 ? '' : ` (sent ${retries === 1 ? 'twice' : `${retries + 1} times`})`;
 
+/** A label names the operation, the server and the value, as far as there is room: "Read at S1 returns x=1". */
 function outcomeLabels(bar: OperationBar): readonly string[] {
-  const { client, op, key, value, outcome } = bar;
+  const { op, key, value, outcome, server } = bar;
   const request = requestText(bar);
+  const action = op === 'get' ? `Read ${key}` : op === 'delete' ? `Delete ${key}` : `Write ${request}`;
+  const place = server === undefined ? '' : ` at S${server}`;
+  const withResult = (result: string) => [`${action}${place}: ${result}`, `${action}: ${result}`];
   switch (outcome) {
     case 'pending':
-      return [`${request}, no response yet`, request];
+      return [...withResult('no response yet'), `${action}${place}`, action, request];
     case 'gaveUp':
-      return [`${request}, not executed`, 'not executed'];
+      return [...withResult('not executed'), 'not executed'];
     case 'unknown': {
-      const description = `${request}, ${bar.sessionExpired ? 'session expired' : 'no response'}`;
-      const shortLabels = [description, `${request}?`];
-      return op === 'get'
-        ? shortLabels
-        : [`${description}: C${client} can’t tell whether the write took effect`, ...shortLabels];
+      const reason = bar.sessionExpired ? 'session expired' : 'no response';
+      const labels = [...withResult(reason), `${request}?`];
+      return op === 'get' ? labels : [...withResult(`${reason}, outcome unknown`), ...labels];
     }
-    case 'done':
-      if (op === 'get')
-        return value === null
-          ? [`reads ${key}: no value`, 'no value']
-          : [`reads ${key}=${value}`, `got ${key}=${value}`, `got ${value}`];
-      return op === 'increment' ? [`${request} returns ${value}`, `${request}: ${value}`] : [request];
+    case 'done': {
+      if (op === 'set' || op === 'delete') return [`${action}${place} completes`, `${action}${place}`, action, request];
+      if (op === 'increment')
+        return [`${action}${place} returns ${value}`, `${request} returns ${value}`, `${request}: ${value}`];
+      const result = value === null ? 'no value' : `${key}=${value}`;
+      return [`Read${place} returns ${result}`, `Read returns ${result}`, `got ${result}`];
+    }
   }
 }
 

@@ -10,6 +10,7 @@ import {
   FOCUS_FIELDS,
   FOCUS_LIMITS,
   FOCUS_MESSAGE_TYPES,
+  FOCUS_SPACINGS,
   FOCUS_VIEWS,
   MESSAGE_CONDITIONS,
   type MessagePattern,
@@ -90,6 +91,7 @@ const isFocus = objectOf<keyof Focus>(
     entries: listOf(objectOf({ index: integerIn(1), server: isServer }, 'index')),
     elections: listOf(objectOf({ candidate: isServer, term: integerIn(1) }, 'candidate')),
     fields: listOf(oneOf(FOCUS_FIELDS)),
+    spacing: oneOf(FOCUS_SPACINGS),
   },
   'views',
 );

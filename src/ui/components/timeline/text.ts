@@ -21,6 +21,8 @@ export const timelineText = {
   configuration: (members: string) => `Configuration ${members}`,
   serversAdded: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
+  lease: (id: number, from: number, until: number) =>
+    `S${id} holds a lease from ${seconds(from)}${until === Infinity ? ', and its clock is stopped' : ` to ${seconds(until)}`}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
   server: (id: number, role: RoleName | 'learner', status: string, term: number, partitionSide: string) =>
     `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${partitionSide === '' ? '' : `, side ${partitionSide}`}.`,

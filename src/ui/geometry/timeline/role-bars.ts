@@ -57,7 +57,7 @@ export function layOutRow(segments: readonly RoleSegment[], { from, to, scale }:
   return { bars, termBullets, faultMarks };
 }
 
-function faultMarkBetween(
+export function faultMarkBetween(
   before: RoleSegment['status'],
   after: RoleSegment['status'],
 ): RowShapes['faultMarks'][number]['kind'] | null {

@@ -1,10 +1,10 @@
 /** The client-related part of a server's state. Each field is absent if it doesn't apply. */
-import { hasCommittedInOwnTerm, waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { heartbeatRoundsOf, usesLeases } from '../../../raft/replication/heartbeat-rounds.ts';
+import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import type { Index, WaitingRead } from '../../../raft/core/types.ts';
+import { leaseEndOf } from '../../../sim/analysis/lease.ts';
 import type { Micros, SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
-import { leaseDuration, serverTime, realDuration } from '../../../sim/engine/server-clock.ts';
+import { leaseDuration, realDuration } from '../../../sim/engine/server-clock.ts';
 
 export interface ReadsAndSessionsState {
   /** The number of pending reads at this server, and what the oldest one is waiting for. */
@@ -50,15 +50,9 @@ function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessions
   return { pendingReads: { count: reads.length, waitsFor, readIndex, round } };
 }
 
-/** Omits a lease that reads are not allowed to use (LL-2, LL-3). */
 function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'lease'> {
-  const { server, clock, status, isPausedWithClockRunning } = node;
-  const { leaseUntil } = heartbeatRoundsOf(server);
-  if (leaseUntil === 0 || !usesLeases(world.options) || !hasCommittedInOwnTerm(server, world.options)) return {};
-  const isFrozen = status === 'paused' && !isPausedWithClockRunning && serverTime(world, node) < leaseUntil;
-  // `leaseUntil` is on the server's own clock, which read `readingAtAnchor` at the simulated time `anchorTime`.
-  const endsAt = isFrozen ? Infinity : clock.anchorTime + realDuration(node, leaseUntil - clock.readingAtAnchor);
-  return { lease: { endsAt, duration: realDuration(node, leaseDuration(world.settings)) } };
+  const endsAt = leaseEndOf(world, node);
+  return endsAt === null ? {} : { lease: { endsAt, duration: realDuration(node, leaseDuration(world.settings)) } };
 }
 
 const MAX_SESSIONS = 8;

@@ -18,6 +18,7 @@ import { sceneMessages } from './messages.ts';
 import { recentEvents } from './recent-events.ts';
 import { serverActivity } from './server-activity.ts';
 import { buildTally } from './tally/builder.ts';
+import { sceneTimeline } from './timeline.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
@@ -43,6 +44,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     activity: serverActivity(history, since, messages),
     tally: buildTally(history, focus, since),
     lastingTerms: lastingTermsOf(world),
+    timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, since) : null,
     network: networkState(world, REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),

@@ -107,6 +107,21 @@ export function sceneMessages(history: History, focus: Focus, since: Moment): re
     .sort((a, b) => a.id - b.id);
 }
 
+/** Returns every message since `since` that the focus selects, each with the first pattern that it matches. */
+export function matchingSightings(
+  history: History,
+  focus: Focus,
+  since: Moment,
+): readonly (readonly [Sighting, MessagePattern])[] {
+  if (!focus.messages?.length) return [];
+  return [...pendingSightings(history), ...endedSightings(history, since)].flatMap((sighting) => {
+    const pattern = focus.messages!.find(
+      (other) => matchesPattern(sighting.envelope, other, focus) && meetsCondition(sighting, other.only),
+    );
+    return pattern === undefined ? [] : [[sighting, pattern] as const];
+  });
+}
+
 const lastActivity = ({ envelope, endEvent }: Sighting): number => endEvent?.id ?? envelope.sendEventId;
 
 function pendingSightings({ world }: History): readonly Sighting[] {
@@ -143,7 +158,7 @@ function meetsCondition({ envelope, status }: Sighting, condition: MessageCondit
   return condition === undefined || (KINDS[condition]?.includes(messageKind(envelope)) ?? condition === status);
 }
 
-function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePattern): SceneMessage {
+export function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePattern): SceneMessage {
   const { envelope, status, endEvent } = sighting;
   const { id, body, sentAt, deliverAt } = envelope;
   const fields = messageFields(envelope);

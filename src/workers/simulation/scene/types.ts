@@ -12,6 +12,7 @@ import type { ServerActivity } from './server-activity.ts';
 import type { ComparisonQuery } from './comparison.ts';
 import type { RunOutcome } from './outcome.ts';
 import type { Tally } from './tally/types.ts';
+import type { SceneTimeline } from './timeline-types.ts';
 
 export interface SceneQuery {
   readonly focus: Focus;
@@ -41,6 +42,8 @@ export interface Scene {
   readonly tally: Tally;
   /** The terms that had a leader or are in a log, in ascending order. Later terms avoid their colors. */
   readonly lastingTerms: readonly Term[];
+  /** Null unless the focus has the `timeline` view. */
+  readonly timeline: SceneTimeline | null;
   readonly network: NetworkState;
   readonly membership: MembershipState;
   readonly clientOperations: readonly ClientOperationState[];

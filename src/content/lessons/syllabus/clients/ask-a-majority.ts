@@ -30,13 +30,15 @@ export const readIndexLesson: Lesson = {
       text:
         'S1 and S2 are again partitioned from the other servers, and the write x=2 has completed on the new ' +
         'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
-        'appends the read as an entry, just like a write, and responds when it applies that entry.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+        'appends the read as an entry, just like a write, and responds when it applies that entry. C1 will read x from S1, and C2 will read x from S3.',
+      slide: {
+        headline: 'A read can go through the log like a write',
+        caption: 'Each leader appends the read to its log. C1 will read x from S1, and C2 from S3.',
+        focus: { views: ['logs'], clients: [1, 2] },
+        since: 'x-is-2',
+      },
       question: {
-        text: 'C1 will read x from S1, and C2 will read x from S3. Click each leader that responds while the network is partitioned.',
+        text: 'Which leaders respond while the network is partitioned? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [3],
@@ -69,6 +71,17 @@ export const readIndexLesson: Lesson = {
         because:
           'The entry for C2’s read is committed, so S3 returns 2. S1 does not respond at all, so it does not ' +
           'return a stale value. The drawback is that every read adds a log entry that must be written to disk.',
+        answerSlide: {
+          headline: 'Only S3 can commit the entry for its read',
+          caption: 'S1’s entry reaches just two of the five logs, so S1 does not respond at all.',
+          focus: {
+            views: ['logs'],
+            entries: [
+              { index: 3, server: 1 },
+              { index: 5, server: 3 },
+            ],
+          },
+        },
       },
     },
     {
@@ -81,7 +94,16 @@ export const readIndexLesson: Lesson = {
         'S1, which records its current commitIndex as the readIndex (RI-2) and sends a round of heartbeats. If a ' +
         'majority acknowledges those heartbeats, S1 knows that no newer leader existed when the read arrived ' +
         '(RI-3).',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'With ReadIndex, S1 first sends heartbeats',
+        caption: 'S1 has recorded its commitIndex as the readIndex for C1’s read.',
+        focus: {
+          views: ['cluster'],
+          clients: [1],
+          messages: [{ type: 'ClientRequest' }, { type: 'AppendEntries', from: 1 }],
+        },
+        since: 'x-is-2',
+      },
       question: {
         text: 'What does C1 receive while the network is partitioned?',
         prompt: {
@@ -110,13 +132,22 @@ export const readIndexLesson: Lesson = {
         because:
           '{S1, S2} is not a majority of the five servers, so the read has to wait. The other three servers are ' +
           'already in term 2 and would reject S1’s heartbeats.',
+        answerSlide: {
+          headline: 'Without a majority, the read waits',
+          caption: 'Only S2 acknowledges the heartbeats, so S1 cannot confirm that it is still the leader.',
+          focus: { views: ['acknowledgments'], clients: [1] },
+        },
       },
     },
     {
       id: 'cost',
-      view: 'logs',
       text: 'C2 now reads x from S3, whose log has four entries.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'C2 reads x from S3 with ReadIndex',
+        caption: 'S3’s log has four entries.',
+        focus: { views: ['logs'], servers: [3, 4, 5], clients: [2] },
+        since: 'waits',
+      },
       question: {
         text: 'What will S3’s log be when C2 receives its response? Enter the term of each entry.',
         prompt: {
@@ -150,15 +181,41 @@ export const readIndexLesson: Lesson = {
         because:
           'ReadIndex costs one round of heartbeats and adds no log entry. S3 has already applied every entry up to ' +
           'the readIndex (RI-4), so it returns 2 as soon as a majority replies.',
+        answerSlide: {
+          headline: 'ReadIndex costs heartbeats, but no log entry',
+          caption: 'S3 returns 2 as soon as a majority has replied.',
+          focus: {
+            views: ['timeline'],
+            servers: [3, 4, 5],
+            clients: [2],
+            fields: ['pendingReads'],
+            messages: [
+              { type: 'ClientRequest' },
+              { type: 'ClientResponse' },
+              { type: 'AppendEntries', from: 3 },
+              { type: 'AppendEntriesResponse', to: 3 },
+            ],
+          },
+        },
       },
     },
     {
       id: 'healed',
       startMarker: 'fresh',
-      view: 'timeline',
       text:
         'The partition heals. S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, ' +
         'but the history is linearizable.',
+      slide: {
+        headline: 'C1 waits a long time but gets the latest value',
+        caption: 'After the partition heals, S1 steps down and redirects C1 to S3. The history is linearizable.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 3],
+          clients: [1],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+        },
+        since: 'x-is-2',
+      },
     },
     {
       id: 'without',
@@ -168,14 +225,40 @@ export const readIndexLesson: Lesson = {
       text:
         'This run turns off the heartbeat round in ReadIndex (RI-3), and S1 returns a stale value again. Nothing ' +
         'in S1’s own state shows that S1 has been replaced as leader.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'Without the heartbeat round, the read is stale',
+        caption: 'Nothing in S1’s own state shows that S1 has been replaced as leader.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
+        since: 'parted',
+      },
     },
     {
       id: 'summary',
+      run: 'readIndex',
+      startMarker: 'served',
+      jumpsToMarker: true,
       text:
         'In both read modes, the leader must hear from a majority after the read arrives (§8). Replies to earlier ' +
         'heartbeats are not enough, because a new leader may have been elected since then. Neither read mode ' +
         'depends on clocks.',
+      slide: {
+        headline: 'The leader must hear from a majority after the read',
+        caption:
+          'Replies to earlier heartbeats are not enough, because a new leader may have been elected since then. Neither read mode depends on clocks.',
+        focus: {
+          views: ['timeline'],
+          servers: [3, 4, 5],
+          clients: [2],
+          fields: ['pendingReads'],
+          messages: [
+            { type: 'ClientRequest' },
+            { type: 'ClientResponse' },
+            { type: 'AppendEntries', from: 3 },
+            { type: 'AppendEntriesResponse', to: 3 },
+          ],
+        },
+        since: 'waits',
+      },
     },
   ],
   quizItemIds: ['q36'],

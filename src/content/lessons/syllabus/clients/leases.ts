@@ -40,6 +40,12 @@ export const leases: Lesson = {
         'leader to be elected (dissertation §6.4.1). To allow for clock drift, the lease lasts 136 ms from when ' +
         'the heartbeat was sent (LL-1). S1 has just renewed its lease, and a partition now separates it from the ' +
         'majority.',
+      slide: {
+        headline: 'S1 is partitioned just after renewing its lease',
+        caption: '',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
+        since: 'parted',
+      },
       question: {
         text: 'All clocks are accurate, and C1 immediately reads x from S1. What happens?',
         prompt: {
@@ -70,6 +76,12 @@ export const leases: Lesson = {
           'As long as clock drift stays within the bound, no other leader is elected while S1’s lease is valid. ' +
           'S1 can therefore serve the read from its state ' +
           'machine without a round of heartbeats. This is called a lease read.',
+        answerSlide: {
+          headline: 'No leader can be elected during S1’s lease',
+          caption:
+            'The followers ignore RequestVote until after the lease expires, so S1 can respond without contacting them.',
+          since: 'parted',
+        },
       },
     },
     {
@@ -78,6 +90,13 @@ export const leases: Lesson = {
       text:
         'Later, S3 becomes the leader, the write x=2 completes, and C1 reads from S1 again. S1’s lease has ' +
         'expired, so S1 falls back to ReadIndex and does not return a stale value.',
+      slide: {
+        headline: 'S1’s lease expires before S3 is elected',
+        caption:
+          'S1 falls back to ReadIndex for the second read. It cannot reach a majority, so C1 waits instead of getting a stale value.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
+        since: 'parted',
+      },
     },
     {
       id: 'slow',
@@ -87,8 +106,14 @@ export const leases: Lesson = {
       text:
         'This run has the same partition, but S1’s clock has been running at a quarter of normal speed since the ' +
         'partition began. About 240 ms have passed, and the write x=2 has completed on S3.',
+      slide: {
+        headline: 'S1’s clock runs at a quarter of normal speed',
+        caption: 'S1’s clock has been slow since the partition began.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
+        since: 'parted',
+      },
       question: {
-        text: 'Click every server that now believes that it holds a lease.',
+        text: 'Which servers now believe that they hold a lease? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [1, 3],
@@ -120,6 +145,11 @@ export const leases: Lesson = {
         because:
           'The leases of S1 and S3 overlap, so C1 reads the stale value 1 from S1. Every server followed the ' +
           'protocol, but the assumption that clock drift is bounded did not hold.',
+        answerSlide: {
+          headline: 'A slow clock causes a stale read at S1',
+          caption: 'S1 still uses its lease after S3 is elected, so C1 reads x=1 although the write x=2 has completed.',
+          since: 'parted',
+        },
       },
     },
     {
@@ -131,6 +161,13 @@ export const leases: Lesson = {
         'In this run, S1’s clock is accurate, but the followers’ clocks run at four times normal speed. Leader ' +
         'stickiness ends too early, so the followers elect a new leader during S1’s lease, and C1 again reads ' +
         'the stale value 1.',
+      slide: {
+        headline: 'Fast follower clocks also cause a stale read',
+        caption:
+          'The followers’ clocks end leader stickiness too early, so S2 is elected while S1’s lease is still valid.',
+        focus: { views: ['timeline'], servers: [1, 2, 3], clients: [2, 1] },
+        since: 'parted',
+      },
     },
     {
       id: 'paused',
@@ -141,6 +178,13 @@ export const leases: Lesson = {
         'A clock that stops causes the same problem. In this run, S1 was paused together with its clock, like a ' +
         'suspended virtual machine. When S1 resumed, its lease still appeared valid, so it returned the stale ' +
         'value 1.',
+      slide: {
+        headline: 'A stopped clock keeps an old lease valid',
+        caption:
+          'S1 was paused together with its clock, like a suspended virtual machine. When S1 resumes, its lease still appears valid.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
+        since: 'stands',
+      },
     },
     {
       id: 'stalled',
@@ -150,6 +194,13 @@ export const leases: Lesson = {
       text:
         'In this run, S1 stalled for the same length of time, but its clock kept running, as it would during a ' +
         'garbage collection pause. S1 sees that its lease has expired, so it makes C1 wait.',
+      slide: {
+        headline: 'A stall is safe if the clock keeps running',
+        caption:
+          'S1 stalls for just as long, but its clock keeps running. When S1 resumes, it sees that its lease has expired.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
+        since: 'stands',
+      },
     },
     {
       id: 'disloyal',
@@ -159,9 +210,20 @@ export const leases: Lesson = {
       text:
         'In this run, every clock is accurate, but S1 uses a lease even though leader stickiness is turned off. ' +
         'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S1 uses a lease without leader stickiness',
+        caption: 'All clocks are accurate. S3 cannot reach S1 and starts an election.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2, 3],
+          clients: [],
+          messages: [{ type: 'RequestVote', to: 2 }],
+          spacing: 'events',
+        },
+        since: 'campaigns',
+      },
       question: {
-        text: 'Click every server that will be a leader after S3 receives S2’s reply.',
+        text: 'Which servers will be leaders after S3 receives S2’s reply? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [1, 3],
@@ -194,12 +256,30 @@ export const leases: Lesson = {
         because:
           'S3 is elected while S1’s lease is still valid. A lease is unsafe without leader stickiness, because ' +
           'nothing stops the followers from voting for a new leader (LL-2).',
+        answerSlide: {
+          headline: 'S3 is elected while S1’s lease is still valid',
+          caption: 'Without leader stickiness, nothing stops S2 from voting for S3.',
+          focus: {
+            views: ['timeline'],
+            servers: [1, 2, 3],
+            clients: [],
+            messages: [{ type: 'RequestVote', to: 2 }, { type: 'RequestVoteResponse' }],
+            spacing: 'events',
+          },
+          since: 'campaigns',
+        },
       },
     },
     {
       id: 'no-drift',
       startMarker: 'stale',
       text: 'C2 writes x=2 through S3, and C1 then reads the value 1 from S1. This stale read occurred without any clock drift.',
+      slide: {
+        headline: 'A stale read occurs without any clock drift',
+        caption: 'C2 writes x=2 through S3. S1 still holds its lease, so it returns the old value to C1.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
+        since: 'campaigns',
+      },
     },
     {
       id: 'restarted',
@@ -210,14 +290,30 @@ export const leases: Lesson = {
         'A follower that restarts forgets when it last heard from the leader. In this run, S2 restarted and ' +
         'immediately voted for S3, which caused another stale read. To keep leases safe, a restarted server must ' +
         'wait 150 ms before it votes (LL-2).',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'A restart makes S2 forget the lease',
+        caption:
+          'S2 restarts and immediately votes for S3 during S1’s lease. To keep leases safe, a restarted server must wait 150 ms before it votes.',
+        focus: { views: ['timeline'], servers: [1, 2, 3], clients: [2, 1], fields: ['votedFor'] },
+        since: 'restarted',
+      },
     },
     {
       id: 'summary',
+      run: 'accurateClocks',
+      startMarker: 'x-is-2',
+      jumpsToMarker: true,
       text:
         'A lease saves a round of heartbeats on every read, but it depends on bounded clock drift and on leader ' +
         'stickiness, even across restarts. A leadership transfer bypasses stickiness, so the leader must give up ' +
         'its lease before it sends TimeoutNow (LT-5). ReadIndex depends on none of these assumptions.',
+      slide: {
+        headline: 'A lease must expire before leader stickiness ends',
+        caption:
+          'That requires bounded clock drift, and leader stickiness even across restarts. ReadIndex depends on neither assumption.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [] },
+        since: 'parted',
+      },
     },
   ],
   quizItemIds: ['q16', 'q40'],

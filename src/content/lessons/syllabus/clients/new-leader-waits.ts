@@ -23,11 +23,15 @@ export const readIndexOnNewLeader: Lesson = {
       run: 'ruleDisabled',
       startMarker: 'x-is-2',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'The link between S1 and S3 is down. S1 and S2 store the write x=2, so it is committed. S1 has reported ' +
         'success to client C2. S1 then crashed before it could send its next heartbeat.',
-      highlight: [{ kind: 'entry', server: 2, index: 3 }],
+      slide: {
+        headline: 'S2 does not know that x=2 is committed',
+        caption:
+          'S1 and S2 store x=2, and S1 has reported success to C2. S1 crashed before its next heartbeat could tell S2.',
+        focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['commitIndex'] },
+      },
     },
     {
       id: 'elected',
@@ -35,14 +39,22 @@ export const readIndexOnNewLeader: Lesson = {
       text:
         'S2 is the leader of term 2 and has every committed entry, including x=2 in entry 3. With ReadIndex, a ' +
         'new leader normally delays reads until an entry from its own term is committed (§8, RI-1). That rule is ' +
-        'turned off in this run, so S2 chooses a readIndex as soon as a read arrives.',
-      highlight: [{ kind: 'server', server: 2 }],
+        'turned off in this run, so S2 chooses a readIndex as soon as a read arrives. C1 now reads x from S2.',
+      slide: {
+        headline: 'New leader S2 has every committed entry',
+        caption: 'In this run, S2 does not wait for a commit in its own term. C1 now reads x from S2.',
+        focus: { views: ['logs'], fields: ['commitIndex'] },
+      },
       claims: ['latest-leader-has-committed-entries'],
       question: {
-        text: 'C1 now reads x from S2. Click the entry in S2’s log whose index becomes the readIndex.',
+        text: 'Which entry’s index becomes the readIndex? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 2, index: 2 }],
+          wrongOptions: [
+            { server: 2, index: 3 },
+            { server: 2, index: 4 },
+          ],
           defaultFeedback: {
             misconception: 'A new leader knows how much of its log is committed.',
             because:
@@ -59,6 +71,12 @@ export const readIndexOnNewLeader: Lesson = {
         because:
           'S2’s commitIndex was still 2, so the readIndex did not cover x=2. As soon as S3 confirmed that S2 is ' +
           'the leader, S2 returned the stale value 1, long after the write x=2 had completed.',
+        answerSlide: {
+          headline: 'S2’s commitIndex is too low, so the read is stale',
+          caption: 'The readIndex is 2, which does not cover the completed write x=2.',
+          focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1], fields: ['pendingReads'] },
+          since: 'cut',
+        },
       },
     },
     {
@@ -67,13 +85,22 @@ export const readIndexOnNewLeader: Lesson = {
       startMarker: 'held',
       jumpsToMarker: true,
       text: 'This is the same run, but now a new leader delays reads until an entry from its own term is committed (RI-1). C1’s read has reached S2, and S2 is delaying it.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'With the rule on, S2 delays the read',
+        caption: 'C1’s read has reached the new leader, S2.',
+        focus: { views: ['logs'], fields: ['commitIndex', 'pendingReads'] },
+        since: 'held',
+      },
       claims: ['earlier-entries-commit-indirectly'],
       question: {
-        text: 'Click the last entry in S2’s log that a majority must store before the read can proceed.',
+        text: 'What is the last entry that a majority must store before the read can proceed? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 2, index: 4 }],
+          wrongOptions: [
+            { server: 2, index: 2 },
+            { server: 2, index: 3 },
+          ],
           defaultFeedback: {
             misconception:
               'A new leader can tell that an entry from an earlier term is committed by counting its replicas.',
@@ -95,17 +122,39 @@ export const readIndexOnNewLeader: Lesson = {
         because:
           'Entry 4 is the no-op entry that S2 appended at the start of its term. Once the no-op entry is ' +
           'committed, S2’s commitIndex covers every entry that was committed in earlier terms.',
+        answerSlide: {
+          headline: 'The no-op entry brings commitIndex up to date',
+          caption: 'Once entry 4 is committed, S2’s commitIndex covers x=2.',
+          focus: { views: ['logs'], entries: [{ index: 4 }], fields: ['commitIndex', 'stateMachine'] },
+        },
       },
     },
     {
       id: 'summary',
       startMarker: 'fresh',
-      view: 'timeline',
       text:
         'C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
         'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and ' +
         'lastApplied must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no ' +
         'client writes anything.',
+      slide: {
+        headline: 'A new leader waits for three things',
+        caption:
+          'An entry from its term must be committed, a majority must acknowledge its heartbeats, and lastApplied must reach the readIndex.',
+        focus: {
+          views: ['timeline'],
+          servers: [2, 3],
+          clients: [1],
+          fields: ['pendingReads'],
+          messages: [
+            { type: 'ClientRequest' },
+            { type: 'ClientResponse' },
+            { type: 'AppendEntries', from: 2 },
+            { type: 'AppendEntriesResponse', to: 2 },
+          ],
+        },
+        since: 's2-leads',
+      },
     },
   ],
   quizItemIds: ['q15'],

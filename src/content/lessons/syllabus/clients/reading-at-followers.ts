@@ -26,15 +26,19 @@ export const followerReads: Lesson = {
       run: 'any',
       startMarker: 'reads-2',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
         'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
         '2 from S1.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'Any server may serve reads in this run',
+        caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',
+        focus: { views: ['logs'], fields: ['commitIndex'] },
+        since: 'reads-2',
+      },
       claims: ['followers-learn-of-commits'],
       question: {
-        text: 'Click every server that would return 1 for a read of x right now.',
+        text: 'Which servers would return 1 for a read of x right now? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [2, 3],
@@ -62,6 +66,12 @@ export const followerReads: Lesson = {
         because:
           'Neither follower had applied x=2 yet. C1 read 2 from S1 and then read 1 from S3, so its second read ' +
           'returned an older value than its first.',
+        answerSlide: {
+          headline: 'C1 reads 2 and then the older value 1',
+          caption: 'Neither follower had applied x=2 yet.',
+          focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['stateMachine'] },
+          since: 'slow',
+        },
       },
     },
     {
@@ -69,13 +79,17 @@ export const followerReads: Lesson = {
       run: 'monotonic',
       startMarker: 'reads-2',
       jumpsToMarker: true,
-      view: 'timeline',
       text:
         'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
         '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
         'includes the highest index that the client has seen. A server that is behind that index delays the read ' +
         '(RI-6). C1 has seen index 3, and C3 is a new client.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'With monotonic reads, clients send an index',
+        caption: 'C1 has seen index 3, and C3 is a new client. S3 has applied only entry 2.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [1, 3], fields: ['stateMachine'] },
+        since: 'slow',
+      },
       question: {
         text: 'C1 and C3 both read x from S3. Which values do they get?',
         prompt: {
@@ -104,6 +118,17 @@ export const followerReads: Lesson = {
         because:
           'Neither client reads an older value than it has already seen, so the reads are monotonic. However, C3’s ' +
           'read is stale, so the history is not linearizable.',
+        answerSlide: {
+          headline: 'Monotonic reads can still be stale',
+          caption: 'S3 delays C1’s read until it has applied entry 3, but it serves C3 immediately.',
+          focus: {
+            views: ['timeline'],
+            servers: [3],
+            clients: [1, 3],
+            fields: ['pendingReads', 'lastApplied'],
+            messages: [{ type: 'ClientRequest', fields: ['seen'] }, { type: 'ClientResponse' }],
+          },
+        },
       },
     },
     {
@@ -116,12 +141,14 @@ export const followerReads: Lesson = {
         'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
         'Here, S1 and S2 are partitioned from the other servers, and the write x=2 has completed on S3. C1 reads ' +
         'x from S2, and C2 reads x from S4.',
-      highlight: [
-        { kind: 'server', server: 2 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'Followers ask their leader for a readIndex',
+        caption: 'C1 reads x from S2, and C2 reads x from S4.',
+        focus: { views: ['cluster'], clients: [1, 2], messages: [{ type: 'ClientRequest' }] },
+        since: 'asked',
+      },
       question: {
-        text: 'Click every server that returns a value to a client while the network is partitioned.',
+        text: 'Which servers return a value to a client while the network is partitioned? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [4],
@@ -154,6 +181,16 @@ export const followerReads: Lesson = {
         because:
           'S3 confirmed its leadership and sent readIndex 4 to S4, which responded once it had applied entry 4. S2 ' +
           'received no readIndex from S1, so C1 is still waiting.',
+        answerSlide: {
+          headline: 'Only S4 gets a readIndex',
+          caption: 'S3 can confirm its leadership with a majority, but S1 cannot.',
+          focus: {
+            views: ['timeline'],
+            servers: [1, 2, 3, 4],
+            clients: [2, 1],
+            messages: [{ type: 'ReadIndex' }, { type: 'ReadIndexResponse', fields: ['readIndex'] }],
+          },
+        },
       },
     },
     {
@@ -162,6 +199,24 @@ export const followerReads: Lesson = {
         'A follower’s state machine may lag behind the leader’s. Waiting for the highest index that the client ' +
         'has seen makes reads monotonic. Waiting for a readIndex from a leader that a majority has confirmed ' +
         'makes reads linearizable.',
+      slide: {
+        headline: 'A follower waits until it has applied the readIndex',
+        caption:
+          'Waiting for the client’s highest index makes reads monotonic. Waiting for a confirmed leader’s readIndex makes them linearizable.',
+        focus: {
+          views: ['timeline'],
+          servers: [3, 4],
+          clients: [2],
+          fields: ['lastApplied'],
+          messages: [
+            { type: 'ClientRequest' },
+            { type: 'ClientResponse' },
+            { type: 'ReadIndex' },
+            { type: 'ReadIndexResponse', fields: ['readIndex'] },
+          ],
+        },
+        since: 'asked',
+      },
     },
   ],
   quizItemIds: ['q37'],

@@ -32,13 +32,35 @@ export const retriesAndSessions: Lesson = {
       text:
         'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
         'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
-      highlight: [{ kind: 'entry', server: 1, index: 3 }],
+      slide: {
+        headline: 'S1 executes x+1, but the response is lost',
+        caption: 'The value of x was 0. To C1, a lost response looks exactly like a lost request.',
+        focus: {
+          views: ['timeline'],
+          servers: [1],
+          clients: [1],
+          fields: ['stateMachine', 'lastApplied'],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+        },
+        since: 'sent',
+      },
     },
     {
       id: 'retry',
       startMarker: 's2-leads',
       text: 'S1 has crashed, and S2 is the new leader. C1 is about to time out and retry the command x+1.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'C1 is about to retry x+1',
+        caption: 'S1 has crashed, and S2 is the new leader.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2],
+          clients: [1],
+          fields: ['stateMachine'],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+        },
+        since: 'sent',
+      },
       question: {
         text: 'Which value of x will C1 receive in the response?',
         prompt: {
@@ -67,6 +89,11 @@ export const retriesAndSessions: Lesson = {
         because:
           'C1 meant to increment x once, but the command was executed twice. The servers agree on the result, but ' +
           'the history is not linearizable.',
+        answerSlide: {
+          headline: 'The retry executes x+1 a second time',
+          caption: 'The retry becomes a second log entry, and nothing links it to the first.',
+          focus: { views: ['logs'], servers: [2, 3], entries: [{ index: 3 }, { index: 5 }], fields: ['stateMachine'] },
+        },
       },
     },
     {
@@ -74,21 +101,23 @@ export const retriesAndSessions: Lesson = {
       run: 'session',
       startMarker: 'again',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'Client sessions prevent duplicate execution (§8, dissertation §6.3). In this run, C1 registered a ' +
         'session in entry 2 (CL-2), and it gives each command a sequence number. When a server applies a ' +
         'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
-        '4 and 6, both with the same sequence number.',
-      highlight: [
-        { kind: 'entry', server: 2, index: 4 },
-        { kind: 'entry', server: 2, index: 6 },
-      ],
+        '4 and 6, both with the same sequence number. S2 is about to respond to C1.',
+      slide: {
+        headline: 'With a session, the retry has the same number',
+        caption: 'Entries 4 and 6 have the same sequence number, and S2 is about to respond to C1.',
+        focus: { views: ['logs'], servers: [2, 3], entries: [{ index: 4 }, { index: 6 }] },
+        since: 'again',
+      },
       question: {
-        text: 'S2 is about to respond to C1. Click the entry in S2’s log whose execution produced that response.',
+        text: 'Which entry’s execution produced the response? Click it in S2’s log.',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 2, index: 4 }],
+          wrongOptions: [{ server: 2, index: 6 }],
           defaultFeedback: {
             misconception: 'The original response was lost for good when S1 crashed.',
             because: 'S2 also applied entry 4, and it saved the response in C1’s session.',
@@ -103,6 +132,16 @@ export const retriesAndSessions: Lesson = {
         because:
           'When S2 applied entry 6, it found the same sequence number in C1’s session. S2 skipped the duplicate ' +
           'command and returned the saved response from entry 4 (CL-3).',
+        answerSlide: {
+          headline: 'S2 skips the duplicate and returns the saved response',
+          caption: 'C1’s session still has the response from entry 4.',
+          focus: {
+            views: ['logs'],
+            servers: [2, 3],
+            entries: [{ index: 4 }, { index: 6 }],
+            fields: ['stateMachine', 'sessions'],
+          },
+        },
       },
     },
     {
@@ -114,10 +153,18 @@ export const retriesAndSessions: Lesson = {
         'Why doesn’t the leader simply check for duplicates when a request arrives? In this run, the retry ' +
         'arrives before S1 has applied the original request, so the session has no record of that sequence ' +
         'number yet.',
-      highlight: [
-        { kind: 'entry', server: 1, index: 4 },
-        { kind: 'entry', server: 1, index: 5 },
-      ],
+      slide: {
+        headline: 'A retry can arrive before the original is applied',
+        caption:
+          'The session has no record of this sequence number yet, so a check on arrival would miss the duplicate.',
+        focus: {
+          views: ['logs'],
+          servers: [1],
+          entries: [{ index: 4 }, { index: 5 }],
+          fields: ['lastApplied', 'sessions'],
+        },
+        since: 'again',
+      },
     },
     {
       id: 'at-applying',
@@ -126,7 +173,11 @@ export const retriesAndSessions: Lesson = {
       text:
         'Servers therefore check for duplicates when they apply an entry. Every server executes the command in ' +
         'entry 4 and skips the duplicate in entry 5.',
-      highlight: [{ kind: 'entry', server: 1, index: 5 }],
+      slide: {
+        headline: 'Servers check for duplicates when they apply entries',
+        caption: 'Every server executes the command in entry 4 and skips the duplicate in entry 5, so x is 1.',
+        focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }], fields: ['stateMachine'] },
+      },
     },
     {
       id: 'snapshot',
@@ -136,18 +187,45 @@ export const retriesAndSessions: Lesson = {
       text:
         'Sessions are part of the state machine, so a snapshot includes them (CL-6). In this run, S3 received a ' +
         'snapshot instead of the original x+1 entry, and it still recognized the retry as a duplicate.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'A snapshot includes the sessions',
+        caption:
+          'S3 received a snapshot instead of the original x+1 entry, and it still recognizes the retry as a duplicate.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 3],
+          clients: [1],
+          fields: ['snapshot', 'sessions'],
+          messages: [
+            { type: 'ClientRequest' },
+            { type: 'ClientResponse' },
+            { type: 'InstallSnapshot', only: 'delivered' },
+          ],
+        },
+        since: 'sent',
+      },
     },
     {
       id: 'expired',
       run: 'expired',
       startMarker: 'expired',
       jumpsToMarker: true,
-      view: 'timeline',
       text:
         'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
         'single session. The response to C1 has been lost again, and C2’s new session has since evicted C1’s ' +
         'session.',
+      slide: {
+        headline: 'C2’s new session has evicted C1’s session',
+        caption: 'The servers keep only one session. The response to C1 was lost.',
+        focus: {
+          views: ['timeline'],
+          servers: [1],
+          clients: [1, 2],
+          fields: ['sessions'],
+          messages: [{ type: 'ClientResponse', only: 'lost' }],
+        },
+        since: 'sent',
+      },
       question: {
         text: 'C1 retries x+1. What will C1 learn about its command?',
         prompt: {
@@ -179,14 +257,42 @@ export const retriesAndSessions: Lesson = {
         because:
           'The servers reject a command whose session has expired (CL-4). The command is not executed twice, but ' +
           'C1 does not find out whether it was executed at all.',
+        answerSlide: {
+          headline: 'After its session expires, C1 cannot learn the outcome',
+          caption: 'S1 rejects the retry, so the command is not executed twice.',
+          focus: {
+            views: ['timeline'],
+            servers: [1],
+            clients: [1],
+            fields: ['sessions'],
+            messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+          },
+          since: 'sent',
+        },
       },
     },
     {
       id: 'summary',
+      run: 'session',
+      startMarker: 'once',
+      jumpsToMarker: true,
       text:
         'A client can safely retry a command if it uses the same session and the same sequence number. If the ' +
         'client receives a result, the command was executed exactly once. Without a result, the command may have ' +
         'been executed already or may be executed later, but it will not be executed twice.',
+      slide: {
+        headline: 'With a session, a retry is safe',
+        caption:
+          'If the client receives a result, the command was executed exactly once. Without a result, it was or will be executed at most once.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2],
+          clients: [1],
+          fields: ['sessions', 'stateMachine'],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+        },
+        since: 'sent',
+      },
     },
   ],
   quizItemIds: ['q38', 'q39'],

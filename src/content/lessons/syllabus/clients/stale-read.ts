@@ -20,7 +20,6 @@ export const staleRead: Lesson = {
   steps: [
     {
       id: 'bars',
-      opensTimeline: true,
       run: 'main',
       startMarker: 'overlap',
       jumpsToMarker: true,
@@ -28,7 +27,12 @@ export const staleRead: Lesson = {
         'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
         'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
         'read of x before C1 receives its response.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'A read overlaps a write',
+        caption: 'Each bar runs from a request to its response.',
+        focus: { views: ['timeline'], servers: [], clients: [1, 2] },
+        since: 'overlap',
+      },
       question: {
         text: 'The key x had no value before this write. Which result would be correct for C2’s read?',
         prompt: {
@@ -60,17 +64,28 @@ export const staleRead: Lesson = {
         because:
           'Operations that overlap in time may take effect in either order. In this run, the read took effect ' +
           'first, so it returned “no value”.',
+        answerSlide: {
+          headline: 'Overlapping operations can take effect in any order',
+          caption: 'In this run, the read took effect first, so it returned “no value”.',
+          since: 'overlap',
+        },
       },
     },
     {
       id: 'linearizable',
-      opensTimeline: true,
       startMarker: 'reads-1',
       text:
         'C2 reads x again after the write has completed, so this read must return 1. The record of all requests ' +
         'and responses is called a history. A history is linearizable if each operation appears to take effect ' +
         'on a single copy of the data at one instant between its request and its response (§8). The marks on the ' +
         'bars show these instants, which are called linearization points.',
+      slide: {
+        headline: 'Each operation takes effect at one instant',
+        caption:
+          'A history is linearizable if each operation appears to take effect on a single copy of the data at one instant between its request and its response.',
+        focus: { views: ['timeline'], servers: [], clients: [1, 2] },
+        since: 'overlap',
+      },
       speakerNotes:
         'A history consists of the requests and responses and the times at which they occurred. Point out that ' +
         'the definition of linearizability does not mention servers at all.',
@@ -81,27 +96,38 @@ export const staleRead: Lesson = {
       text:
         'A network partition now separates S1 and S2 from the other three servers. The clients can still reach ' +
         'every server, and C1 sends the write x=5 to S1.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'C1 sends a write to the partitioned leader',
+        caption:
+          'A partition separates S1 and S2 from the other three servers. The clients can still reach every server.',
+        focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+      },
     },
     {
       id: 'unknown',
-      opensTimeline: true,
       startMarker: 'unknown',
       text:
         'S3 is now the leader of term 2, and C1 has received no response from S1. C1’s bar stays open because ' +
         'the outcome is unknown: the write x=5 may take effect later, or not at all.',
+      slide: {
+        headline: 'Without a response, the outcome is unknown',
+        caption:
+          'S3 is now the leader of term 2, and S1 has not responded. The write x=5 may take effect later, or not at all.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
+        since: 'parted',
+      },
     },
     {
       id: 'two-leaders',
       startMarker: 'x-is-2',
-      view: 'logs',
       text:
         'C2 has written x=2 through the new leader, S3, and the write has completed. S1 still considers itself ' +
         'the leader. In this run, a leader serves reads directly from its own state machine.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'S1 does not know that S3 has replaced it',
+        caption: 'The write x=2 has completed on S3. Leaders serve reads from their own state machines.',
+        focus: { views: ['logs'], servers: [1, 3], clients: [1], fields: ['commitIndex'] },
+      },
       claims: ['two-leaders-in-different-terms'],
       question: {
         text: 'C1 now reads x from S1. Which value will the read return?',
@@ -135,20 +161,41 @@ export const staleRead: Lesson = {
         because:
           'S1 served the read from its own state machine, which still contains x=1. A read that misses an already ' +
           'completed write is called a stale read.',
+        answerSlide: {
+          headline: 'S1 returns a stale value',
+          caption: 'S1 reads x=1 from its own state machine and misses the completed write x=2.',
+          focus: {
+            views: ['timeline'],
+            servers: [1, 3],
+            clients: [2, 1],
+            fields: ['stateMachine'],
+            messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+          },
+        },
       },
     },
     {
       id: 'no-order',
-      opensTimeline: true,
-      view: 'timeline',
       text:
         'The bar for the write x=2 ends before the bar for C1’s read begins. Wherever you place the two ' +
         'linearization points, the read comes after the write, so it must not return 1. This history is not ' +
         'linearizable.',
+      slide: {
+        headline: 'This history is not linearizable',
+        caption:
+          'The write x=2 ends before the read begins. Wherever you place the linearization points, the read comes after the write, so it must not return 1.',
+        focus: { views: ['timeline'], servers: [], clients: [2, 1] },
+        since: 'unknown',
+      },
     },
     {
       id: 'properties',
       text: 'C1 has received a stale value. Next, the partition will heal and S1 will learn about term 2.',
+      slide: {
+        headline: 'C1 has received a stale value from S1',
+        caption: 'Next, the partition heals and S1 learns about term 2.',
+        focus: { views: ['logs'], servers: [1, 3], fields: ['stateMachine'] },
+      },
       question: {
         text: 'Which of Raft’s five safety properties, if any, is violated in this run?',
         prompt: {
@@ -183,6 +230,10 @@ export const staleRead: Lesson = {
         because:
           'The five safety properties (Figure 3 of the paper) are about leaders, logs and applied entries. C1’s ' +
           'read bypassed the log, so those properties do not protect it.',
+        answerSlide: {
+          headline: 'A stale read violates none of the five properties',
+          caption: 'The properties are about leaders, logs and applied entries. C1’s read bypassed the log.',
+        },
       },
     },
     {
@@ -192,7 +243,12 @@ export const staleRead: Lesson = {
       text:
         'The run is now back at the point where the write x=2 has just completed. Even on the majority side of ' +
         'the partition, some servers have not applied x=2 yet. Try to get a stale read from one of those servers.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'Followers lag even on the majority side',
+        caption: 'The write x=2 has completed, but S4 and S5 have not applied it yet.',
+        focus: { views: ['logs'], servers: [3, 4, 5], fields: ['stateMachine'] },
+        since: 'x-is-2',
+      },
       task: {
         instruction:
           'Select S4, and choose More and then “Read here”. Select the read mode “Local read (any server)”, ' +
@@ -204,10 +260,19 @@ export const staleRead: Lesson = {
     },
     {
       id: 'summary',
+      startMarker: 'stale',
+      jumpsToMarker: true,
       text:
         'Linearizability requires a read to reflect every write that completed before the read began. A leader ' +
         'may have been replaced without knowing it, so it is not safe for a leader to serve reads from its state ' +
         'machine without further checks (§8).',
+      slide: {
+        headline: 'A read must reflect every completed write',
+        caption:
+          'A leader may have been replaced without knowing it, so it cannot safely serve reads from its state machine without further checks.',
+        focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
+        since: 'parted',
+      },
     },
   ],
   quizItemIds: ['q34', 'q35'],

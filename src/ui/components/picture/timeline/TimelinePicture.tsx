@@ -1,5 +1,193 @@
+import { Fragment } from 'react';
+import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { placeLabels } from '../../../geometry/picture/timeline/labels.ts';
+import { layOutPlot, MIN_WIDE_PLOT } from '../../../geometry/picture/timeline/plot.ts';
+import { leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
+import { Description } from '../parts/Description.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
 import type { PictureViewProps } from '../types.ts';
+import { axisLayer } from './axis-layer.tsx';
+import {
+  clientHeadLayer,
+  labelOffsetOf,
+  linearizationLayer,
+  missedOperationLayer,
+  operationEnd,
+  operationLabelSize,
+  operationLayer,
+  type ShownOperation,
+} from './client-layers.tsx';
+import type { Layer } from './layer.ts';
+import { isStretched, leaseHalfHeight, leaseLayer, overlapLayer, timerLayer } from './lease-layers.tsx';
+import { linkFaultLayers, messageLayer } from './network-layers.tsx';
+import { LEADER_HALF_HEIGHT, lifelineLayer, type RowDetails, rowHeadLayer, symbolLayer } from './server-layers.tsx';
+import { clockLines, describeTimeline, OVERLAP_LABEL } from './text.ts';
+import styles from './timeline.module.css';
 
-export function TimelinePicture({ width, height }: PictureViewProps) {
-  return <rect width={width} height={height} fill="none" />;
+/** One row for each server and client in the focus, with time running to the right. */
+export function TimelinePicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
+  const timeline = scene.timeline!;
+  const hasServers = timeline.servers.length > 0;
+  const conflict =
+    !hidesVerdicts && scene.linearizability?.kind === 'notLinearizable' ? scene.linearizability.conflict : null;
+  const operations = timeline.operations.map(({ linearizationPoint, isStale, ...operation }): ShownOperation => ({
+    ...operation,
+    ...(linearizationPoint !== undefined && !hasServers && !hidesVerdicts && !conflict && { linearizationPoint }),
+    isWrong: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
+  }));
+  const visibleLeases = timeline.leases.filter((lease) => !hidesVerdicts || !isStretched(lease, timeline));
+  const overlaps = hidesVerdicts ? [] : leaseOverlaps(timeline.leases);
+  const hasClockDrift = timeline.servers.some(({ server }) => scene.servers[server - 1]!.clockRate !== undefined);
+  const detailsOf = (server: ServerState) => rowDetails(scene, server, hasClockDrift, width);
+  const detailLines = timeline.servers.flatMap(({ server }) => detailsOf(scene.servers[server - 1]!)?.lines ?? []);
+  const labelSize = operationLabelSize(hasServers, width);
+
+  const plot = layOutPlot(scene, timeline, {
+    width,
+    height,
+    detailsWidth: Math.max(0, ...detailLines.map((line) => lineWidth(line, 22, true))),
+    lastTime: lastTimeOf(timeline, visibleLeases.includes(timeline.leases[0]!)),
+    trailingLabels: operations
+      .filter((operation) => hasServers && operation.outcome === 'done' && operation.retries === undefined)
+      .map((operation) => ({
+        after: operationEnd(operation, timeline.now),
+        width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, labelSize, operation.isWrong) + 16,
+      })),
+  });
+  const rows = plot.serverIds.map((id, i) => ({
+    server: scene.servers[id - 1]!,
+    history: timeline.servers.find(({ server }) => server === id)!,
+    leases: timeline.leases.filter(({ server }) => server === id),
+    y: plot.serverYs[i]!,
+  }));
+  const shownOperations = operations.filter(({ client }) => plot.clientIds.includes(client));
+
+  const operationLayers = shownOperations.map((operation) => operationLayer(plot, operation, labelSize));
+  const symbolLayers = rows.map(({ history, leases, y }) =>
+    symbolLayer(plot, history, y, leases.length > 0 ? leaseHalfHeight(plot) : history.timer ? 17 : LEADER_HALF_HEIGHT),
+  );
+  const barLayers = rows.flatMap((row, i) => {
+    const barRow = { ...row, symbols: symbolLayers[i]!.boxes ?? [] };
+    return [
+      lifelineLayer(plot, row.history, row.y),
+      timerLayer(plot, barRow),
+      ...row.leases.map((lease) => leaseLayer(plot, lease, barRow, hidesVerdicts)),
+    ];
+  });
+  const messages = messageLayer(plot, boxesOf([...operationLayers, ...barLayers, ...symbolLayers]));
+  const overlapLayers = overlaps.map((overlap) => overlapLayer(plot, overlap));
+  const verdictLayers = hasServers
+    ? []
+    : [conflict ? missedOperationLayer(plot, shownOperations, conflict) : linearizationLayer(plot, shownOperations)];
+  // From back to front.
+  const layers: readonly Layer[] = [
+    ...overlapLayers,
+    axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
+    ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, detailsOf(server))),
+    ...plot.clientIds.map((client, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
+    ...timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults)),
+    ...verdictLayers,
+    ...barLayers,
+    ...operationLayers,
+    messages,
+    ...symbolLayers,
+  ];
+  // From most to least important. The latest operation is usually the one that a slide is about.
+  const labels = placeLabels(
+    [
+      ...operationLayers.toReversed(),
+      ...barLayers,
+      ...overlapLayers,
+      ...verdictLayers,
+      messages,
+      ...symbolLayers,
+    ].flatMap((layer) => layer.labels ?? []),
+    { boxes: boxesOf(layers), lines: layers.flatMap(({ lines = [] }) => lines) },
+    {
+      left: plot.left - 4,
+      right: width - 8,
+      top: plot.axisEnd === null ? Math.max(0, (plot.axisY ?? 0) - 8) : (plot.axisY ?? 0),
+      bottom: plot.bottom + 4,
+    },
+  );
+
+  const omittedCount =
+    timeline.servers.length + (scene.focus.clients?.length ?? 0) - rows.length - plot.clientIds.length;
+  const verdicts = [
+    ...overlaps.map(() => OVERLAP_LABEL),
+    ...operations.filter(({ isWrong }) => isWrong).map(({ client }) => `C${client}’s result is not linearizable`),
+  ];
+  return (
+    <g>
+      <Description text={describeTimeline(timeline, visibleLeases, verdicts)} width={width} height={height} />
+      {layers.map(({ shapes }, i) => (
+        <Fragment key={i}>{shapes}</Fragment>
+      ))}
+      {labels.map(({ request: { term = 0, size, isBold, tone }, lines, spot, box, coversLine }, i) => (
+        <TermColor key={i} term={term}>
+          {coversLine && (
+            <rect
+              className={styles.labelBackground}
+              x={box.left}
+              y={box.top}
+              width={box.right - box.left}
+              height={box.bottom - box.top}
+              rx={6}
+            />
+          )}
+          <PictureText
+            x={spot.x}
+            y={spot.y}
+            anchor={spot.anchor}
+            verticalAnchor={spot.verticalAnchor}
+            text={lines}
+            size={size}
+            isBold={isBold}
+            tone={tone}
+          />
+        </TermColor>
+      ))}
+      {plot.omittedNoteY !== null && omittedCount > 0 && (
+        <PictureText x={plot.margin} y={plot.omittedNoteY} text={`and ${omittedCount} more`} size={22} tone="muted" />
+      )}
+    </g>
+  );
+}
+
+const boxesOf = (layers: readonly Layer[]) => layers.flatMap(({ boxes = [] }) => boxes);
+
+/** The picture extends past the current time to the end of the first lease, and of the timers that it depends on. */
+function lastTimeOf({ now, leases: [lease], servers }: SceneTimeline, showsLease: boolean): number {
+  const timers = servers.flatMap(({ timer }) =>
+    timer && (timer.kind === 'electionTimer' || timer.at < (lease?.until ?? 0)) ? [timer.until] : [],
+  );
+  return Math.max(now.at, ...[...timers, showsLease ? lease!.until : 0].filter(Number.isFinite));
+}
+
+const MAX_VALUE_WIDTH = 110;
+
+function rowDetails({ focus }: Scene, server: ServerState, hasClockDrift: boolean, width: number): RowDetails | null {
+  if (hasClockDrift) {
+    const lines = width >= MIN_WIDE_PLOT ? clockLines(server) : ['Clock', `${server.clockRate ?? 100}%`];
+    return { lines, isWarning: server.clockRate !== undefined };
+  }
+  if (!focus.fields?.includes('stateMachine')) return null;
+  const pairs = server.store.map((pair) => pair.join('='));
+  const fits = server.storeSize <= 2 && pairs.every((pair) => lineWidth(pair, 22, true) <= MAX_VALUE_WIDTH);
+  const lines =
+    server.storeSize === 0
+      ? ['no data']
+      : fits
+        ? pairs
+        : [`${server.storeSize} ${server.storeSize === 1 ? 'key' : 'keys'}`];
+  return {
+    lines: lines.length === 1 && server.storeSize > 0 ? ['has', ...lines] : lines,
+    isWarning: false,
+    draws: `field:stateMachine:${server.id}`,
+  };
 }

@@ -1,0 +1,180 @@
+/** Draws a client's operations as bars from request to response. */
+import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
+import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
+import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
+import { MIN_WIDE_PLOT, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
+import type { Box } from '../../../geometry/plane.ts';
+import { Arrow } from '../parts/Arrow.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
+import styles from './timeline.module.css';
+
+const MIN_BAR_WIDTH = 14;
+const LABEL_GAP = 12;
+/** The length of the arrow after a bar whose operation may still take effect. */
+const OPEN_END = 30;
+
+export const operationEnd = ({ to, event }: TimedOperation, now: Instant): Instant =>
+  to === Infinity ? now : { at: to, event };
+
+/** The room that an operation's label needs between the bar and its text. */
+export const labelOffsetOf = ({ outcome }: TimedOperation): number =>
+  LABEL_GAP + (outcome === 'pending' || outcome === 'unknown' ? OPEN_END : 0);
+
+/** `isWrong` marks a result that no single copy of the data could have returned. */
+export interface ShownOperation extends TimedOperation {
+  readonly isWrong: boolean;
+}
+
+export function clientHeadLayer(
+  { margin, right, clientPitch, clientsTop, serverIds }: TimelinePlot,
+  client: number,
+  y: number,
+): Layer {
+  const top = y - clientPitch / 2;
+  const hasRule = serverIds.length > 0 || top > clientsTop + 1;
+  return {
+    shapes: (
+      <>
+        {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
+        <PictureText
+          x={margin}
+          y={y}
+          text={right + margin >= MIN_WIDE_PLOT ? `Client C${client}` : `C${client}`}
+          isBold
+          draws={`client:${client}`}
+        />
+      </>
+    ),
+  };
+}
+
+function barBox({ x, timeline, clientPitch, clientYs, clientIds }: TimelinePlot, operation: TimedOperation): Box {
+  const y = clientYs[clientIds.indexOf(operation.client)]!;
+  const halfHeight = Math.min(30, Math.max(16, 0.33 * clientPitch));
+  const left = x(operation.requested);
+  const right = Math.max(left + MIN_BAR_WIDTH, x(operationEnd(operation, timeline.now)));
+  return { left, right, top: y - halfHeight, bottom: y + halfHeight };
+}
+
+export const operationLabelSize = (hasServerRows: boolean, width: number): number =>
+  width < MIN_WIDE_PLOT ? 22 : hasServerRows ? 24 : 28;
+
+export function operationLayer(plot: TimelinePlot, operation: ShownOperation, size: number): Layer {
+  const { outcome, isWrong, linearizationPoint } = operation;
+  const box = barBox(plot, operation);
+  const { left, right, top, bottom } = box;
+  const y = (top + bottom) / 2;
+  const isOpen = outcome === 'pending' || outcome === 'unknown';
+  const pointX =
+    linearizationPoint === undefined
+      ? null
+      : Math.min(right - 5, Math.max(left + 5, plot.x(instantAt(linearizationPoint))));
+  const markX = right - Math.min(22, (right - left) / 2);
+  const hasMark = isWrong || (outcome === 'done' && pointX === null && right - left >= 32);
+  const inside = { ...box, right: pointX ?? (hasMark ? markX - 16 : right - 4) };
+  const spots: readonly LabelSpot[] = [
+    ...(isWrong ? [] : [{ x: left + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'middle', inside } as const]),
+    { x: right + labelOffsetOf(operation), y, anchor: 'start', verticalAnchor: 'middle' },
+    { x: left - LABEL_GAP, y, anchor: 'end', verticalAnchor: 'middle' },
+  ];
+  // Without server rows, there is room above the bars, where a label can't be mistaken for that of a neighbor.
+  const spotsAbove = (['start', 'end'] as const).map((anchor): LabelSpot => ({
+    x: anchor === 'start' ? left : right,
+    y: top - 6,
+    anchor,
+    verticalAnchor: 'bottom',
+  }));
+  const label: TimelineLabel = {
+    texts: singleLines(barLabels(operation)),
+    spots: plot.serverIds.length === 0 ? [...spotsAbove, ...spots] : spots,
+    size,
+    isBold: isWrong,
+    tone: isWrong ? 'danger' : 'ink',
+  };
+  return {
+    boxes: [{ ...box, right: right + (isOpen ? OPEN_END : 0) }],
+    labels: [label],
+    shapes: (
+      <>
+        {isOpen ? (
+          <>
+            <path
+              className={outcome === 'pending' ? styles.pendingOperation : styles.unfinishedOperation}
+              d={`M${right},${top}H${left}V${bottom}H${right}`}
+            />
+            <Arrow from={{ x: right, y }} to={{ x: right + OPEN_END, y }} thickness={3} />
+          </>
+        ) : (
+          <rect
+            className={
+              isWrong ? styles.wrongOperation : outcome === 'done' ? styles.operation : styles.unfinishedOperation
+            }
+            x={left}
+            y={top}
+            width={right - left}
+            height={bottom - top}
+            rx={6}
+          />
+        )}
+        {hasMark && !isWrong && <VerdictMark kind="tick" x={markX} y={y} size={22} />}
+        {isWrong && <PictureText x={markX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />}
+        {pointX !== null && <path className={styles.linearizationPoint} d={`M${pointX},${top - 4}V${bottom + 14}`} />}
+      </>
+    ),
+  };
+}
+
+/** Numbers the linearization points in their order, which is the order in which a single copy would execute the operations. */
+export function linearizationLayer(plot: TimelinePlot, operations: readonly ShownOperation[]): Layer {
+  const ordered = operations
+    .filter(({ linearizationPoint }) => linearizationPoint !== undefined)
+    .toSorted((a, b) => a.linearizationPoint! - b.linearizationPoint!);
+  return {
+    labels: ordered.map((operation, i) => {
+      const { left, right, bottom } = barBox(plot, operation);
+      const x = Math.min(right - 5, Math.max(left + 5, plot.x(instantAt(operation.linearizationPoint!))));
+      const spots = (['middle', 'start', 'end'] as const).map((anchor): LabelSpot => ({
+        x,
+        y: bottom + 15,
+        anchor,
+        verticalAnchor: 'top',
+      }));
+      const place = ['first', 'second', 'third', 'fourth'][i] ?? 'here';
+      return { texts: singleLines([`Takes effect ${place}`]), spots, size: 24, isBold: true, tone: 'safe' };
+    }),
+  };
+}
+
+/** Draws a line from the end of the operation that a stale read missed, to show that the read began later. */
+export function missedOperationLayer(
+  plot: TimelinePlot,
+  operations: readonly ShownOperation[],
+  conflict: LinearizabilityConflict,
+): Layer {
+  const [missed, read] = [conflict.missedOperation, conflict.offendingOperation].map((bar) =>
+    operations.find(({ id }) => id === bar?.id),
+  );
+  if (!missed || !read) return {};
+  const [missedBox, readBox] = [barBox(plot, missed), barBox(plot, read)];
+  const x = missedBox.right;
+  const [top, bottom] = [plot.clientsTop + 8, plot.bottom];
+  const text = `The ${missed.op === 'get' ? 'earlier read' : 'write'} completed before this read began`;
+  const spots = [readBox.bottom + 8, readBox.bottom + 2].flatMap((y): LabelSpot[] => [
+    { x: x + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'top' },
+    { x: x - LABEL_GAP, y, anchor: 'end', verticalAnchor: 'top' },
+  ]);
+  return {
+    lines: [
+      [
+        { x, y: top },
+        { x, y: bottom },
+      ],
+    ],
+    labels: [{ texts: [[text]], spots, size: 24, isBold: true, tone: 'danger' }],
+    shapes: <path className={styles.completion} d={`M${x},${top}V${bottom}`} />,
+  };
+}

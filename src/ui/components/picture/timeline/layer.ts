@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react';
+import type { Term } from '../../../../raft/core/types.ts';
+import type { LabelRequest, Obstacles } from '../../../geometry/picture/timeline/labels.ts';
+import type { Tone } from '../parts/tones.ts';
+
+export interface TimelineLabel extends LabelRequest {
+  readonly tone: Tone;
+  /** The term whose color the tones `term` and `onTerm` use. */
+  readonly term?: Term;
+}
+
+/** One kind of thing in a timeline picture. Labels are placed only after all layers have said what they cover. */
+export interface Layer extends Partial<Obstacles> {
+  readonly shapes?: ReactNode;
+  readonly labels?: readonly TimelineLabel[];
+}
+
+/** Turns alternative texts of one line each into the `texts` of a label. */
+export const singleLines = (texts: readonly string[]): readonly (readonly string[])[] => texts.map((text) => [text]);

@@ -1,0 +1,191 @@
+/** Draws the periods that a clock measures: leases, their overlaps, leader stickiness and election timers. */
+import { formatDuration } from '../../../../narration/index.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { SceneLease, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
+import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
+import type { Box } from '../../../geometry/plane.ts';
+import type { LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
+import { TermColor } from '../parts/TermColor.tsx';
+import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
+import { OVERLAP_LABEL, timerLabels } from './text.ts';
+import styles from './timeline.module.css';
+
+/** A server's row, and the boxes of the symbols on it. */
+interface BarRow {
+  readonly server: ServerState;
+  readonly history: ServerHistory;
+  readonly y: number;
+  readonly symbols: readonly Box[];
+}
+
+const THIN_BAR_HEIGHT = 34;
+/** Rounding in the clocks can make a lease this much longer than its duration. */
+const TOLERANCE = 1000;
+
+export const leaseHalfHeight = ({ serverPitch }: TimelinePlot): number =>
+  Math.max(17, Math.min(30, 0.24 * serverPitch));
+
+/** Whether a slow or stopped clock made the lease last longer in real time than it should. */
+export const isStretched = ({ renewedAt, until }: SceneLease, { leaseDuration }: SceneTimeline): boolean =>
+  renewedAt !== null && until - renewedAt > leaseDuration + TOLERANCE;
+
+/** A period that outlasts the axis runs to the right edge. */
+function spanOf({ x, axisEnd, right, timeline }: TimelinePlot, at: number, until: number): Pick<Box, 'left' | 'right'> {
+  return { left: x(instantAt(at)), right: until > (axisEnd ?? timeline.now.at) ? right : x(instantAt(until)) };
+}
+
+/** Returns a place in each part of a bar that no symbol covers. */
+function spotsOn(box: Box, symbols: readonly Box[]): readonly LabelSpot[] {
+  const covering = symbols
+    .filter(({ left, right }) => right > box.left && left < box.right)
+    .toSorted((a, b) => a.left - b.left);
+  return [box.left, ...covering.map(({ right }) => right)].map((left, i) =>
+    spotInside({ ...box, left, right: covering[i]?.left ?? box.right }),
+  );
+}
+
+const spotAbove = ({ left, top }: Box): LabelSpot => ({
+  x: left,
+  y: top - 2,
+  anchor: 'start',
+  verticalAnchor: 'bottom',
+});
+
+function spotInside(box: Box): LabelSpot {
+  const inside = { ...box, right: box.right - 4 };
+  return { x: box.left + 12, y: (box.top + box.bottom) / 2, anchor: 'start', verticalAnchor: 'middle', inside };
+}
+
+const Bar = ({ box, className }: { readonly box: Box; readonly className: string | undefined }) => (
+  <rect
+    className={className}
+    x={box.left}
+    y={box.top}
+    width={Math.max(2, box.right - box.left)}
+    height={box.bottom - box.top}
+    rx={7}
+  />
+);
+
+/**
+ * The first lease of a picture is drawn from the heartbeat that last renewed it, to show how long one renewal lasts.
+ * With `hidesVerdicts`, a stretched lease is drawn only with the length that an accurate clock would give it.
+ */
+export function leaseLayer(
+  plot: TimelinePlot,
+  lease: SceneLease,
+  { server, y, symbols }: BarRow,
+  hidesVerdicts: boolean,
+): Layer {
+  const { timeline, serverPitch } = plot;
+  const halfHeight = leaseHalfHeight(plot);
+  const band = { top: y - halfHeight, bottom: y + halfHeight };
+  const duration = formatDuration(timeline.leaseDuration);
+  const name = `S${server.id}’s lease`;
+  const label = (
+    texts: readonly string[],
+    spots: readonly LabelSpot[],
+    tone: TimelineLabel['tone'],
+  ): TimelineLabel => ({
+    texts: singleLines(texts),
+    spots,
+    size: tone === 'onTerm' && halfHeight >= 24 ? 26 : 22,
+    isBold: true,
+    tone,
+    term: lease.term,
+  });
+  const renewedAt = lease.renewedAt ?? lease.at;
+  const stretched = isStretched(lease, timeline);
+  const accurateSpan = spanOf(plot, renewedAt, renewedAt + timeline.leaseDuration);
+  const draw = (bars: readonly (readonly [Box, string | undefined])[], labels: readonly TimelineLabel[]): Layer => ({
+    boxes: bars.map(([box]) => box),
+    labels,
+    shapes: (
+      <TermColor term={lease.term}>
+        <g data-draws={`lease:${server.id}`}>
+          {bars.map(([box, className], i) => (
+            <Bar key={i} box={box} className={className} />
+          ))}
+        </g>
+      </TermColor>
+    ),
+  });
+  if (stretched && hidesVerdicts) {
+    const box = { ...accurateSpan, ...band };
+    const texts = [`${name} on an accurate clock: ${duration}`, `${duration} in real time`, duration];
+    return draw([[box, styles.accurateLease]], [label(texts, [spotInside(box), spotAbove(box)], 'term')]);
+  }
+
+  const whole = { ...spanOf(plot, lease.at, lease.until), ...band };
+  const renewal = { ...whole, left: Math.max(whole.left, accurateSpan.left) };
+  // A lease that was given up early, or that a fast clock shortened, doesn't have the usual length.
+  const hasFullLength = lease.renewedAt !== null && lease.until - renewedAt >= timeline.leaseDuration - TOLERANCE;
+  const showsRenewal = lease === timeline.leases[0] && hasFullLength && lease.at <= renewedAt;
+  const isSlow = (server.clockRate ?? 100) < 100;
+  const lengthTexts = stretched
+    ? [`${name}: ${duration} on its ${isSlow ? 'slow' : 'own'} clock`]
+    : [`${name}: ${duration} from its last renewal`, `${name}: ${duration}`];
+  const renewedTexts = lease.at < renewedAt ? [`${name}, renewed by heartbeats`] : [];
+  const texts = [...(showsRenewal ? lengthTexts : renewedTexts), name, 'Lease'];
+  const main = showsRenewal ? renewal : whole;
+  const bars: [Box, string | undefined][] = [[whole, styles.lease]];
+  const labels = [label(texts, [...spotsOn(main, symbols), ...spotsOn(whole, symbols)], 'onTerm')];
+  if (showsRenewal) bars.push([renewal, styles.lease]);
+  if (stretched && serverPitch >= 100) {
+    const box = { ...accurateSpan, top: band.top - THIN_BAR_HEIGHT - 5, bottom: band.top - 5 };
+    bars.push([box, styles.accurateLease]);
+    labels.push(label([`${duration} in real time`, duration], [spotInside(box)], 'term'));
+  }
+  return draw(bars, labels);
+}
+
+/** The band extends through the client rows, so that it shows which operations fall into the overlap. */
+export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap): Layer {
+  const { left, right } = spanOf(plot, at, until);
+  const top = plot.axisY ?? 0;
+  const { bottom, clientsTop } = plot;
+  const ys = Array.from({ length: 12 }, (_, i) => top + 4 + 8 * i);
+  const spots = ys.flatMap((y): LabelSpot[] => [
+    { x: (left + right) / 2, y, anchor: 'middle', verticalAnchor: 'top' },
+    { x: left + 10, y, anchor: 'start', verticalAnchor: 'top' },
+    { x: right - 10, y, anchor: 'end', verticalAnchor: 'top' },
+  ]);
+  return {
+    labels: [
+      { texts: [[OVERLAP_LABEL]], spots, size: plot.serverPitch >= 100 ? 28 : 22, isBold: true, tone: 'danger' },
+    ],
+    shapes: (
+      <>
+        <rect className={styles.overlap} x={left} y={top} width={right - left} height={bottom - top} />
+        <path
+          className={styles.overlapEdge}
+          d={`M${left},${top}V${clientsTop}${right < plot.right ? `M${right},${top}V${clientsTop}` : ''}`}
+        />
+      </>
+    ),
+  };
+}
+
+export function timerLayer(plot: TimelinePlot, { history: { server, timer }, y, symbols }: BarRow): Layer {
+  if (timer === null || plot.axisEnd === null) return {};
+  const box = { ...spanOf(plot, timer.at, timer.until), top: y - THIN_BAR_HEIGHT / 2, bottom: y + THIN_BAR_HEIGHT / 2 };
+  return {
+    boxes: [box],
+    labels: [
+      {
+        texts: singleLines(timerLabels(timer)),
+        spots: [...spotsOn(box, symbols), spotAbove(box)],
+        size: 22,
+        isBold: false,
+        tone: 'ink',
+      },
+    ],
+    shapes: (
+      <g data-draws={timer.kind === 'electionTimer' ? `field:electionTimer:${server}` : undefined}>
+        <Bar box={box} className={styles.timer} />
+      </g>
+    ),
+  };
+}

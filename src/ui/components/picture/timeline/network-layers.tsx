@@ -1,0 +1,194 @@
+/** Draws what happens between the rows: partitions, faulty links and messages. */
+import type { LinkFaults, TimedMessage } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { spotsAlong } from '../../../geometry/picture/timeline/labels.ts';
+import { partitionBorders, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
+import { colorTermOfMessage } from '../../../kit/term-colors.ts';
+import { Arrow } from '../parts/Arrow.tsx';
+import { describeMessage, messageLines, messageToken } from '../parts/message-text.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { Target } from '../parts/Target.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
+import { VerdictMark } from '../parts/VerdictMark.tsx';
+import type { Layer, TimelineLabel } from './layer.ts';
+import { linkFaultLabels } from './text.ts';
+import styles from './timeline.module.css';
+
+const BAND_HEIGHT = 14;
+const SIZE = 22;
+
+/** The band is closer to the row above it, because the row below has its labels on that side. */
+const bandY = ({ serverYs, serverPitch }: TimelinePlot, row: number): number =>
+  serverYs[row]! + Math.min(serverPitch / 2, Math.max(44, 0.4 * serverPitch));
+
+/** A hatched band lies between the rows that a partition separates. Other faults get a band above all rows. */
+export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
+  if (plot.serverIds.length === 0) return [];
+  const borders = partitionBorders(faults, plot.serverIds);
+  const ys = borders.length > 0 ? borders.map((row) => bandY(plot, row)) : [plot.linkLaneY];
+  const left = plot.x(faults.from);
+  const isOngoing = faults.until.event === plot.timeline.now.event;
+  const right = isOngoing ? plot.right : plot.x(faults.until);
+  const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
+  const text = texts.find((candidate) => lineWidth(candidate, SIZE, true) + 44 <= right - left);
+  const gap = { left: left + 22, right: left + 22 + (text ? lineWidth(text, SIZE, true) + 12 : 0) };
+  const pieces = text
+    ? [
+        { left, right: gap.left },
+        { left: gap.right, right },
+      ]
+    : [{ left, right }];
+  return ys.map((y) => ({
+    boxes: [
+      { left, right, top: y - BAND_HEIGHT / 2, bottom: y + BAND_HEIGHT / 2 },
+      ...(text ? [{ ...gap, top: y - 14, bottom: y + 14 }] : []),
+    ],
+    shapes: (
+      <g data-draws={faults.cuts.length > 0 ? 'partition' : undefined}>
+        {text && (
+          <rect className={styles.labelBackground} x={gap.left} y={y - 13} width={gap.right - gap.left} height={26} />
+        )}
+        {pieces.map((piece) => (
+          <rect
+            key={piece.left}
+            className={styles.band}
+            x={piece.left}
+            y={y - BAND_HEIGHT / 2}
+            width={piece.right - piece.left}
+            height={BAND_HEIGHT}
+          />
+        ))}
+        {text && (
+          <PictureText
+            x={(gap.left + gap.right) / 2}
+            y={y}
+            text={text}
+            size={SIZE}
+            anchor="middle"
+            isBold
+            tone="danger"
+          />
+        )}
+      </g>
+    ),
+  }));
+}
+
+interface MessageArrow {
+  readonly message: TimedMessage;
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** A message in flight points this far past the current time. */
+const IN_FLIGHT_WIDTH = 36;
+/** Equal labels are repeated only if their arrows are at least this far apart. */
+const REPEAT_DISTANCE = 320;
+
+/** An arrow ends at the edge of any of the `obstacles` that lies on its row. */
+export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Layer {
+  const arrows = plot.timeline.messages.flatMap((message) => arrowOf(plot, message, obstacles) ?? []);
+  const isDense = arrows.length > 16;
+  return {
+    lines: arrows.map(({ from, to }) => [from, to]),
+    boxes: arrows
+      .filter(({ message }) => message.status === 'lost')
+      .map(({ to }) => boxAround(to, { width: 22, height: 22 })),
+    labels: groupArrows(arrows).map((group) => labelOf(plot, group)),
+    shapes: arrows.map(({ message, from, to }) => {
+      const isLost = message.status === 'lost';
+      const box = { left: from.x, right: to.x, top: Math.min(from.y, to.y), bottom: Math.max(from.y, to.y) };
+      return (
+        <Target
+          key={message.id}
+          target={{ kind: 'message', message: message.id }}
+          label={describeMessage(message)}
+          box={insetBox(box, -6)}
+        >
+          <TermColor term={colorTermOfMessage(message.kind, message.term)}>
+            <g data-draws={messageToken(message)}>
+              {isLost ? (
+                <path className={styles.lostMessage} d={`M${from.x},${from.y}L${to.x},${to.y}`} />
+              ) : (
+                <Arrow
+                  from={from}
+                  to={to}
+                  tone="term"
+                  thickness={isDense ? 2 : 3.5}
+                  isDashed={message.status === 'inFlight'}
+                />
+              )}
+              {isLost && <VerdictMark kind="cross" {...to} size={isDense ? 18 : 24} />}
+            </g>
+          </TermColor>
+        </Target>
+      );
+    }),
+  };
+}
+
+function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly Box[]): MessageArrow | null {
+  const { serverYs, serverIds, clientYs, clientIds, timeline, x } = plot;
+  // The id 0 stands for a client.
+  const [fromY, toY] = [message.from, message.to].map((id) =>
+    id === 0 ? clientYs[clientIds.indexOf(message.client!)] : serverYs[serverIds.indexOf(id)],
+  );
+  if (fromY === undefined || toY === undefined) return null;
+  const direction = Math.sign(toY - fromY);
+  const edgeOf = (pointX: number, y: number, side: number): Point => {
+    const covering = obstacles.filter(
+      (box) => box.left - 4 <= pointX && pointX <= box.right + 4 && box.top < y && y < box.bottom,
+    );
+    return { x: pointX, y: y + side * Math.max(3, ...covering.map(({ bottom }) => bottom - y)) };
+  };
+  const from = edgeOf(x(message.sent), fromY, direction);
+  const to = edgeOf(message.ended ? x(message.ended) : x(timeline.now) + IN_FLIGHT_WIDTH, toY, -direction);
+  if (message.status !== 'lost') return { message, from, to };
+  const bandYs = timeline.linkFaults
+    .filter(
+      (faults) => faults.until.event > message.sent.event && faults.from.event <= (message.ended ?? timeline.now).event,
+    )
+    .flatMap((faults) => partitionBorders(faults, serverIds).map((row) => bandY(plot, row)));
+  const shares = bandYs.map((y) => (y - from.y) / (to.y - from.y)).filter((share) => share > 0 && share < 1);
+  const isBlocked = message.lossReason === 'cut' && message.client === undefined && shares.length > 0;
+  return {
+    message,
+    from,
+    to: pointBetween(from, to, isBlocked ? Math.min(...shares) : message.lossReason === 'down' ? 0.85 : 0.6),
+  };
+}
+
+const linesOf = (message: TimedMessage): readonly string[] => {
+  const [name, ...fields] = messageLines(message);
+  return [message.status === 'lost' && message.client !== undefined ? `${name} (lost)` : name!, ...fields];
+};
+
+/** Groups the arrows that share a label, such as those of a broadcast. Heartbeats and their replies are labeled once. */
+function groupArrows(arrows: readonly MessageArrow[]): readonly (readonly MessageArrow[])[] {
+  const groups: MessageArrow[][] = [];
+  for (const arrow of arrows) {
+    const { kind, term, client } = arrow.message;
+    const group = groups.findLast(([first]) => {
+      const isNear = arrow.from.x - first!.from.x < REPEAT_DISTANCE || kind === 'heartbeat' || kind === 'stored';
+      const isSame = first!.message.term === term && first!.message.client === client;
+      return isNear && isSame && linesOf(first!.message).join() === linesOf(arrow.message).join();
+    });
+    if (group) group.push(arrow);
+    else groups.push([arrow]);
+  }
+  return groups;
+}
+
+function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]): TimelineLabel {
+  const { message } = group[0]!;
+  const lines = linesOf(message);
+  return {
+    texts: lines.length > 1 ? [lines, [lines.join(', ')], lines.slice(0, 1)] : [lines],
+    spots: group.slice(0, 8).flatMap(({ from, to }) => spotsAlong(from, to, serverPitch)),
+    size: SIZE,
+    isBold: true,
+    tone: 'term',
+    term: colorTermOfMessage(message.kind, message.term),
+  };
+}

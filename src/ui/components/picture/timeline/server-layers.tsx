@@ -1,0 +1,217 @@
+/** Draws a server's row: its name, its roles and terms, and what it did. */
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
+import { spotsAround } from '../../../geometry/picture/timeline/labels.ts';
+import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { dropCrowdedSymbols, type RowSymbol, rowSymbols } from '../../../geometry/picture/timeline/symbols.ts';
+import { boxAround } from '../../../geometry/plane.ts';
+import { FaultShape, TermBulletShape } from '../../../kit/glyphs/index.ts';
+import { PictureServer } from '../parts/PictureServer.tsx';
+import { PictureText } from '../parts/PictureText.tsx';
+import { describeServer } from '../parts/server-text.ts';
+import { Target } from '../parts/Target.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
+import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
+import { FAULT_LABELS, outcomeLabels } from './text.ts';
+import styles from './timeline.module.css';
+
+/** Half the thickness of a leader's line. */
+export const LEADER_HALF_HEIGHT = 10;
+
+/** Text next to a server's symbol. */
+export interface RowDetails {
+  readonly lines: readonly string[];
+  readonly isWarning: boolean;
+  readonly draws?: string;
+}
+
+export function rowHeadLayer(plot: TimelinePlot, server: ServerState, y: number, details: RowDetails | null): Layer {
+  const { margin, serverRadius } = plot;
+  if (serverRadius === null) {
+    const box = boxAround({ x: margin + 16, y }, { width: 52, height: 38 });
+    return {
+      shapes: (
+        <Target target={{ kind: 'server', server: server.id }} label={describeServer(server)} box={box}>
+          <PictureText x={margin} y={y} text={`S${server.id}`} isBold draws={`server:${server.id} term:${server.id}`} />
+        </Target>
+      ),
+    };
+  }
+  return {
+    shapes: (
+      <>
+        <PictureServer server={server} x={margin + serverRadius + 4} y={y} radius={serverRadius} />
+        {details && (
+          <PictureText
+            x={margin + serverRadius + 60}
+            y={y}
+            text={details.lines}
+            size={22}
+            isBold={details.isWarning}
+            tone={details.isWarning ? 'danger' : 'muted'}
+            draws={details.draws}
+          />
+        )}
+      </>
+    ),
+  };
+}
+
+/** A leader's line is thick, a candidate's is dashed, and a crashed server's is dotted. */
+export function lifelineLayer({ x, timeline }: TimelinePlot, { segments }: ServerHistory, y: number): Layer {
+  const spans = segments.map((segment, i) => {
+    const isThick = segment.status === 'paused' || (segment.status === 'up' && segment.role === 'leader');
+    const halfHeight = isThick ? LEADER_HALF_HEIGHT : 3;
+    const [left, right] = [x(segment), x(segments[i + 1] ?? timeline.now) + (i + 1 < segments.length ? 0 : 12)];
+    return { ...segment, isThick, left, right, top: y - halfHeight, bottom: y + halfHeight };
+  });
+  return {
+    boxes: spans,
+    shapes: spans.map(({ event, term, role, status, isThick, left, right, top, bottom }) => (
+      <TermColor key={event} term={term}>
+        {isThick ? (
+          <rect
+            className={status === 'paused' ? styles.paused : styles.bar}
+            x={left}
+            y={top}
+            width={right - left}
+            height={bottom - top}
+          />
+        ) : (
+          <path
+            className={status === 'down' ? styles.down : role === 'follower' ? styles.follower : styles.candidate}
+            d={`M${left},${y}H${right}`}
+          />
+        )}
+      </TermColor>
+    )),
+  };
+}
+
+/** `barHalfHeight` is half the height of the thickest bar on the row, which the labels must clear. */
+export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, barHalfHeight: number): Layer {
+  const { x, serverPitch, serverRadius, left } = plot;
+  const { server, segments, outcomes } = history;
+  const first = segments[0]!;
+  const allSymbols = rowSymbols(history);
+  // A color needs its number. The symbol at the head of the row has only the current term.
+  const needsFirstTerm = serverRadius === null || first.term !== segments.at(-1)!.term;
+  const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
+  const radiusOf = ({ kind }: RowSymbol) =>
+    kind === 'election' || kind === 'preVote' ? Math.min(28, serverPitch / 2) : 19;
+  const symbols = dropCrowdedSymbols([
+    ...(needsFirstTerm ? [firstTerm] : []),
+    ...allSymbols.map((symbol) => ({ ...symbol, x: x(symbol), radius: radiusOf(symbol) })),
+  ]);
+
+  const label = (texts: readonly string[], instant: Instant): TimelineLabel => {
+    const symbol = symbols.find(({ event }) => event === instant.event);
+    // The result of an election soon follows its start, so the start is labeled on the left.
+    const side = symbol?.kind === 'election' || symbol?.kind === 'preVote' ? 'end' : 'middle';
+
+    const spots = spotsAround(
+      { x: x(instant), y },
+      [LEADER_HALF_HEIGHT + 4, 21, 30, barHalfHeight + 2].toSorted((a, b) => a - b),
+      side,
+    );
+    return { texts: singleLines(texts), spots, size: 22, isBold: false, tone: 'ink' };
+  };
+  // A lease depends on whether the clock stops too.
+  const pauseLabels = ({ kind, event }: RowSymbol): readonly string[] =>
+    kind === 'pause' && plot.timeline.leases.length > 0
+      ? [history.stalls.includes(event) ? 'Stalled, clock running' : 'Paused, clock stopped']
+      : [];
+  const faultLabels = allSymbols.flatMap((symbol) =>
+    symbol.kind in FAULT_LABELS
+      ? [label([...pauseLabels(symbol), FAULT_LABELS[symbol.kind as keyof typeof FAULT_LABELS]], symbol)]
+      : [],
+  );
+  const stepDowns = segments.filter(
+    ({ role, status, event }, i) =>
+      segments[i - 1]?.role === 'leader' &&
+      segments[i - 1]!.status === 'up' &&
+      role !== 'leader' &&
+      status === 'up' &&
+      outcomes.every((outcome) => outcome.event !== event),
+  );
+  // Only the first of several equal labels is written.
+  const notes = outcomes
+    .map((note) => ({ ...note, texts: outcomeLabels(note.outcome) }))
+    .filter(({ texts }, i, all) => all.findIndex((other) => other.texts[0] === texts[0]) === i);
+  const dots = notes.filter(({ event }) => allSymbols.every((symbol) => symbol.event !== event));
+  const fieldTokens = outcomes.flatMap(({ outcome }) => FIELDS_BY_OUTCOME[outcome.what] ?? []);
+  return {
+    boxes: symbols.map((symbol) =>
+      boxAround({ x: symbol.x, y }, { width: 1.6 * symbol.radius, height: 2 * symbol.radius }),
+    ),
+    labels: [
+      ...faultLabels,
+      ...stepDowns.map((segment) => label(['Stepped down'], segment)),
+      ...notes.toReversed().map((note) => label(note.texts, note)),
+    ],
+    shapes: (
+      <g
+        aria-hidden="true"
+        data-draws={[...new Set(fieldTokens)].map((field) => `field:${field}:${server}`).join(' ') || undefined}
+      >
+        {dots.map((dot) => (
+          <circle key={dot.event} className={styles.dot} cx={x(dot)} cy={y} r={7} />
+        ))}
+        {symbols.map((symbol) => (
+          <g key={symbol.event} transform={`translate(${symbol.x} ${y})`}>
+            <SymbolShape {...symbol} />
+          </g>
+        ))}
+      </g>
+    ),
+  };
+}
+
+const FIELDS_BY_OUTCOME: Readonly<Partial<Record<string, string>>> = {
+  votes: 'votedFor',
+  commits: 'commitIndex',
+  learnsCommit: 'commitIndex',
+  applies: 'lastApplied',
+  queuesRead: 'pendingReads',
+};
+
+function SymbolShape({ kind, term, radius }: RowSymbol & { readonly radius: number }) {
+  switch (kind) {
+    case 'term':
+      return <TermBulletShape term={term} radius={TERM_BULLET_RADIUS} rimCount={0} />;
+    case 'election':
+    case 'preVote':
+      return (
+        <TermColor term={term}>
+          <path
+            className={kind === 'election' ? styles.bar : styles.preVote}
+            d={`M0,${-radius}L${radius},0 0,${radius} ${-radius},0Z`}
+          />
+          <PictureText
+            x={0}
+            y={0}
+            text={String(term)}
+            size={22}
+            anchor="middle"
+            isBold
+            tone={kind === 'election' ? 'onTerm' : 'ink'}
+          />
+        </TermColor>
+      );
+    case 'ellipsis':
+      return (
+        <>
+          <rect className={styles.background} x={-24} y={-8} width={48} height={16} />
+          <path className={styles.ellipsis} d="M-13,0h0M0,0h0M13,0h0" />
+        </>
+      );
+    default:
+      return (
+        <>
+          <circle className={kind === 'crash' ? styles.faultRing : styles.dot} r={17} />
+          <FaultShape kind={kind} unit={10} />
+        </>
+      );
+  }
+}

@@ -1,0 +1,106 @@
+/** The labels of the timeline picture, and its description for screen readers. */
+import type { EventOutcome } from '../../../../history/index.ts';
+import { configurationText, formatDuration, formatEntryRange, serversText } from '../../../../narration/index.ts';
+import { operationSentence, operationTimesText } from '../../../../narration/linearizability/operation-text.ts';
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type {
+  LinkFaults,
+  SceneLease,
+  SceneTimeline,
+  TimerPeriod,
+} from '../../../../workers/simulation/scene/timeline-types.ts';
+import { timelineText } from '../../timeline/text.ts';
+import { describeMessage } from '../parts/message-text.ts';
+import { outcomeLabel } from '../parts/outcome-text.ts';
+
+export const OVERLAP_LABEL = 'The leases overlap';
+
+/** Returns alternative labels for something that a server did, longest first. */
+export function outcomeLabels(outcome: EventOutcome): readonly string[] {
+  switch (outcome.what) {
+    case 'becomesLeader':
+      return ['Elected'];
+    case 'commits':
+    case 'learnsCommit':
+      return [`commitIndex ${outcome.lastIndex}`];
+    case 'applies':
+      return [`Applied entry ${outcome.index}`, `Applied ${outcome.index}`];
+    case 'transfersLeadership':
+      return [`Began a transfer to S${outcome.to}`, `Transfer to S${outcome.to}`];
+    case 'abortsTransfer':
+      return ['Aborted the transfer'];
+    case 'appendsConfiguration':
+      return [`Configuration ${configurationText(outcome.configuration)}`, 'New configuration'];
+    case 'compacts':
+      return [`Compacted ${formatEntryRange(outcome.lastIndex)}`];
+    case 'skipsCommand':
+      return [`Skipped ${outcome.command} in entry ${outcome.index}`, `Skipped entry ${outcome.index}`];
+    case 'expiresSession':
+      return ['A session expired'];
+    case 'queuesRead':
+      return waitingReadLabels(outcome);
+    default:
+      return [outcomeLabel(outcome)];
+  }
+}
+
+function waitingReadLabels(read: Extract<EventOutcome, { what: 'queuesRead' }>): readonly string[] {
+  const { waitsFor, readIndex, noLeaseReason } = read;
+  if (noLeaseReason === 'expired') return ['Lease expired: the read waits', 'Read waits'];
+  return {
+    commit: ['Read waits for a commit in this term', 'Read waits'],
+    round: [`readIndex ${readIndex}: read waits for a majority`, `readIndex ${readIndex}`],
+    leader: ['Read waits for a readIndex', 'Read waits'],
+    apply: [`Read waits for entry ${readIndex}`, 'Read waits'],
+  }[waitsFor];
+}
+
+export const FAULT_LABELS = { crash: 'Crashed', restart: 'Restarted', pause: 'Paused', resume: 'Resumed' } as const;
+
+export function timerLabels({ kind, at, until }: TimerPeriod): readonly string[] {
+  const length = formatDuration(until - at);
+  return kind === 'stickiness'
+    ? [`Ignores RequestVote for ${length}`, 'Ignores RequestVote', 'Stickiness']
+    : [`Election timeout: ${length}`, `Timeout: ${length}`, length];
+}
+
+export const clockLines = ({ clockRate }: ServerState): readonly string[] =>
+  clockRate === undefined ? ['Accurate', 'clock'] : ['Clock at', `${clockRate}% speed`];
+
+/** Returns alternative labels for cut or slow links, longest first. */
+export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): readonly string[] {
+  if (sides.length > 0) return [`Partition: ${sides.map(serversText).join(' | ')}`, 'Partition'];
+  const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to);
+  const links = [
+    ...cuts.flatMap(([from, to]) => {
+      if (!isCut(to, from)) return [`S${from} to S${to} cut`];
+      return from < to ? [`S${from}–S${to} link cut`] : [];
+    }),
+    ...degradedLinks.map(({ from, to, delay }) => `S${from} to S${to} ${delay > 0 ? 'slow' : 'lossy'}`),
+  ];
+  return [links.join(', '), cuts.length > 0 ? 'Links cut' : 'Degraded links'];
+}
+
+/** Describes everything that the picture draws. `verdicts` are the conclusions that it shows. */
+export function describeTimeline(
+  { servers, linkFaults, messages, operations }: SceneTimeline,
+  leases: readonly SceneLease[],
+  verdicts: readonly string[],
+): string {
+  const serverSentences = servers.flatMap(({ server, segments, outcomes, timer }) => [
+    ...segments
+      .slice(-8)
+      .map(({ role, status, term, at }) => timelineText.lifelineSegment(server, role, status, term, at)),
+    ...outcomes.slice(-8).map(({ outcome, at }) => timelineText.mark(`S${server}: ${outcomeLabels(outcome)[0]}`, at)),
+    ...(timer ? [`S${server}: ${timerLabels(timer)[0]}.`] : []),
+  ]);
+  return [
+    'Timeline.',
+    ...serverSentences,
+    ...linkFaults.map((faults) => timelineText.mark(linkFaultLabels(faults)[0]!, faults.from.at)),
+    ...leases.map(({ server, at, until }) => timelineText.lease(server, at, until)),
+    ...messages.slice(-12).map((message) => `${describeMessage(message)}.`),
+    ...operations.map((bar) => `${operationSentence(bar)}, ${operationTimesText(bar)}.`),
+    ...verdicts.map((verdict) => `${verdict}.`),
+  ].join(' ');
+}

@@ -1,0 +1,116 @@
+/** Finds a free place for each label of a timeline picture. A label that fits nowhere is left out. */
+import { type Box, boxContains, boxesOverlap, insetBox, type Point, segmentIntersectsBox } from '../../plane.ts';
+import { lineHeightOf, lineWidth } from '../text.ts';
+
+/** A place for a label. The point is on the label's edge or in its middle, as the two anchors say. */
+export interface LabelSpot extends Point {
+  readonly anchor: 'start' | 'middle' | 'end';
+  readonly verticalAnchor: 'top' | 'middle' | 'bottom';
+  /** The shape that the label is written on. The label must fit inside it. */
+  readonly inside?: Box;
+}
+
+export interface LabelRequest {
+  /** The alternative texts, best first. Each is a list of lines. */
+  readonly texts: readonly (readonly string[])[];
+  /** Best first. */
+  readonly spots: readonly LabelSpot[];
+  readonly size: number;
+  readonly isBold: boolean;
+}
+
+export interface PlacedLabel<Request extends LabelRequest> {
+  readonly request: Request;
+  readonly lines: readonly string[];
+  readonly spot: LabelSpot;
+  readonly box: Box;
+  /** Set if the label covers a line, so that it needs a background. */
+  readonly coversLine: boolean;
+}
+
+export interface Obstacles {
+  /** No label covers these. */
+  readonly boxes: readonly Box[];
+  /** A label covers one of these only if it fits nowhere else. */
+  readonly lines: readonly (readonly [Point, Point])[];
+}
+
+const SHARE_BEFORE = { start: 0, top: 0, middle: 0.5, end: 1, bottom: 1 } as const;
+/** The minimum horizontal distance between two labels. */
+const LABEL_GAP = 10;
+
+/** Earlier requests have the first choice. */
+export function placeLabels<Request extends LabelRequest>(
+  requests: readonly Request[],
+  obstacles: Obstacles,
+  bounds: Box,
+): readonly PlacedLabel<Request>[] {
+  const placed: PlacedLabel<Request>[] = [];
+  for (const request of requests) {
+    const candidates = request.texts.flatMap((lines) =>
+      request.spots
+        .map((spot) => ({ request, lines, spot, box: labelBox(lines, spot, request) }))
+        .filter(({ box, spot }) => {
+          const spacedBox = { ...box, left: box.left - LABEL_GAP, right: box.right + LABEL_GAP };
+          if (!boxContains(bounds, box) || placed.some((other) => boxesOverlap(other.box, spacedBox))) return false;
+          if (spot.inside === undefined) return !obstacles.boxes.some((other) => boxesOverlap(other, insetBox(box, 1)));
+          return box.left >= spot.inside.left && box.right <= spot.inside.right;
+        })
+        .map((label) => ({
+          ...label,
+          coversLine: !label.spot.inside && obstacles.lines.some(([a, b]) => segmentIntersectsBox(a, b, label.box, 2)),
+        })),
+    );
+    const best = candidates.find(({ coversLine }) => !coversLine) ?? candidates[0];
+    if (best !== undefined) placed.push(best);
+  }
+  return placed;
+}
+
+function labelBox(lines: readonly string[], spot: LabelSpot, { size, isBold }: LabelRequest): Box {
+  const width = Math.max(...lines.map((line) => lineWidth(line, size, isBold)));
+  const height = lines.length * lineHeightOf(size);
+  const left = spot.x - SHARE_BEFORE[spot.anchor] * width;
+  const top = spot.y - SHARE_BEFORE[spot.verticalAnchor] * height;
+  return { left, top, right: left + width, bottom: top + height };
+}
+
+/** The side of its point on which a label is written if there is room. */
+type LabelSide = 'start' | 'middle' | 'end';
+
+/**
+ * Returns the places above, next to and below a point on a row. `gaps` are the distances from the middle of the row at
+ * which a label would clear the row's line, its bars or a symbol.
+ */
+export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoice: LabelSide): readonly LabelSpot[] {
+  const sides = [...new Set<LabelSide>([firstChoice, 'middle', 'start', 'end'])];
+  const spotsOn = (direction: -1 | 1): readonly LabelSpot[] =>
+    sides.flatMap((anchor) =>
+      gaps.flatMap((gap) =>
+        [-8, 14, 28].map((distance) => ({
+          x: x + distance * (1 - 2 * SHARE_BEFORE[anchor]),
+          y: y + direction * gap,
+          anchor,
+          verticalAnchor: direction < 0 ? 'bottom' : 'top',
+        })),
+      ),
+    );
+  return [...spotsOn(-1), ...spotsOn(1), { x: x + 44, y, anchor: 'start', verticalAnchor: 'middle' }];
+}
+
+/** Returns the places on both sides of an arrow, starting near its middle. */
+export function spotsAlong(from: Point, to: Point, rowDistance: number): readonly LabelSpot[] {
+  const rowCount = Math.max(1, Math.round(Math.abs(to.y - from.y) / rowDistance));
+  const shares = [0.5, 0.36, 0.64, 0.25, 0.75].flatMap((share) =>
+    Array.from({ length: rowCount }, (_, row) => (row + share) / rowCount),
+  );
+  // A slanted arrow passes the corner of a label, so the label keeps more distance from it.
+  const gap = 12 + Math.min(60, (16 * Math.abs(to.x - from.x)) / Math.max(1, Math.abs(to.y - from.y)));
+  return shares.flatMap((share): LabelSpot[] => {
+    const [x, y] = [from.x + share * (to.x - from.x), from.y + share * (to.y - from.y)];
+    return [
+      { x: x - gap, y, anchor: 'end', verticalAnchor: 'middle' },
+      { x: x + gap, y, anchor: 'start', verticalAnchor: 'middle' },
+    ];
+  });
+}

@@ -1,0 +1,132 @@
+/** The frame of a timeline picture: where each row is, and where each instant is. */
+import type { ServerId } from '../../../../raft/core/types.ts';
+import type { Micros } from '../../../../sim/state/types.ts';
+import type { Instant, LinkFaults, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { partitionBandsOf } from '../../timeline/partition-bands.ts';
+import { layOutRows, type TimelineRows } from './rows.ts';
+import { eventScale, type InstantScale, type Stop, timeScale } from './scale.ts';
+import { rowSymbols } from './symbols.ts';
+
+export interface TimelinePlot extends TimelineRows {
+  readonly timeline: SceneTimeline;
+  /** The ids of the servers and clients that have a row, from top to bottom. */
+  readonly serverIds: readonly ServerId[];
+  readonly clientIds: readonly number[];
+  readonly margin: number;
+  /** The radius of the symbols that head the server rows, or null if there is room only for their names. */
+  readonly serverRadius: number | null;
+  /** The horizontal range of the rows' lines and labels. */
+  readonly left: number;
+  readonly right: number;
+  /** The last time on the axis, or null if the picture shows only the order of events. */
+  readonly axisEnd: Micros | null;
+  readonly x: (instant: Instant) => number;
+}
+
+export interface PlotOptions {
+  readonly width: number;
+  readonly height: number;
+  /** The width of the text next to the servers' symbols. */
+  readonly detailsWidth: number;
+  /** The latest time to show, which is after the current time if a lease or a timer is still running. */
+  readonly lastTime: Micros;
+  /** The labels that need room to the right of an instant. */
+  readonly trailingLabels: readonly { readonly after: Instant; readonly width: number }[];
+}
+
+export const MIN_WIDE_PLOT = 900;
+const MIN_DURATION = 10_000;
+/** The room before the first instant and after the last one, for their symbols and for messages in flight. */
+const LEAD_IN = 26;
+const LEAD_OUT = 44;
+/** Trailing labels get at most this share of the plot. */
+const MAX_LABEL_SHARE = 0.4;
+
+export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotOptions): TimelinePlot {
+  const { width, height, detailsWidth, lastTime, trailingLabels } = options;
+  const allServers = timeline.servers.map(({ server }) => server);
+  const allClients = scene.focus.clients ?? [];
+  const rowsFor = (hasLinkLane: boolean) =>
+    layOutRows(height, { servers: allServers.length, clients: allClients.length, hasLinkLane });
+  const idsFor = ({ serverYs }: TimelineRows) => chooseServers(scene, allServers, serverYs.length);
+  const plainIds = idsFor(rowsFor(false));
+  const rows = rowsFor(
+    plainIds.length > 0 && timeline.linkFaults.some((faults) => partitionBorders(faults, plainIds).length === 0),
+  );
+
+  const margin = width >= MIN_WIDE_PLOT ? 36 : 20;
+  const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= 58;
+  const serverRadius = !hasSymbols ? null : rows.serverPitch < 92 ? 21 : 30;
+  const serverHeadWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
+  const clientHeadWidth = allClients.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
+  const left = margin + Math.max(serverHeadWidth, clientHeadWidth);
+  const right = width - margin;
+
+  const endTime = showsTime(scene, timeline) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
+  const scale: InstantScale = endTime === null ? eventScale(stopsOf(timeline)) : timeScale(timeline.start.at, endTime);
+  const fullWidth = right - left - LEAD_IN;
+  const widths = trailingLabels.map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
+  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - LEAD_OUT, ...widths));
+  return {
+    ...rows,
+    timeline,
+    serverIds: idsFor(rows),
+    clientIds: allClients.slice(0, rows.clientYs.length),
+    margin,
+    serverRadius,
+    left,
+    right,
+    axisEnd: endTime === null ? null : timeline.start.at + ((endTime - timeline.start.at) * fullWidth) / scaleWidth,
+    x: (instant) =>
+      instant.event <= timeline.start.event || instant.at < timeline.start.at
+        ? left
+        : left + LEAD_IN + scaleWidth * scale(instant),
+  };
+}
+
+/** Leases and timers are lengths of time. Messages take so little time that they need the room of an event each. */
+function showsTime({ focus }: Scene, { isClockManual, leases, servers }: SceneTimeline): boolean {
+  if (isClockManual) return false;
+  if (focus.spacing !== undefined) return focus.spacing === 'time';
+  return !focus.messages?.length || leases.length > 0 || servers.some(({ timer }) => timer !== null);
+}
+
+function stopsOf({ start, now, servers, linkFaults, messages, operations }: SceneTimeline): readonly Stop[] {
+  const stops = (instants: readonly (Instant | null)[], weight: number): readonly Stop[] =>
+    instants.flatMap((instant) => (instant ? [{ at: instant.at, event: instant.event, weight }] : []));
+  const isElection = ({ outcome }: SceneTimeline['servers'][number]['outcomes'][number]): boolean =>
+    outcome.what === 'startsElection' || outcome.what === 'startsPreVote';
+  const inner = [
+    ...stops(servers.flatMap(rowSymbols), 1),
+    ...stops(
+      servers.flatMap(({ outcomes }) => outcomes.filter((outcome) => !isElection(outcome))),
+      1,
+    ),
+    ...stops(
+      linkFaults.flatMap(({ from, until }) => [from, until]),
+      0.4,
+    ),
+    ...stops(
+      messages.flatMap(({ sent, ended }) => [sent, ended]),
+      0.5,
+    ),
+    ...stops(
+      operations.flatMap(({ requested, to, event }) => [requested, to === Infinity ? null : { at: to, event }]),
+      0.6,
+    ),
+  ].filter(({ event }) => event > start.event);
+  return [...inner, ...stops([start, now], 0.1)];
+}
+
+/** If not all servers fit, those that are not plain followers come first. */
+function chooseServers({ servers }: Scene, ids: readonly ServerId[], count: number): readonly ServerId[] {
+  const isPlain = (id: ServerId) => Number(servers[id - 1]!.role === 'follower' && servers[id - 1]!.status === 'up');
+  const chosen = ids.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, count);
+  return ids.filter((id) => chosen.includes(id));
+}
+
+/** Returns the rows that have a partition below them. There are none unless the rows of each side are neighbors. */
+export function partitionBorders({ sides }: LinkFaults, serverIds: readonly ServerId[]): readonly number[] {
+  return partitionBandsOf([{ at: 0, until: Infinity, sides }], serverIds, 1).map(({ y }) => y - 1);
+}

@@ -1,0 +1,66 @@
+/** Divides the height of a timeline picture among the axis, the faulty links, the servers and the clients. */
+
+export interface TimelineRows {
+  /** The y of the axis, or null if the picture is too low for one. */
+  readonly axisY: number | null;
+  /** The y of the lane above the servers, which shows faults of links that don't separate two neighboring rows. */
+  readonly linkLaneY: number;
+  /** The y of each row's line. Rows that don't fit are left out at the end. */
+  readonly serverYs: readonly number[];
+  readonly clientYs: readonly number[];
+  /** The distance between two server rows, and between two client rows. */
+  readonly serverPitch: number;
+  readonly clientPitch: number;
+  /** The vertical range of all rows. `clientsTop` is the boundary between servers and clients. */
+  readonly top: number;
+  readonly clientsTop: number;
+  readonly bottom: number;
+  /** The y of the note that counts the rows that were left out, or null if all rows fit. */
+  readonly omittedNoteY: number | null;
+}
+
+interface RowCounts {
+  readonly servers: number;
+  readonly clients: number;
+  readonly hasLinkLane: boolean;
+}
+
+const MIN_HEIGHT_FOR_AXIS = 240;
+const AXIS_HEIGHT = 46;
+const LANE_HEIGHT = 32;
+const MIN_PITCH = 42;
+const MAX_PITCH = 170;
+/** A client's row is this share of a server's row, because a client has no labels above its line. */
+const CLIENT_SHARE = 0.56;
+/** A line is below the middle of its row if the row is high enough for labels above the line. */
+const MIN_PITCH_FOR_OFFSET = 90;
+
+export function layOutRows(height: number, { servers, clients, hasLinkLane }: RowCounts): TimelineRows {
+  const axisY = height >= MIN_HEIGHT_FOR_AXIS ? AXIS_HEIGHT : null;
+  const top = (axisY ?? 0) + (hasLinkLane ? LANE_HEIGHT : 0);
+  const fitsAll = (servers + clients) * MIN_PITCH <= height - top;
+  const bottom = height - (fitsAll ? 4 : LANE_HEIGHT);
+  const capacity = fitsAll ? servers + clients : Math.max(1, Math.floor((bottom - top) / MIN_PITCH));
+  const clientCount = Math.min(clients, Math.max(capacity - servers, Math.floor(capacity / 3)));
+  const serverCount = Math.min(servers, capacity - clientCount);
+
+  const space = bottom - top;
+  const share = space / (serverCount + CLIENT_SHARE * clientCount);
+  const clientPitch = Math.min(serverCount > 0 ? 90 : MAX_PITCH, Math.max(MIN_PITCH, CLIENT_SHARE * share));
+  const serverPitch = Math.min(MAX_PITCH, (space - clientCount * clientPitch) / Math.max(1, serverCount));
+  const serversTop = top + (space - serverCount * serverPitch - clientCount * clientPitch) / 2;
+  const clientsTop = serversTop + serverCount * serverPitch;
+  const lineShare = serverPitch >= MIN_PITCH_FOR_OFFSET ? 0.62 : 0.5;
+  return {
+    axisY,
+    linkLaneY: top - LANE_HEIGHT / 2 + 3,
+    serverYs: Array.from({ length: serverCount }, (_, i) => serversTop + (i + lineShare) * serverPitch),
+    clientYs: Array.from({ length: clientCount }, (_, i) => clientsTop + (i + 0.5) * clientPitch),
+    serverPitch,
+    clientPitch,
+    top,
+    clientsTop,
+    bottom,
+    omittedNoteY: fitsAll ? null : height - LANE_HEIGHT / 2,
+  };
+}

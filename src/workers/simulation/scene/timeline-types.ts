@@ -1,0 +1,66 @@
+/** The part of a scene that the timeline picture draws. */
+import type { OperationBar } from '../../../history/client-verdict.ts';
+import type { EventOutcome, LeasePeriod, TrackSegment } from '../../../history/index.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
+import type { EventId, Micros } from '../../../sim/state/types.ts';
+import type { NetworkState } from '../frame/types.ts';
+import type { SceneMessage } from './messages.ts';
+
+/** A point on the timeline. The event orders points that have the same time. */
+export interface Instant {
+  readonly at: Micros;
+  readonly event: EventId;
+}
+
+export interface SceneTimeline {
+  readonly start: Instant;
+  readonly now: Instant;
+  readonly isClockManual: boolean;
+  /** In the order of the focus's servers. */
+  readonly servers: readonly ServerHistory[];
+  readonly leases: readonly SceneLease[];
+  /** The length of a lease on its leader's own clock. */
+  readonly leaseDuration: Micros;
+  readonly linkFaults: readonly LinkFaults[];
+  readonly messages: readonly TimedMessage[];
+  readonly operations: readonly TimedOperation[];
+}
+
+export interface ServerHistory {
+  readonly server: ServerId;
+  /** Each segment lasts until the next one. The first may begin before the timeline does. */
+  readonly segments: readonly (TrackSegment & Instant)[];
+  /** The server's elections, and the other outcomes that concern the focus's fields. */
+  readonly outcomes: readonly (Instant & { readonly outcome: EventOutcome })[];
+  /** The events that paused the server but not its clock. */
+  readonly stalls: readonly EventId[];
+  readonly timer: TimerPeriod | null;
+}
+
+/** One run of a timer. `until` is in the future while the timer is running. */
+export interface TimerPeriod {
+  readonly kind: 'electionTimer' | 'stickiness';
+  readonly at: Micros;
+  readonly until: Micros;
+}
+
+export interface SceneLease extends LeasePeriod {
+  /** When the leader sent the heartbeat that last renewed the lease, or null if that was too long ago to look up. */
+  readonly renewedAt: Micros | null;
+}
+
+/** A period in which the same links are cut or slow. */
+export interface LinkFaults extends Pick<NetworkState, 'sides' | 'cuts' | 'degradedLinks'> {
+  readonly from: Instant;
+  readonly until: Instant;
+}
+
+export interface TimedMessage extends SceneMessage {
+  readonly sent: Instant;
+  /** Null if the message has neither been delivered nor been lost yet. */
+  readonly ended: Instant | null;
+}
+
+export interface TimedOperation extends OperationBar {
+  readonly requested: Instant;
+}

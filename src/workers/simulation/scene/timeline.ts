@@ -1,0 +1,191 @@
+/** Builds the timeline of a scene: what the focus's servers and clients did from `since` to the current moment. */
+import type { Focus, FocusField } from '../../../formats/focus.ts';
+import {
+  describeRecordedEvent,
+  eventsBackFrom,
+  type EventOutcome,
+  type History,
+  type Moment,
+  worldAt,
+} from '../../../history/index.ts';
+import { operationBarsIn } from '../../../history/linearizability-check/bars.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
+import { leaseDuration } from '../../../sim/engine/server-clock.ts';
+import { commandDefinition, type World } from '../../../sim/index.ts';
+import { endedOperations } from '../../../sim/linearization/checker-calls.ts';
+import type { Micros, SimEvent } from '../../../sim/state/types.ts';
+import { countWhile } from '../../../sim/util/binary-search.ts';
+import { networkState } from '../frame/network-state.ts';
+import { matchingSightings, toSceneMessage } from './messages.ts';
+import { sceneLeases, timerPeriodOf } from './timeline-timers.ts';
+import type {
+  Instant,
+  LinkFaults,
+  SceneTimeline,
+  ServerHistory,
+  TimedMessage,
+  TimedOperation,
+} from './timeline-types.ts';
+
+/** If there is more of any of these, the timeline starts later, so that it has no gaps. */
+const MAX_EVENTS = 3000;
+const MAX_MESSAGES = 80;
+const MAX_OPERATIONS = 12;
+const MAX_LINK_CHANGES = 8;
+/** The number of events that are described for each server, and the number of outcomes that are kept. */
+const MAX_DESCRIBED_EVENTS = 400;
+const MAX_OUTCOMES = 60;
+
+const ELECTION_OUTCOMES: readonly EventOutcome['what'][] = [
+  'startsElection',
+  'startsPreVote',
+  'becomesLeader',
+  'stepsDownWithoutQuorum',
+  'stepsDownAfterRemoval',
+  'ignoresCandidate',
+  'transfersLeadership',
+  'abortsTransfer',
+];
+const OUTCOMES_BY_FIELD: Readonly<Partial<Record<FocusField, readonly EventOutcome['what'][]>>> = {
+  votedFor: ['votes', 'deniesVote'],
+  commitIndex: ['commits', 'learnsCommit'],
+  lastApplied: ['applies'],
+  configuration: ['appendsConfiguration'],
+  snapshot: ['compacts', 'installsSnapshot'],
+  sessions: ['skipsCommand', 'expiresSession'],
+  pendingReads: ['queuesRead'],
+};
+
+export function sceneTimeline(history: History, focus: Focus, since: Moment): SceneTimeline {
+  const { world } = history;
+  const clients = focus.clients ?? [];
+  const servers = (focus.servers ?? world.nodes.map(({ id }) => id)).filter((id) => id <= world.nodes.length);
+  const from = Math.min(since.now, world.now);
+  const events = latestEvents(history);
+  const messages = timedMessages(history, focus, since);
+  const leases = sceneLeases(history, events, from).filter(({ server }) => servers.includes(server));
+
+  // The timeline begins early enough to show the whole of each message, operation and renewal that reaches into it.
+  const operationsSince = timedOperations(history, clients, from);
+  const wantedStart = Math.min(
+    from,
+    ...messages.map(({ sent }) => sent.at),
+    ...operationsSince.map(({ requested }) => requested.at),
+    ...leases.map(({ renewedAt }) => renewedAt ?? from),
+  );
+  const startAt = Math.max(
+    wantedStart,
+    events.length === MAX_EVENTS ? events[0]!.at : 0,
+    messages.length === MAX_MESSAGES ? messages[0]!.sent.at : 0,
+    operationsSince.at(-MAX_OPERATIONS)?.requested.at ?? 0,
+    events.filter(changesLinks).at(-MAX_LINK_CHANGES)?.at ?? 0,
+  );
+  const shownEvents = events.filter(({ at }) => at >= startAt);
+  const start = { at: startAt, event: (shownEvents[0]?.id ?? world.events) - 1 };
+  const now = { at: world.now, event: world.events };
+  return {
+    start,
+    now,
+    isClockManual: world.isClockManual,
+    servers: servers.map((server) => ({
+      server,
+      segments: segmentsOf(history, server, start),
+      outcomes: outcomesOf(history, shownEvents, server, focus),
+      stalls: shownEvents
+        .filter((event) => event.server === server && event.command?.name === 'stall')
+        .map(({ id }) => id),
+      timer: timerPeriodOf(world, events, server, focus, startAt),
+    })),
+    leases: leases.filter(({ until }) => until > startAt),
+    leaseDuration: leaseDuration(world.settings),
+    linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(changesLinks).map(instantOf)], now),
+    messages: messages.filter(({ sent }) => sent.at >= startAt),
+    operations: timedOperations(history, clients, startAt),
+  };
+}
+
+const instantOf = ({ at, id }: SimEvent): Instant => ({ at, event: id });
+
+/** Returns the events up to the current moment, oldest first. */
+function latestEvents(history: History): readonly SimEvent[] {
+  const events: SimEvent[] = [];
+  for (const event of eventsBackFrom(history, history.world.events - 1)) if (events.push(event) === MAX_EVENTS) break;
+  return events.reverse();
+}
+
+function segmentsOf({ timeline, world }: History, server: ServerId, start: Instant): ServerHistory['segments'] {
+  const { items } = timeline.tracks[server - 1]!;
+  const countBefore = (id: number) => countWhile(items, ({ event }) => event < id);
+  return items.slice(Math.max(0, countBefore(start.event + 1) - 1), countBefore(world.events));
+}
+
+function outcomesOf(
+  history: History,
+  events: readonly SimEvent[],
+  server: ServerId,
+  { fields = [] }: Focus,
+): ServerHistory['outcomes'] {
+  const wanted = [...ELECTION_OUTCOMES, ...fields.flatMap((field) => OUTCOMES_BY_FIELD[field] ?? [])];
+  return events
+    .filter((event) => event.server === server && (event.marks !== 0 || event.kind !== 'deliver' || hasReads(event)))
+    .slice(-MAX_DESCRIBED_EVENTS)
+    .flatMap((event) => {
+      const outcome = describeRecordedEvent(history, event).outcomes.find(({ what }) => wanted.includes(what));
+      return outcome === undefined ? [] : [{ ...instantOf(event), outcome }];
+    })
+    .slice(-MAX_OUTCOMES);
+}
+
+/** A message can change what a read waits for without giving its event a mark. */
+const hasReads = ({ after }: SimEvent): boolean => (after?.volatile.reads?.length ?? 0) > 0;
+
+function changesLinks({ command, rejection }: SimEvent): boolean {
+  return (
+    command !== null && rejection === null && ['link', 'network'].includes(commandDefinition(command.name).subject)
+  );
+}
+
+/** `changes` are the instants after which the links may be different. */
+function linkFaultsOf(history: History, changes: readonly Instant[], now: Instant): readonly LinkFaults[] {
+  const periods: LinkFaults[] = [];
+  changes.forEach((from, i) => {
+    const until = changes[i + 1] ?? now;
+    // A state that several commands pass through at one time is not worth drawing.
+    if (until !== now && until.at === from.at) return;
+    const world: World = until === now ? history.world : worldAt(history, { events: from.event + 1, now: from.at });
+    const { sides, cuts, degradedLinks } = networkState(world, 0);
+    const previous = periods.at(-1);
+    const isUnchanged =
+      JSON.stringify([previous?.cuts, previous?.degradedLinks]) === JSON.stringify([cuts, degradedLinks]);
+    if (isUnchanged) periods[periods.length - 1] = { ...previous!, until };
+    else periods.push({ from, until, sides, cuts, degradedLinks });
+  });
+  return periods.filter(({ cuts, degradedLinks }) => cuts.length + degradedLinks.length > 0);
+}
+
+function timedMessages(history: History, focus: Focus, since: Moment): readonly TimedMessage[] {
+  return matchingSightings(history, focus, since)
+    .toSorted(([a], [b]) => a.envelope.id - b.envelope.id)
+    .slice(-MAX_MESSAGES)
+    .map(([sighting, pattern]) => ({
+      ...toSceneMessage(history, sighting, pattern),
+      sent: { at: sighting.envelope.sentAt, event: sighting.envelope.sendEventId },
+      ended: sighting.endEvent ? instantOf(sighting.endEvent) : null,
+    }));
+}
+
+/** Returns the operations that end after `from`, in the order of their requests. */
+function timedOperations(history: History, clients: readonly number[], from: Micros): readonly TimedOperation[] {
+  if (clients.length === 0) return [];
+  const { world } = history;
+  const operations = [
+    ...endedOperations(world, ({ returnedAt }) => returnedAt <= from),
+    ...world.clients.pendingOperations,
+  ].filter(({ client }) => clients.includes(client));
+  const latest = operations.toSorted((a, b) => a.id - b.id).slice(-MAX_OPERATIONS);
+  const bars = operationBarsIn(history, { from: Math.max(from, latest[0]?.invokedAt ?? from), to: world.now }, clients);
+  return latest.flatMap(({ id, invokedAt, invokeEventId }) => {
+    const bar = bars?.find((other) => other.id === id);
+    return bar === undefined ? [] : [{ ...bar, requested: { at: invokedAt, event: invokeEventId } }];
+  });
+}
