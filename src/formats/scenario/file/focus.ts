@@ -7,6 +7,7 @@ import {
   FOCUS_FIELDS,
   FOCUS_LIMITS,
   FOCUS_MESSAGE_TYPES,
+  FOCUS_SPACINGS,
   FOCUS_VIEWS,
   MESSAGE_CONDITIONS,
 } from '../../focus.ts';
@@ -93,6 +94,7 @@ export const focusSchema = v.pipe(
         'The server variables to show.',
         listSchema('“fields”', keywordSchema('A field', FOCUS_FIELDS), FOCUS_LIMITS.items),
       ),
+      spacing: described('What distances on the timeline stand for.', keywordSchema('“spacing”', FOCUS_SPACINGS)),
     }),
     'views',
     viewsSchema,

@@ -35,6 +35,7 @@ const MAX_LINK_CHANGES = 8;
 /** The number of events that are described for each server, and the number of outcomes that are kept. */
 const MAX_DESCRIBED_EVENTS = 400;
 const MAX_OUTCOMES = 60;
+const MAX_LEADERLESS_PERIODS = 2;
 
 const ELECTION_OUTCOMES: readonly EventOutcome['what'][] = [
   'startsElection',
@@ -98,6 +99,7 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
     })),
     leases: leases.filter(({ until }) => until > startAt),
     leaseDuration: leaseDuration(world.settings),
+    leaderlessPeriods: leaderlessPeriodsOf(history, start, now),
     linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(changesLinks).map(instantOf)], now),
     messages: messages.filter(({ sent }) => sent.at >= startAt),
     operations: timedOperations(history, clients, startAt),
@@ -117,6 +119,21 @@ function segmentsOf({ timeline, world }: History, server: ServerId, start: Insta
   const { items } = timeline.tracks[server - 1]!;
   const countBefore = (id: number) => countWhile(items, ({ event }) => event < id);
   return items.slice(Math.max(0, countBefore(start.event + 1) - 1), countBefore(world.events));
+}
+
+function leaderlessPeriodsOf(history: History, start: Instant, now: Instant): SceneTimeline['leaderlessPeriods'] {
+  const changes = history.world.nodes
+    .flatMap(({ id }) => segmentsOf(history, id, start).map((segment) => ({ id, ...segment })))
+    .sort((a, b) => a.event - b.event);
+  const leaders = new Set<ServerId>();
+  const periods: { readonly from: Instant; until: Instant }[] = [];
+  for (const { id, role, status, at, event } of changes) {
+    if (role === 'leader' && status !== 'down') {
+      if (leaders.size === 0 && periods.length > 0) periods.at(-1)!.until = { at, event };
+      leaders.add(id);
+    } else if (leaders.delete(id) && leaders.size === 0) periods.push({ from: { at, event }, until: now });
+  }
+  return periods.slice(-MAX_LEADERLESS_PERIODS);
 }
 
 function outcomesOf(

@@ -25,7 +25,14 @@ import {
 import type { Layer } from './layer.ts';
 import { isStretched, leaseHalfHeight, leaseLayer, overlapLayer, timerLayer } from './lease-layers.tsx';
 import { linkFaultLayers, messageLayer } from './network-layers.tsx';
-import { LEADER_HALF_HEIGHT, lifelineLayer, type RowDetails, rowHeadLayer, symbolLayer } from './server-layers.tsx';
+import {
+  LEADER_HALF_HEIGHT,
+  leaderlessLayer,
+  lifelineLayer,
+  type RowDetails,
+  rowHeadLayer,
+  symbolLayer,
+} from './server-layers.tsx';
 import { clockLines, describeTimeline, OVERLAP_LABEL } from './text.ts';
 import styles from './timeline.module.css';
 
@@ -80,13 +87,22 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     ];
   });
   const messages = messageLayer(plot, boxesOf([...operationLayers, ...barLayers, ...symbolLayers]));
-  const overlapLayers = overlaps.map((overlap) => overlapLayer(plot, overlap));
+  // A period without a leader gets a band only if the picture has no other periods.
+  const showsLeaderless =
+    hasServers &&
+    plot.axisY !== null &&
+    rows.every(({ history, leases }) => leases.length === 0 && history.timer === null) &&
+    operations.length === 0;
+  const bandLayers = [
+    ...overlaps.map((overlap) => overlapLayer(plot, overlap)),
+    ...(showsLeaderless ? timeline.leaderlessPeriods : []).map((period) => leaderlessLayer(plot, period)),
+  ];
   const verdictLayers = hasServers
     ? []
     : [conflict ? missedOperationLayer(plot, shownOperations, conflict) : linearizationLayer(plot, shownOperations)];
   // From back to front.
   const layers: readonly Layer[] = [
-    ...overlapLayers,
+    ...bandLayers,
     axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
     ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, detailsOf(server))),
     ...plot.clientIds.map((client, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
@@ -99,14 +115,9 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
   ];
   // From most to least important. The latest operation is usually the one that a slide is about.
   const labels = placeLabels(
-    [
-      ...operationLayers.toReversed(),
-      ...barLayers,
-      ...overlapLayers,
-      ...verdictLayers,
-      messages,
-      ...symbolLayers,
-    ].flatMap((layer) => layer.labels ?? []),
+    [...operationLayers.toReversed(), ...barLayers, ...bandLayers, ...verdictLayers, messages, ...symbolLayers].flatMap(
+      (layer) => layer.labels ?? [],
+    ),
     { boxes: boxesOf(layers), lines: layers.flatMap(({ lines = [] }) => lines) },
     {
       left: plot.left - 4,

@@ -2,7 +2,7 @@
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { SceneLease, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
-import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
+import { type LabelSpot, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
@@ -146,12 +146,7 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap): L
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
   const { bottom, clientsTop } = plot;
-  const ys = Array.from({ length: 12 }, (_, i) => top + 4 + 8 * i);
-  const spots = ys.flatMap((y): LabelSpot[] => [
-    { x: (left + right) / 2, y, anchor: 'middle', verticalAnchor: 'top' },
-    { x: left + 10, y, anchor: 'start', verticalAnchor: 'top' },
-    { x: right - 10, y, anchor: 'end', verticalAnchor: 'top' },
-  ]);
+  const spots = spotsInBand(left, right, top, clientsTop);
   return {
     labels: [
       { texts: [[OVERLAP_LABEL]], spots, size: plot.serverPitch >= 100 ? 28 : 22, isBold: true, tone: 'danger' },

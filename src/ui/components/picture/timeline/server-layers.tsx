@@ -1,8 +1,9 @@
 /** Draws a server's row: its name, its roles and terms, and what it did. */
+import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
-import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { Instant, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
-import { spotsAround } from '../../../geometry/picture/timeline/labels.ts';
+import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { dropCrowdedSymbols, type RowSymbol, rowSymbols } from '../../../geometry/picture/timeline/symbols.ts';
 import { boxAround } from '../../../geometry/plane.ts';
@@ -164,6 +165,36 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
           </g>
         ))}
       </g>
+    ),
+  };
+}
+
+/** Shades the time between two leaders. Its length is left out under the manual clock, where it means nothing. */
+export function leaderlessLayer(
+  plot: TimelinePlot,
+  { from, until }: SceneTimeline['leaderlessPeriods'][number],
+): Layer {
+  const [left, right] = [plot.x(from), plot.x(until)];
+  const hasLength = !plot.timeline.isClockManual && until.at > from.at;
+  const texts = hasLength ? [`No leader: ${formatDuration(until.at - from.at)}`] : [];
+  return {
+    labels: [
+      {
+        texts: singleLines([...texts, 'No leader']),
+        spots: spotsInBand(left, right, plot.top, plot.clientsTop),
+        size: 24,
+        isBold: true,
+        tone: 'ink',
+      },
+    ],
+    shapes: (
+      <rect
+        className={styles.leaderless}
+        x={left}
+        y={plot.top}
+        width={right - left}
+        height={plot.clientsTop - plot.top}
+      />
     ),
   };
 }

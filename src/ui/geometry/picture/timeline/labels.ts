@@ -1,4 +1,5 @@
 /** Finds a free place for each label of a timeline picture. A label that fits nowhere is left out. */
+import { range } from 'd3';
 import { type Box, boxContains, boxesOverlap, insetBox, type Point, segmentIntersectsBox } from '../../plane.ts';
 import { lineHeightOf, lineWidth } from '../text.ts';
 
@@ -114,3 +115,11 @@ export function spotsAlong(from: Point, to: Point, rowDistance: number): readonl
     ];
   });
 }
+
+/** Returns places for the label of a vertical band, from its top down. */
+export const spotsInBand = (left: number, right: number, top: number, bottom: number): readonly LabelSpot[] =>
+  range(top + 3, bottom - 24, 6).flatMap((y): LabelSpot[] => [
+    { x: (left + right) / 2, y, anchor: 'middle', verticalAnchor: 'top' },
+    { x: left + 10, y, anchor: 'start', verticalAnchor: 'top' },
+    { x: right - 10, y, anchor: 'end', verticalAnchor: 'top' },
+  ]);
