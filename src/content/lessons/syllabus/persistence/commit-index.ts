@@ -1,9 +1,11 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const RESTART_FOCUS: Focus = { views: ['logs'], fields: ['commitIndex', 'stateMachine'] };
 
 /**
  * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
- * `claims` lists the model checker claims that back a step's general statements. The topic `loss` is persistence and
- * cluster size.
+ * `claims` lists the model checker claims that back a step's general statements.
  */
 export const commitIndexAndRestarts: Lesson = {
   id: 'commit-index',
@@ -22,18 +24,37 @@ export const commitIndexAndRestarts: Lesson = {
     {
       id: 'two-on-the-way',
       run: 'late',
-      startMarker: 'm26-sent',
+      startMarker: 'm13-sent',
       jumpsToMarker: true,
-      text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, has several AppendEntries RPCs in flight to S3. Watch two of them: message m13, with leaderCommit 1, and the later message m26, with leaderCommit 3.',
-      highlight: [{ kind: 'server', server: 3 }],
-      view: 'logs',
+      text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, sends S3 an AppendEntries RPC with leaderCommit 1, but the network delays this message.',
+      slide: {
+        headline: 'AppendEntries carries the leader’s commitIndex',
+        caption:
+          'commitIndex is the highest index that a server knows to be committed. S1 sends leaderCommit 1 to S3, but the network delays this message.',
+        focus: {
+          views: ['logs'],
+          servers: [1, 3],
+          fields: ['commitIndex'],
+          messages: [{ type: 'AppendEntries', from: 1, to: 3, fields: ['leaderCommit'] }],
+        },
+      },
     },
     {
       id: 'late-message',
       startMarker: 'overtaken',
-      text: 'Message m26 overtakes m13, so S3 stores three entries and advances commitIndex to 3. The older message, m13, arrives next.',
+      text: 'After two more writes, a newer AppendEntries with leaderCommit 3 overtakes the delayed one. S3 stores three entries and advances commitIndex to 3. The delayed message, with leaderCommit 1, arrives next.',
+      slide: {
+        headline: 'A newer message overtakes the delayed one',
+        caption: 'S3 has already received leaderCommit 3.',
+        focus: {
+          views: ['logs'],
+          servers: [1, 3],
+          fields: ['commitIndex'],
+          messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight', fields: ['leaderCommit'] }],
+        },
+      },
       question: {
-        text: 'What will S3’s commitIndex be after message m13 arrives?',
+        text: 'What will S3’s commitIndex be after the delayed message arrives?',
         prompt: {
           kind: 'number',
           correctAnswer: 3,
@@ -43,12 +64,12 @@ export const commitIndexAndRestarts: Lesson = {
               answer: 1,
               misconception: 'A follower sets commitIndex to the leaderCommit of the last message that it received.',
               because:
-                'S1 sent m13 when its commitIndex was still 1. Entries 2 and 3 stay committed no matter what an old message says.',
+                'S1 sent the delayed message when its commitIndex was still 1. Entries 2 and 3 stay committed no matter what an old message says.',
             },
             {
               answer: 0,
               misconception: 'An out-of-order message makes a follower reset its commitIndex.',
-              because: 'Only a restart resets commitIndex to 0. A late message such as m13 cannot lower commitIndex.',
+              because: 'Only a restart resets commitIndex to 0. A late message cannot lower commitIndex.',
             },
           ],
           defaultFeedback: {
@@ -60,7 +81,7 @@ export const commitIndexAndRestarts: Lesson = {
         hint: 'Can a committed entry ever become uncommitted?',
         decidingMarker: 'late',
         observationQuestion: {
-          text: 'How did message m13 affect S3’s log and commitIndex?',
+          text: 'How did the delayed message affect S3’s log and commitIndex?',
           answers: [
             { text: 'It deleted entries 2 and 3.' },
             { text: 'It changed nothing.', right: true },
@@ -69,6 +90,16 @@ export const commitIndexAndRestarts: Lesson = {
         },
         because:
           'A follower ignores a leaderCommit that is lower than its own commitIndex, so a late AppendEntries does no harm (Figure 2, rules AE-5 and CM-3).',
+        answerSlide: {
+          headline: 'A late message cannot lower commitIndex',
+          caption: 'A follower ignores a leaderCommit that is lower than its own commitIndex.',
+          focus: {
+            views: ['logs'],
+            servers: [1, 3],
+            fields: ['commitIndex'],
+            messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'delivered', fields: ['leaderCommit'] }],
+          },
+        },
       },
       claims: ['commit-index-grows'],
     },
@@ -78,11 +109,23 @@ export const commitIndexAndRestarts: Lesson = {
       startMarker: 'known-everywhere',
       jumpsToMarker: true,
       text: 'In this second cluster, each new leader starts its term by appending a no-op, an entry that changes no data (§8). Entry 1 is S1’s no-op, and entry 2 is x=1. All three servers know that both entries are committed.',
+      slide: {
+        headline: 'Second run: every server has commitIndex 2',
+        caption:
+          'Each new leader first appends a no-op, an entry that changes no data. All three servers know that the no-op and x=1 are committed.',
+        focus: RESTART_FOCUS,
+        since: 'known-everywhere',
+      },
     },
     {
       id: 'all-down',
       startMarker: 'all-down',
       text: 'All three servers crash at the same time. Each server will restart with only the persistent state listed in Figure 2 of the paper.',
+      slide: {
+        headline: 'All three servers crash at the same time',
+        caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
+        focus: { views: ['logs'] },
+      },
       question: {
         text: 'What will S1’s commitIndex be after the restart?',
         prompt: {
@@ -116,6 +159,12 @@ export const commitIndexAndRestarts: Lesson = {
         because:
           'The servers reload their logs from disk, but commitIndex is volatile state, which means that a crash erases it. Each server restarts with a commitIndex of 0 and has to rebuild its state machine from the log.',
         proof: 's1-restarts',
+        answerSlide: {
+          headline: 'The logs survive, but commitIndex restarts at 0',
+          caption: 'commitIndex and the state machine are volatile, so a crash erases them.',
+          focus: RESTART_FOCUS,
+          since: 'known-everywhere',
+        },
       },
       speakerNotes:
         'Ask the class for the current value of x. No server can answer yet, because no server knows which entries are committed.',
@@ -125,11 +174,21 @@ export const commitIndexAndRestarts: Lesson = {
       id: 'which-entry',
       startMarker: 's2-leads',
       text: 'S2 becomes the leader of term 2 and immediately appends a no-op. S2 does not know yet which entries are committed.',
+      slide: {
+        headline: 'S2 wins term 2 and appends a no-op',
+        caption: 'S2 does not know yet which entries are committed.',
+        focus: RESTART_FOCUS,
+        since: 's2-leads',
+      },
       question: {
-        text: 'To advance commitIndex, S2 will count the replicas of one entry in its log. Select that entry.',
+        text: 'To advance commitIndex, S2 counts the replicas of one of its entries. Which one?',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 2, index: 3 }],
+          wrongOptions: [
+            { server: 2, index: 1 },
+            { server: 2, index: 2 },
+          ],
           defaultFeedback: {
             misconception: 'A new leader advances commitIndex by counting the replicas of entries from earlier terms.',
             because:
@@ -144,6 +203,11 @@ export const commitIndexAndRestarts: Lesson = {
         },
         because:
           'Entry 3 is from term 2 and is stored on two of the three servers, so it is committed. S2 therefore knows that the earlier entries, 1 and 2, are committed too (§5.4.2, rule CM-2).',
+        answerSlide: {
+          headline: 'The no-op advances commitIndex from 0 to 3',
+          caption: 'The entry from term 2 is on a majority, so the earlier entries are committed too.',
+          focus: { ...RESTART_FOCUS, entries: [{ index: 3 }] },
+        },
       },
       claims: [
         'commits-need-current-term-entry',
@@ -155,6 +219,12 @@ export const commitIndexAndRestarts: Lesson = {
       id: 'summary',
       startMarker: 'known-again',
       text: 'A server does not need to persist commitIndex, because the value can be recovered after a restart. Once an entry from the new leader’s term is committed, the leader advances commitIndex and passes the new value to the followers (dissertation §3.8).',
+      slide: {
+        headline: 'commitIndex can be recovered after a restart',
+        caption:
+          'Once an entry from the new leader’s term is committed, the leader passes its commitIndex to the followers. Each server then rebuilds its state machine.',
+        focus: RESTART_FOCUS,
+      },
       claims: ['restarted-servers-wait-for-a-new-entry'],
     },
   ],

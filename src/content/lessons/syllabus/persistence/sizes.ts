@@ -1,4 +1,7 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const SECOND_WRITE_REPLICAS: Focus = { views: ['replicas'], entries: [{ index: 2 }] };
 
 /**
  * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file.
@@ -28,11 +31,23 @@ export const clusterSizes: Lesson = {
       startMarker: 'first-write',
       jumpsToMarker: true,
       text: 'A cluster’s fault tolerance is the number of servers that can fail without stopping the service. We start with a cluster of two servers. S1 is the leader, and x=1 is committed because both servers have stored it.',
+      slide: {
+        headline: 'Two servers: a majority is both of them',
+        caption:
+          'Fault tolerance is the number of servers that can fail without stopping the service. Here, x=1 is committed because both servers store it.',
+        focus: { views: ['replicas'], entries: [{ index: 1 }] },
+      },
     },
     {
       id: 'two-minus-one',
-      startMarker: 's2-down',
+      startMarker: 'sent',
       text: 'S2 crashes, and a client sends x=2 to S1, which is still the leader.',
+      slide: {
+        headline: 'One of the two servers crashes',
+        caption: 'A client sends x=2 to S1, which is still the leader.',
+        focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        since: 's2-down',
+      },
       question: {
         text: 'Can x=2 be committed while S2 is down?',
         prompt: {
@@ -40,26 +55,26 @@ export const clusterSizes: Lesson = {
           answers: [
             {
               text: 'Yes',
-              detail: 'S1 is the leader, so its copy is enough.',
+              detail: 'The leader’s copy is enough.',
               misconception: 'An entry is committed as soon as the leader has stored it.',
               because:
                 'An entry must be stored on a majority to be committed, and one server out of two is not a majority.',
             },
             {
               text: 'Yes',
-              detail: 'S1 is the only server that is up.',
+              detail: 'Only running servers count.',
               misconception: 'A majority means more than half of the servers that are up.',
               because:
                 'S1 cannot tell whether S2 has crashed or is just unreachable, so a majority means more than half of the whole cluster.',
             },
             {
               text: 'No',
-              detail: 'A majority requires both of the servers.',
+              detail: 'A majority is both servers.',
               right: true,
             },
             {
               text: 'No',
-              detail: 'S1 steps down as soon as S2 crashes.',
+              detail: 'S1 steps down immediately.',
               misconception: 'A leader steps down as soon as it loses its majority.',
               because:
                 'In basic Raft (Figure 2), a leader steps down only when it sees a higher term. Some implementations add a check called CheckQuorum, but that check takes time.',
@@ -78,6 +93,11 @@ export const clusterSizes: Lesson = {
         },
         because:
           'S1 has stored x=2, but the entry cannot be committed until S2 stores it too (§5.3). A two-server cluster cannot tolerate any failures.',
+        answerSlide: {
+          headline: 'Two servers tolerate no failures',
+          caption: 'One copy out of two is not a majority.',
+          focus: SECOND_WRITE_REPLICAS,
+        },
       },
       claims: ['half-is-not-a-majority', 'commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
@@ -86,7 +106,11 @@ export const clusterSizes: Lesson = {
       startMarker: 'gave-up',
       jumpsToMarker: true,
       text: 'The client gives up after one second. S1 is still the leader of term 1, but x=2 remains uncommitted.',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: 'S1 is still the leader, but the write is stuck',
+        caption: 'The client gives up after one second, and x=2 remains uncommitted.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], clients: [1] },
+      },
     },
     {
       id: 'three',
@@ -94,6 +118,12 @@ export const clusterSizes: Lesson = {
       startMarker: 's1-down',
       jumpsToMarker: true,
       text: 'The next cluster has three servers, and all three have stored x=1. The leader, S1, now crashes and stays down.',
+      slide: {
+        headline: 'Three servers: the leader crashes',
+        caption: 'All three servers have stored x=1, and S1 stays down.',
+        focus: { views: ['logs'] },
+        since: 'first-write',
+      },
       question: {
         text: 'Which servers could become the next leader? Select all that apply.',
         prompt: {
@@ -134,6 +164,11 @@ export const clusterSizes: Lesson = {
         },
         because:
           'S2 timed out first and won with two of the three votes (§5.2). A three-server cluster tolerates one failure.',
+        answerSlide: {
+          headline: 'Three servers tolerate one failure',
+          caption: 'S2 and S3 are a majority, and either could win. S2 timed out first.',
+          focus: { views: ['votes'] },
+        },
       },
       claims: ['majority-stays-available'],
     },
@@ -141,6 +176,11 @@ export const clusterSizes: Lesson = {
       id: 'three-write',
       startMarker: 'second-write',
       text: 'The write x=2 is committed once the two remaining servers have stored it. The client noticed only a short delay.',
+      slide: {
+        headline: 'Two of three servers are enough to commit x=2',
+        caption: 'The two remaining servers store the entry. The client notices only a short delay.',
+        focus: SECOND_WRITE_REPLICAS,
+      },
       claims: [],
     },
     {
@@ -149,11 +189,22 @@ export const clusterSizes: Lesson = {
       startMarker: 'three-copies',
       jumpsToMarker: true,
       text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it, so a four-server cluster also tolerates one failure.',
+      slide: {
+        headline: 'Four servers also tolerate one failure',
+        caption: 'S4 is down. A majority of four is three, so the write needs all of the other servers.',
+        focus: { views: ['replicas'], entries: [{ index: 1 }] },
+      },
     },
     {
       id: 'halves',
       startMarker: 'sent-again',
       text: 'S4 has restarted, but a network partition now separates S1 and S2 from S3 and S4. A client sends a write to S1.',
+      slide: {
+        headline: 'A partition splits four servers in half',
+        caption: 'S4 has restarted, and a client sends a write to S1.',
+        focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        since: 'halves',
+      },
       question: {
         text: 'Which half of the cluster can make progress?',
         prompt: {
@@ -192,6 +243,11 @@ export const clusterSizes: Lesson = {
         },
         because:
           'A majority of four servers is three. Each half has only two servers, so neither half can elect a leader or get an entry committed.',
+        answerSlide: {
+          headline: 'Two of four servers are not a majority',
+          caption: 'Committing an entry and electing a leader both take three servers.',
+          focus: SECOND_WRITE_REPLICAS,
+        },
       },
       claims: ['half-is-not-a-majority'],
     },
@@ -200,17 +256,33 @@ export const clusterSizes: Lesson = {
       startMarker: 'no-winner',
       jumpsToMarker: true,
       text: 'S3 and S4 request each other’s votes, but neither candidate can collect three of the four votes. The cluster avoids split brain, but it makes no progress.',
-      highlight: [
-        { kind: 'server', server: 3 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'The other half cannot elect a leader either',
+        caption:
+          'S3 and S4 can collect at most two of the four votes. The cluster avoids split brain, but it makes no progress.',
+        focus: { views: ['votes'] },
+      },
       speakerNotes:
         'Point out that the fourth server makes the majority larger without letting the cluster tolerate more failures. With one server down, split votes are also more common in a four-server cluster than in a three-server cluster.',
       claims: ['half-is-not-a-majority'],
     },
     {
       id: 'summary',
+      run: 'three',
+      startMarker: 'second-write',
+      jumpsToMarker: true,
       text: 'Clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they tolerate 0, 1, 1 and 2 failures. Adding one server to an odd-sized cluster does not improve its fault tolerance, which is why clusters usually have three or five servers.',
+      slide: {
+        headline: 'A fourth server adds no fault tolerance',
+        caption: 'Three servers need a majority of two, so they tolerate one failure.',
+        focus: { views: ['replicas'] },
+        comparison: {
+          run: 'four',
+          marker: 'three-copies',
+          names: ['Three servers', 'Four servers'],
+          caption: 'Four servers need three, so they also tolerate only one. It takes five to tolerate two.',
+        },
+      },
     },
   ],
   quizItemIds: ['q22'],

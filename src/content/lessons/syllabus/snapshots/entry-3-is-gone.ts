@@ -1,4 +1,12 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const LOGS_AND_STATE: Focus = { views: ['logs'], fields: ['stateMachine'] };
+const SNAPSHOT_TRANSFER: Focus = {
+  ...LOGS_AND_STATE,
+  servers: [1, 3],
+  messages: [{ type: 'InstallSnapshot', from: 1, to: 3 }],
+};
 
 /**
  * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. A
@@ -23,11 +31,15 @@ export const catchUpAfterCompaction: Lesson = {
       run: 'main',
       startMarker: 'ten-entries',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
         'between the keys a and b have been committed, and S1 and S2 store them.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'S3 is isolated and misses ten writes',
+        caption: 'S1 and S2 are a majority, so all ten entries are committed without S3.',
+        focus: LOGS_AND_STATE,
+        since: 'ten-entries',
+      },
     },
     {
       id: 'snapshot',
@@ -36,16 +48,21 @@ export const catchUpAfterCompaction: Lesson = {
         'S1 compacts its log by taking a snapshot up to entry 8. The snapshot replaces those eight entries with ' +
         'the state that they produced: a=4 and b=4. Its lastIncludedIndex, the index of the last entry that it ' +
         'covers, is 8.',
-      highlight: [{ kind: 'log', server: 1 }],
+      slide: {
+        headline: 'S1 replaces entries 1 to 8 with a snapshot',
+        caption: 'The snapshot holds the state that those entries produced, a=4 and b=4. Its lastIncludedIndex is 8.',
+        focus: { views: ['logs'], fields: ['snapshot', 'stateMachine'] },
+      },
     },
     {
       id: 'entry-3',
       startMarker: 'healed',
       text: 'The partition has healed. S1 is still the leader, and it has to bring S3’s empty log up to date.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'The partition heals, and S3 needs every entry',
+        caption: 'S1 is still the leader, and has to bring S3’s empty log up to date.',
+        focus: { ...LOGS_AND_STATE, entries: [{ index: 3 }] },
+      },
       question: {
         text: 'Can S1 send entry 3 to S3?',
         prompt: {
@@ -57,17 +74,17 @@ export const catchUpAfterCompaction: Lesson = {
               misconception: 'A leader can resend any committed entry.',
               because: 'S1 discarded entry 3 when it compacted its log, which now starts at entry 9.',
             },
-            { text: 'No', detail: 'S1 sends its snapshot instead.', right: true },
+            { text: 'No', detail: 'S1 sends its snapshot.', right: true },
             {
               text: 'No',
-              detail: 'S2 sends the entry instead.',
+              detail: 'S2 sends the entry.',
               misconception: 'Any server that has an entry can replicate it.',
               because:
                 'S2 still has entry 3, but followers do not send entries to other servers. The leader, S1, sends its snapshot instead.',
             },
             {
               text: 'No',
-              detail: 'S3 has to be set up from scratch.',
+              detail: 'S3 must be set up again.',
               misconception: 'A server needs the complete log in order to rejoin the cluster.',
               because:
                 'S3 needs the state that entries 1 to 8 produced, not the entries themselves. S1’s snapshot contains that state.',
@@ -83,6 +100,11 @@ export const catchUpAfterCompaction: Lesson = {
         because:
           'S1 has discarded entries 1 to 8, so it cannot send them with AppendEntries. When a follower needs ' +
           'compacted entries, the leader sends its snapshot in an InstallSnapshot RPC instead (§7, SN-3).',
+        answerSlide: {
+          headline: 'S1 sends its snapshot instead of entries 1 to 8',
+          caption: 'S1 has discarded those entries, so it sends InstallSnapshot instead of AppendEntries.',
+          focus: SNAPSHOT_TRANSFER,
+        },
       },
       claims: [],
     },
@@ -92,7 +114,12 @@ export const catchUpAfterCompaction: Lesson = {
         'A snapshot can be large, so the leader splits it into chunks and sends one InstallSnapshot RPC per ' +
         'chunk. This snapshot has four chunks, and S3 has received the first. S3’s log and state machine stay ' +
         'unchanged until the last chunk arrives.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'The snapshot arrives in chunks',
+        caption:
+          'A snapshot can be large, so each InstallSnapshot RPC carries one chunk. S3’s log and state machine stay unchanged until the last chunk arrives.',
+        focus: { ...SNAPSHOT_TRANSFER, fields: ['snapshot', 'stateMachine'] },
+      },
     },
     {
       id: 'installed',
@@ -100,7 +127,11 @@ export const catchUpAfterCompaction: Lesson = {
       text:
         'All four chunks have arrived, and S3 has installed the snapshot. Its state machine contains a=4 and ' +
         'b=4, just as if S3 had applied the first eight entries itself. S1’s log ends at entry 10.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'S3 installs the snapshot after the last chunk',
+        caption: 'S3’s state machine now contains a=4 and b=4, as if S3 had applied the entries itself.',
+        focus: SNAPSHOT_TRANSFER,
+      },
       question: {
         text: 'How many entries will S1 send to S3 now?',
         prompt: {
@@ -133,6 +164,17 @@ export const catchUpAfterCompaction: Lesson = {
         because:
           'After the snapshot, S1 sent entries 9 and 10 in an ordinary AppendEntries RPC. S3 applied both entries ' +
           'and now has a=5 and b=5, like S1 and S2.',
+        answerSlide: {
+          headline: 'AppendEntries continues after the snapshot',
+          caption: 'S3 needs only entries 9 and 10. It applies them and has the same state as S1.',
+          focus: {
+            ...LOGS_AND_STATE,
+            servers: [1, 3],
+            messages: [
+              { type: 'AppendEntries', from: 1, to: 3, only: 'delivered', fields: ['prevLogIndex', 'entries'] },
+            ],
+          },
+        },
       },
       claims: [],
     },
@@ -142,6 +184,20 @@ export const catchUpAfterCompaction: Lesson = {
         'When a follower needs entries that the leader has compacted, the leader sends its snapshot with ' +
         'InstallSnapshot (§7). Replication then continues with AppendEntries, starting at the first entry after ' +
         'lastIncludedIndex.',
+      slide: {
+        headline: 'A follower catches up from the snapshot',
+        caption:
+          'The leader sends compacted entries as a snapshot, with InstallSnapshot. AppendEntries then continues after lastIncludedIndex.',
+        focus: {
+          ...LOGS_AND_STATE,
+          servers: [1, 3],
+          messages: [
+            { type: 'InstallSnapshot', from: 1, to: 3 },
+            { type: 'AppendEntries', from: 1, to: 3, only: 'delivered' },
+          ],
+        },
+        since: 'healed',
+      },
     },
   ],
   quizItemIds: ['q29'],

@@ -2,7 +2,16 @@
  * Markers are the labels of steps in the scenario. At `on-its-way` the snapshot is in flight, and at `left-aside` S3
  * has ignored the old snapshot.
  */
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const SNAPSHOT_TRANSFER: Focus = {
+  views: ['logs'],
+  servers: [1, 3],
+  fields: ['stateMachine'],
+  messages: [{ type: 'InstallSnapshot', from: 1, to: 3, fields: ['lastIncludedIndex', 'lastIncludedTerm'] }],
+};
+const LATE_SNAPSHOT: Focus = { ...SNAPSHOT_TRANSFER, fields: ['commitIndex', 'stateMachine'] };
 
 export const snapshotAndFollowerLog: Lesson = {
   id: 'snapshot-meets-log',
@@ -27,15 +36,16 @@ export const snapshotAndFollowerLog: Lesson = {
       run: 'conflict',
       startMarker: 'healed',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'S3 was the leader of term 1 when it was isolated, and it has since appended entries 5 to 7, which no ' +
         'other server received. S1 is now the leader of term 2 and has a snapshot of entries 1 to 8. The ' +
         'partition has healed, so S1 is about to send that snapshot to S3 with InstallSnapshot RPCs.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'Case 1: S3’s log conflicts with the snapshot',
+        caption: 'S3, the old leader, appended entries 5 to 7 while it was isolated.',
+        focus: { views: ['logs'], servers: [1, 3], fields: ['snapshot', 'stateMachine'] },
+        since: 'healed',
+      },
       question: {
         text: 'How many of S3’s seven entries will remain in its log after it installs the snapshot?',
         prompt: {
@@ -80,6 +90,11 @@ export const snapshotAndFollowerLog: Lesson = {
           'A snapshot identifies its last entry by lastIncludedIndex and lastIncludedTerm. S3’s log has no entry ' +
           'with that index and term, so S3 discards its entire log (§7, SN-8). No committed data is lost, because ' +
           'the snapshot includes it.',
+        answerSlide: {
+          headline: 'The snapshot replaces S3’s entire log',
+          caption: 'S3 has no entry that matches the snapshot’s last index and term.',
+          focus: SNAPSHOT_TRANSFER,
+        },
       },
       speakerNotes:
         'Compare this case with ordinary log repair, in which AppendEntries replaces the conflicting entries with the leader’s entries.',
@@ -92,10 +107,18 @@ export const snapshotAndFollowerLog: Lesson = {
       text:
         'In this second run, S3 has stored five entries, but its reply to S1 is delayed. S1 assumes that S3’s ' +
         'log is still empty, so it sends S3 a snapshot of entries 1 to 3.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'Case 2: S3’s log extends past the snapshot',
+        caption: 'S3’s reply is delayed, so S1 assumes that S3’s log is empty and sends a snapshot of entries 1 to 3.',
+        focus: {
+          ...SNAPSHOT_TRANSFER,
+          entries: [
+            { server: 3, index: 4 },
+            { server: 3, index: 5 },
+          ],
+        },
+        since: 'snapshot',
+      },
       question: {
         text: 'What happens to entries 4 and 5 in S3’s log?',
         prompt: {
@@ -128,6 +151,18 @@ export const snapshotAndFollowerLog: Lesson = {
           'S3’s log contains the snapshot’s last entry, entry 3, so S3 keeps the entries after it (§7, SN-7). In ' +
           'the paper, the follower also deletes the entries that the snapshot covers. This simulator uses a ' +
           'variant: S3 applies entries 1 to 3 and keeps them until it takes its own snapshot.',
+        answerSlide: {
+          headline: 'S3 keeps the entries after the snapshot',
+          caption: 'S3’s log contains the snapshot’s last entry, entry 3, so the later entries are still valid.',
+          focus: {
+            ...SNAPSHOT_TRANSFER,
+            fields: ['lastApplied', 'stateMachine'],
+            entries: [
+              { server: 3, index: 4 },
+              { server: 3, index: 5 },
+            ],
+          },
+        },
       },
     },
     {
@@ -137,7 +172,13 @@ export const snapshotAndFollowerLog: Lesson = {
         'Keeping entries 4 and 5 turned out to be essential. When S3’s delayed reply arrived, S1 counted it and ' +
         'advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those two ' +
         'committed entries. S3 is now the leader.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'Only S3 can still supply entries 4 and 5',
+        caption:
+          'S1 counted S3’s delayed reply and advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those committed entries.',
+        focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }] },
+        since: 'kept',
+      },
     },
     {
       id: 'late',
@@ -148,7 +189,12 @@ export const snapshotAndFollowerLog: Lesson = {
         'In this third run, the network has duplicated all four chunks of an old snapshot that contains a=1 and ' +
         'b=1. S3 has since applied entries up to index 4, so its state machine contains a=2 and b=2. The ' +
         'duplicate chunks are about to arrive at S3.',
-      highlight: [{ kind: 'server', server: 3 }],
+      slide: {
+        headline: 'Case 3: an old snapshot arrives late',
+        caption: 'The network has duplicated the chunks of an old snapshot with a=1 and b=1.',
+        focus: LATE_SNAPSHOT,
+        since: 'own-snapshot',
+      },
       question: {
         text: 'What will the value of b be in S3’s state machine after the duplicates arrive?',
         prompt: {
@@ -183,15 +229,36 @@ export const snapshotAndFollowerLog: Lesson = {
           'The old snapshot ends at entry 2, and S3’s commitIndex is already 4. Installing the snapshot would roll ' +
           'back S3’s state machine, so S3 ignores it (SN-6). ' +
           'Figure 13 in the paper does not spell out this check, but implementations such as etcd include it.',
+        answerSlide: {
+          headline: 'S3 ignores the outdated snapshot',
+          caption: 'The snapshot ends at entry 2, and S3’s commitIndex is 4.',
+          focus: LATE_SNAPSHOT,
+        },
       },
     },
     {
       id: 'summary',
+      run: 'longerLog',
+      startMarker: 'kept',
+      jumpsToMarker: true,
       text:
         'A follower ignores a snapshot that ends at or before its commitIndex. Otherwise, the follower looks in ' +
         'its log for an entry that matches lastIncludedIndex and lastIncludedTerm (§7). If there is no such ' +
         'entry, the snapshot replaces the entire log. If there is one, the follower can delete the entries that ' +
         'the snapshot covers, but it must keep the later entries.',
+      slide: {
+        headline: 'A snapshot never removes committed data',
+        caption:
+          'A follower ignores a snapshot at or below its commitIndex. It keeps later entries if its log contains the snapshot’s last entry, and otherwise discards its log.',
+        focus: {
+          ...SNAPSHOT_TRANSFER,
+          entries: [
+            { server: 3, index: 4 },
+            { server: 3, index: 5 },
+          ],
+        },
+        since: 'on-its-way',
+      },
     },
   ],
   quizItemIds: ['q30'],

@@ -1,4 +1,8 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const LOGS_AND_STATE: Focus = { views: ['logs'], fields: ['stateMachine'] };
+const LOGS_AND_LAST_APPLIED: Focus = { views: ['logs'], fields: ['lastApplied', 'stateMachine'] };
 
 /** A marker is the label of a step in the lesson's scenario. */
 export const takingASnapshot: Lesson = {
@@ -20,16 +24,17 @@ export const takingASnapshot: Lesson = {
       run: 'main',
       startMarker: 'four-applied',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'Every write makes the log longer, so the log would eventually fill the disk. Here, all three servers ' +
         'have applied four entries, and each state machine (a key-value store) contains a=2 and b=2. The state ' +
         'machine is kept in memory, so a server still needs its log to rebuild that state after a restart.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 2 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'The log keeps growing, but the state stays small',
+        caption:
+          'Four entries have produced only two values. The state machine is in memory, so a server needs its log to rebuild it after a restart.',
+        focus: LOGS_AND_STATE,
+        since: 'four-applied',
+      },
     },
     {
       id: 'which-entries',
@@ -38,12 +43,22 @@ export const takingASnapshot: Lesson = {
         'S3 has stored entry 5 (a=3) but has not applied it yet. S3 is about to take a snapshot, which means ' +
         'writing the current state of its state machine to disk. S3 can then discard the entries that the ' +
         'snapshot covers. This is called log compaction (§7).',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'S3 is about to take a snapshot',
+        caption: 'A snapshot saves the state machine to disk, so that S3 can compact its log.',
+        focus: LOGS_AND_LAST_APPLIED,
+        since: 'five-stored',
+      },
       question: {
-        text: 'Click the last entry that S3 can discard.',
+        text: 'Which is the last entry that S3 can discard?',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 3, index: 4 }],
+          wrongOptions: [
+            { server: 3, index: 2 },
+            { server: 3, index: 3 },
+            { server: 3, index: 5 },
+          ],
           defaultFeedback: {
             misconception:
               'Log compaction depends on which entries a server has stored, or on which entries the leader has discarded.',
@@ -62,6 +77,11 @@ export const takingASnapshot: Lesson = {
           'A snapshot covers applied entries, so S3’s snapshot ends at entry 4 (SN-1). The snapshot records the ' +
           'index and term of that entry as lastIncludedIndex and lastIncludedTerm. Once the snapshot is on disk, ' +
           'S3 discards entries 1 to 4 and keeps entry 5 (SN-2).',
+        answerSlide: {
+          headline: 'A snapshot covers only applied entries',
+          caption: 'S3 has not applied entry 5, so it keeps that entry and discards entries 1 to 4.',
+          focus: { ...LOGS_AND_LAST_APPLIED, entries: [{ server: 3, index: 5 }] },
+        },
       },
       speakerNotes:
         'If students pick entry 5, ask for the value of key a in S3’s state machine. The value is still 2, so ' +
@@ -72,7 +92,11 @@ export const takingASnapshot: Lesson = {
       text:
         'S3’s log now starts with a snapshot, drawn as a single block in place of entries 1 to 4. S3 took the ' +
         'snapshot without contacting any other server, and the logs of S1 and S2 are unchanged.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'Each server takes snapshots by itself',
+        caption: 'S3 compacted its log without contacting any other server. The logs of S1 and S2 are unchanged.',
+        focus: { views: ['logs'], fields: ['snapshot', 'stateMachine'] },
+      },
     },
     {
       id: 'sent-again',
@@ -80,10 +104,21 @@ export const takingASnapshot: Lesson = {
       text:
         'S3’s recent replies were lost, so the leader, S1, does not know that S3 has any entries after index 2. ' +
         'S1 is about to send entries 3 to 5 again in an AppendEntries RPC.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 3 },
-      ],
+      slide: {
+        headline: 'S1 is about to resend entries 3 to 5',
+        caption: 'S3’s replies were lost.',
+        focus: {
+          views: ['logs'],
+          servers: [1, 3],
+          fields: ['nextIndex'],
+          entries: [
+            { server: 1, index: 3 },
+            { server: 1, index: 4 },
+            { server: 1, index: 5 },
+          ],
+        },
+        since: 'healed',
+      },
       question: {
         text: 'S3 has already discarded entries 3 and 4. How will S3 reply to the AppendEntries RPC?',
         prompt: {
@@ -115,6 +150,19 @@ export const takingASnapshot: Lesson = {
         because:
           'The entries in S3’s snapshot are committed, so they match the leader’s entries. S3 also has entry 5, so ' +
           'it replies with success, and S1 advances commitIndex to 5.',
+        answerSlide: {
+          headline: 'Entries in a snapshot count as matching',
+          caption: 'A snapshot covers committed entries, so they match the leader’s.',
+          focus: {
+            views: ['logs'],
+            servers: [1, 3],
+            fields: ['commitIndex'],
+            messages: [
+              { type: 'AppendEntries', from: 1, to: 3, only: 'delivered', fields: ['prevLogIndex', 'entries'] },
+              { type: 'AppendEntriesResponse', from: 3, to: 1 },
+            ],
+          },
+        },
       },
     },
     {
@@ -124,6 +172,13 @@ export const takingASnapshot: Lesson = {
         'In log compaction, a server writes a snapshot of its state machine to disk and then discards the ' +
         'applied entries that the snapshot covers. Each server decides independently when to take a snapshot ' +
         '(§7). The logs may then have different lengths, but they still produce the same state.',
+      slide: {
+        headline: 'Different log lengths, but the same state',
+        caption:
+          'Each server decides independently when to write a snapshot and discard the applied entries that the snapshot covers.',
+        focus: LOGS_AND_STATE,
+        since: 'end',
+      },
     },
   ],
   quizItemIds: ['q28'],
