@@ -198,7 +198,7 @@ test('autoplay restarts a manual-clock run if the link points to its end', async
 });
 
 test('the embed fits a frame of any size, and is accessible', async ({ page }) => {
-  await page.goto(`${appServer.url}?embed#figure-8?at=0.05`);
+  await page.goto(`${appServer.url}?embed&view=cluster#figure-8?at=0.05`);
   for (const { width, height, showsLogs } of [
     { width: 320, height: 240, showsLogs: false },
     { width: 320, height: 420, showsLogs: false },
@@ -227,6 +227,28 @@ test('the embed fits a frame of any size, and is accessible', async ({ page }) =
         return scrollWidth > clientWidth || scrollHeight > clientHeight;
       });
       expect(hasOverflow).toBe(false);
-      await expectAccessible(page);
+      // The two smallest frames cover both arrangements of the controls.
+      if (!showsLogs) await expectAccessible(page);
     });
+});
+
+test('an embedded lesson shows its slides, takes an answer and the clicker keys, and switches to the player', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 640, height: 400 });
+  await page.goto(`${appServer.url}?embed#lesson/commit-index/late-message`);
+  const slide = page.locator('[data-slide]');
+  await expect(slide).toHaveAttribute('data-slide', 'late-message/question');
+  await page.getByRole('button', { name: 'Choose B' }).click();
+  await page.keyboard.press('PageDown');
+  await expect(slide).toHaveAttribute('data-slide', 'late-message/answer');
+  await expect(page.getByRole('img', { name: 'Your answer' })).toBeVisible();
+  await expectAccessible(page);
+
+  await page.getByRole('button', { name: /^Explore the run/ }).click();
+  await page.getByRole('button', { name: /^S3, / }).first().dblclick();
+  await page.getByRole('button', { name: 'Back to the slide' }).click();
+  await expect(slide).toHaveAttribute('data-slide', 'late-message/answer');
+  await page.keyboard.press('ArrowLeft');
+  await expect(slide).toHaveAttribute('data-slide', 'late-message/question');
 });

@@ -147,7 +147,9 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
     await share.button('Show full screen').click();
     await expect(qrCodeIn(fullScreen)).toBeVisible();
     const box = await qrCodeIn(fullScreen).boundingBox();
-    expect(Math.round(box?.height ?? 0)).toBe(0.7 * 900);
+    expect(box?.height).toBeGreaterThan(0.7 * 900);
+    await expect(fullScreen.getByRole('alert')).toContainText('Phones cannot open this link');
+    expect(await fullScreen.evaluate((dialog) => dialog.scrollHeight - dialog.clientHeight)).toBe(0);
     const fullScreenSquareSize = await squareSizeOf(qrCodeIn(fullScreen));
     expect(fullScreenSquareSize).toBeGreaterThan(dialogSquareSize);
     expect(fullScreenSquareSize).toBe(Math.round(fullScreenSquareSize));

@@ -173,7 +173,7 @@ export const snapshotAndFollowerLog: Lesson = {
         'advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those two ' +
         'committed entries. S3 is now the leader.',
       slide: {
-        headline: 'Only S3 can still supply entries 4 and 5',
+        headline: 'Entries 4 and 5 survive because S3 kept them',
         caption:
           'S1 counted S3’s delayed reply and advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those committed entries.',
         focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }] },
@@ -247,7 +247,7 @@ export const snapshotAndFollowerLog: Lesson = {
         'entry, the snapshot replaces the entire log. If there is one, the follower can delete the entries that ' +
         'the snapshot covers, but it must keep the later entries.',
       slide: {
-        headline: 'A snapshot never removes committed data',
+        headline: 'Installing a snapshot preserves committed entries',
         caption:
           'A follower ignores a snapshot at or below its commitIndex. It keeps later entries if its log contains the snapshot’s last entry, and otherwise discards its log.',
         focus: {

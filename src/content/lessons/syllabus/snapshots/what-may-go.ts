@@ -31,7 +31,7 @@ export const takingASnapshot: Lesson = {
       slide: {
         headline: 'The log keeps growing, but the state stays small',
         caption:
-          'Four entries have produced only two values. The state machine is in memory, so a server needs its log to rebuild it after a restart.',
+          'Four entries have produced just two values. The state machine is in memory, so a server needs its log to rebuild it after a restart.',
         focus: LOGS_AND_STATE,
         since: 'four-applied',
       },
@@ -78,7 +78,7 @@ export const takingASnapshot: Lesson = {
           'index and term of that entry as lastIncludedIndex and lastIncludedTerm. Once the snapshot is on disk, ' +
           'S3 discards entries 1 to 4 and keeps entry 5 (SN-2).',
         answerSlide: {
-          headline: 'A snapshot covers only applied entries',
+          headline: 'The snapshot ends at the last applied entry',
           caption: 'S3 has not applied entry 5, so it keeps that entry and discards entries 1 to 4.',
           focus: { ...LOGS_AND_LAST_APPLIED, entries: [{ server: 3, index: 5 }] },
         },
