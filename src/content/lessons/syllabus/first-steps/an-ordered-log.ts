@@ -24,12 +24,23 @@ export const replicatedLog: Lesson = {
       text: 'S1 is the leader of this three-server cluster. Each server keeps a log, a numbered list of entries with one write in each entry. An entry’s position in the log is called its index. All three logs are still empty.',
       startMarker: 'ready',
       jumpsToMarker: true,
-      view: 'logs',
+      slide: {
+        headline: 'Each server keeps a log of writes',
+        caption:
+          'A log is a numbered list of entries, and an entry’s position is its index. All three logs are still empty.',
+        focus: { views: ['cluster', 'logs'] },
+        since: 'ready',
+      },
     },
     {
       id: 'two-writes',
       text: 'A client has sent the write x=1 and then the write x=2, but the network will deliver x=2 to S1 first.',
       startMarker: 'both-sent',
+      slide: {
+        headline: 'Two writes are on their way to the leader',
+        caption: 'The write x=1 was sent first, but x=2 will reach S1 first.',
+        focus: { views: ['cluster', 'logs'], clients: [1, 2], messages: [{ type: 'ClientRequest' }] },
+      },
       question: {
         text: 'In what order will the two writes appear in the logs?',
         hint: 'S1 appends each write to the end of its log when the write arrives.',
@@ -37,17 +48,17 @@ export const replicatedLog: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'x=1, then x=2, on every server',
+              text: 'x=1, x=2 on every server',
               detail: 'x=1 was sent first.',
               misconception: 'Writes are ordered by the time they were sent.',
               because:
                 'x=2 arrived first, so S1 put it at index 1. A request does not include the time at which it was sent.',
               proof: 'x2-arrives',
             },
-            { text: 'x=2, then x=1, on every server', detail: 'x=2 arrives at S1 first.', right: true },
+            { text: 'x=2, x=1 on every server', detail: 'x=2 arrives at S1 first.', right: true },
             {
-              text: 'A different order on each server',
-              detail: 'The order depends on what reaches that server first.',
+              text: 'It varies by server',
+              detail: 'Each uses its own arrival order.',
               misconception: 'Each server decides the order of the writes for itself.',
               because: 'Followers store each entry at the index that the leader assigned to it.',
             },
@@ -61,6 +72,15 @@ export const replicatedLog: Lesson = {
         because:
           'S1 assigned index 1 to x=2 because x=2 arrived first. S1 then sent the entries to S2 and S3 in AppendEntries messages, which tell a follower where each entry belongs (§5.3).',
         proof: 'x2-arrives',
+        answerSlide: {
+          headline: 'The leader’s log decides the order',
+          caption: 'S1 received x=2 first and gave it index 1. The followers store each entry at the same index.',
+          focus: {
+            views: ['cluster', 'logs'],
+            messages: [{ type: 'AppendEntries', only: 'entries' }],
+            entries: [{ index: 1 }],
+          },
+        },
       },
       speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
       claims: [],
@@ -69,6 +89,12 @@ export const replicatedLog: Lesson = {
       id: 'one-value',
       text: 'Each server also has a state machine, which here is a key-value store that holds the value of x. A server applies committed entries to its state machine in log order, starting at index 1.',
       startMarker: 'same-order',
+      slide: {
+        headline: 'Each server applies its log to a state machine',
+        caption: 'Here, the state machine holds the value of x. Entries are applied in log order.',
+        focus: { views: ['logs'], fields: ['stateMachine'] },
+        since: 'same-order',
+      },
       question: {
         text: 'Which entry determines the final value of x? Select that entry in any server’s log.',
         hint: 'A later write to x overwrites an earlier one.',
@@ -79,6 +105,7 @@ export const replicatedLog: Lesson = {
             { server: 2, index: 2 },
             { server: 3, index: 2 },
           ],
+          wrongOptions: [{ server: 1, index: 1 }],
           defaultFeedback: {
             misconception: 'The first entry, which has the larger value, determines the final value of x.',
             because: 'On every server, entry 1 sets x to 2, and then entry 2 sets x to 1.',
@@ -94,13 +121,27 @@ export const replicatedLog: Lesson = {
           ],
         },
         because: 'Applying the same entries in the same order gives the same result, so x is 1 on every server.',
+        answerSlide: {
+          headline: 'The same log gives the same state',
+          caption: 'Entry 1 sets x to 2, and then entry 2 sets x to 1, on every server.',
+          focus: { views: ['logs'], fields: ['stateMachine'], entries: [{ index: 2 }] },
+        },
       },
     },
     {
       id: 'old-message',
       text: 'The network has duplicated an old AppendEntries message from S1 to S3. The message carries only entry 1, x=2. Every entry is labeled with a number called its term, which the next lesson explains. Both entries in S3’s log have term 1, so we write that log as 1 1.',
       startMarker: 'quiet',
-      highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
+      slide: {
+        headline: 'A duplicate of an old message is on its way to S3',
+        caption: 'It carries only entry 1. Both of S3’s entries have term 1, so its log is written 1 1.',
+        focus: {
+          views: ['logs'],
+          servers: [1, 3],
+          messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight' }],
+        },
+        since: 'quiet',
+      },
       question: {
         text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
         hint: 'S3 has two entries, both from term 1. The duplicate message contains entry 1, which S3 already has.',
@@ -138,12 +179,29 @@ export const replicatedLog: Lesson = {
         },
         because:
           'S3 can tell from the index and the term that it already has this entry, so its log does not change. Raft’s messages are idempotent: receiving the same message twice does no harm (§5.5).',
+        answerSlide: {
+          headline: 'A duplicate message changes nothing',
+          caption: 'S3 already has an entry with this index and term, so it keeps its log as it is.',
+          focus: {
+            views: ['logs'],
+            servers: [1, 3],
+            messages: [{ type: 'AppendEntries', from: 1, to: 3 }],
+            entries: [{ server: 3, index: 1 }],
+          },
+        },
       },
       claims: ['removes-only-by-replacing'],
     },
     {
       id: 'one-order',
       text: 'The leader assigns an index to every write, and all servers apply the same log in the same order, so they all reach the same state. This design is called a replicated state machine (§2).',
+      slide: {
+        headline: 'Same entries, same order, same state',
+        caption:
+          'The leader orders the writes, and every server applies them in that order. This design is called a replicated state machine.',
+        focus: { views: ['logs'], fields: ['stateMachine'] },
+        since: 'old-message',
+      },
       speakerNotes:
         'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',
       claims: ['committed-entries-never-conflict'],

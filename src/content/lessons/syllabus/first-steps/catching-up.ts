@@ -25,18 +25,31 @@ export const catchingUpLesson: Lesson = {
       text: 'S1 is the leader. All five servers have stored entry 1, which is committed.',
       startMarker: 'all-have-x',
       jumpsToMarker: true,
-      view: 'logs',
+      slide: {
+        headline: 'All five servers have entry 1',
+        caption: 'S1 is the leader, and entry 1 is committed.',
+        focus: { views: ['logs'] },
+      },
     },
     {
       id: 'missed',
       text: 'S5 crashes, and two more writes are committed while it is down.',
       startMarker: 'three-written',
-      highlight: [{ kind: 'log', server: 5 }],
+      slide: {
+        headline: 'S5 crashes and misses two entries',
+        caption: 'The other four servers are a majority, so entries 2 and 3 are committed without S5.',
+        focus: { views: ['logs'] },
+      },
     },
     {
       id: 'who-sends',
       text: 'S5 restarts. The log on its disk has entry 1 but is missing entries 2 and 3.',
       startMarker: 's5-restarts',
+      slide: {
+        headline: 'S5 restarts without entries 2 and 3',
+        caption: 'The log on its disk has only entry 1.',
+        focus: { views: ['logs'] },
+      },
       question: {
         text: 'Which servers will send S5 the missing entries? Select all that apply.',
         hint: 'In Raft, log entries flow in only one direction.',
@@ -82,6 +95,20 @@ export const catchingUpLesson: Lesson = {
         },
         because:
           'For each follower, the leader keeps a number called nextIndex: the index of the next entry to send to that follower (§5.3). S1’s nextIndex for S5 is 2, so S1 sends entries 2 and 3 in one AppendEntries message.',
+        answerSlide: {
+          headline: 'The leader sends the missing entries',
+          caption: 'S1’s nextIndex for S5 is 2, so S1 sends entries 2 and 3 in one AppendEntries message.',
+          focus: {
+            views: ['logs'],
+            servers: [1, 5],
+            messages: [{ type: 'AppendEntries', from: 1, to: 5 }],
+            fields: ['nextIndex'],
+            entries: [
+              { server: 5, index: 2 },
+              { server: 5, index: 3 },
+            ],
+          },
+        },
       },
       speakerNotes: 'Point out that the leader keeps a separate nextIndex for each follower.',
       claims: ['only-leaders-change-logs'],
@@ -90,16 +117,25 @@ export const catchingUpLesson: Lesson = {
       id: 'new-leader',
       text: 'S5 crashes again and misses entry 4. Then S1 crashes, and S2 becomes the leader of term 2.',
       startMarker: 's2-leads',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S5 misses entry 4, and the leader changes',
+        caption: 'S5 crashes again. Then S1 crashes, and S2 becomes the leader of term 2.',
+        focus: { views: ['logs'] },
+      },
     },
     {
       id: 'a-gap',
       text: 'S5 restarts with three entries, and S2 sends it a new entry: entry 5, from term 2. Every AppendEntries message also identifies the entry just before the new ones, using the fields prevLogIndex and prevLogTerm. In this message, the previous entry is entry 4, from term 1.',
       startMarker: 's2-sends',
-      highlight: [
-        { kind: 'message', message: { type: 'AppendEntries', from: 2, to: 5 } },
-        { kind: 'log', server: 5 },
-      ],
+      slide: {
+        headline: 'S2 sends entry 5 to S5, which lacks entry 4',
+        caption: 'The message also identifies the previous entry: index 4, term 1.',
+        focus: {
+          views: ['logs'],
+          servers: [2, 5],
+          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm'] }],
+        },
+      },
       question: {
         text: 'What will S5’s log be after this AppendEntries message arrives? Enter the term of each entry.',
         hint: 'Does S5 have the entry that comes just before entry 5?',
@@ -136,6 +172,10 @@ export const catchingUpLesson: Lesson = {
         },
         because:
           'A follower accepts new entries only if its log has an entry that matches prevLogIndex and prevLogTerm. This test is called the consistency check (§5.3), and it prevents gaps in the log.',
+        answerSlide: {
+          headline: 'S5 rejects entry 5, so its log has no gap',
+          caption: 'S5 has no entry at prevLogIndex 4, so the consistency check fails.',
+        },
       },
       speakerNotes: 'Mention that the Log Matching property depends on the consistency check (rule AE-2).',
       claims: [],
@@ -144,11 +184,30 @@ export const catchingUpLesson: Lesson = {
       id: 'one-step-back',
       text: 'When S5 rejects the message, S2 lowers its nextIndex for S5 to 4 and tries again. The new AppendEntries message carries entries 4 and 5, so S5’s log now matches the leader’s.',
       startMarker: 'level-again',
-      highlight: [{ kind: 'log', server: 5 }],
+      slide: {
+        headline: 'S2 retries from entry 4, and S5 catches up',
+        caption: 'After the rejection, S2 lowers its nextIndex for S5 to 4. The new message carries entries 4 and 5.',
+        focus: {
+          views: ['logs'],
+          servers: [2, 5],
+          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm'] }],
+          entries: [
+            { server: 5, index: 4 },
+            { server: 5, index: 5 },
+          ],
+        },
+        since: 'refused',
+      },
     },
     {
       id: 'by-itself',
       text: 'S5 caught up without help from an operator, and no client had to resend a write. A leader keeps retrying AppendEntries until every follower has all of the leader’s entries (§5.3).',
+      startMarker: 'end',
+      slide: {
+        headline: 'The leader retries until every follower catches up',
+        caption: 'No operator had to help, and no client had to resend a write.',
+        focus: { views: ['logs'] },
+      },
     },
   ],
   quizItemIds: [],

@@ -25,34 +25,54 @@ export const whyReplicate: Lesson = {
       text: 'This service runs on a single server, S1. Programs that use the service are called clients, and they send their writes to S1.',
       run: 'one',
       startMarker: 'leads',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'One server runs the whole service',
+        caption: 'Programs that use the service are called clients. They send their writes to S1.',
+        focus: { views: ['cluster', 'logs'], clients: [1] },
+        since: 'leads',
+      },
     },
     {
       id: 'stored',
       text: 'A client writes x=5. S1 records the write in its log, a list of writes that it keeps on disk, and then responds to the client.',
       startMarker: 'done',
-      highlight: [{ kind: 'entry', server: 1, index: 1 }],
+      slide: {
+        headline: 'S1 stores the write and then responds',
+        caption: 'S1 records x=5 in its log, a list of writes that it keeps on disk.',
+        focus: {
+          views: ['cluster', 'logs'],
+          clients: [1],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+          entries: [{ index: 1 }],
+        },
+      },
     },
     {
       id: 'down',
       text: 'S1 has crashed, and a client now sends the write x=6.',
       startMarker: 'sent-again',
+      slide: {
+        headline: 'The only server has crashed',
+        caption: 'A client now sends the write x=6.',
+        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        since: 'crashed',
+      },
       question: {
         text: 'What happens to the write x=6 while S1 is down?',
         hint: 'A crashed server cannot receive messages.',
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'The write gets no response', detail: 'There is no other server to handle it.', right: true },
+            { text: 'The write gets no response', detail: 'There is no other server.', right: true },
             {
-              text: 'S1 stores the write now and responds after restarting',
+              text: 'S1 stores it and responds later',
               detail: 'S1’s disk still works.',
               misconception: 'A crashed server still receives messages.',
               because: 'A message sent to a crashed server is lost, so the client has to send its request again.',
             },
             {
-              text: 'The write has to wait for x=5',
-              detail: 'The crash erased the data, so x=5 must be written again first.',
+              text: 'x=5 must be written first',
+              detail: 'The crash erased x=5.',
               misconception: 'A crash erases the data on the server’s disk.',
               because: 'Data on disk survives a crash. When S1 restarts, x=5 is still in its log.',
               proof: 'restarted',
@@ -70,6 +90,10 @@ export const whyReplicate: Lesson = {
         },
         because:
           'Every request sent to S1 was lost, and no other server could handle the write. The service is unavailable for as long as S1 is down.',
+        answerSlide: {
+          headline: 'While S1 is down, the service is unavailable',
+          caption: 'Every request to S1 is lost, and no other server can handle the write.',
+        },
       },
       speakerNotes:
         'Ask the class which is worse: losing the data or losing access to the service. In this run the data survives, but the service is unavailable.',
@@ -79,7 +103,17 @@ export const whyReplicate: Lesson = {
       id: 'back',
       text: 'S1 restarts with x=5 still in its log. The client has kept retrying, and the write x=6 finally succeeds.',
       startMarker: 'done-again',
-      highlight: [{ kind: 'log', server: 1 }],
+      slide: {
+        headline: 'The service returns only when S1 restarts',
+        caption: 'The log on disk still has x=5. The client kept retrying, so x=6 finally succeeds.',
+        focus: {
+          views: ['cluster', 'logs'],
+          clients: [1],
+          messages: [{ type: 'ClientResponse' }],
+          entries: [{ index: 2 }],
+        },
+        since: 'restarted',
+      },
       claims: [],
     },
     {
@@ -88,7 +122,12 @@ export const whyReplicate: Lesson = {
       run: 'three',
       startMarker: 'sent',
       jumpsToMarker: true,
-      view: 'logs',
+      slide: {
+        headline: 'Three servers: one leader and two followers',
+        caption: 'A client sends x=5 to the leader, S1.',
+        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        since: 'leads',
+      },
       question: {
         text: 'Which servers will store x=5? Select all that apply.',
         hint: 'A copy of the data helps only if it was made before the crash.',
@@ -134,6 +173,16 @@ export const whyReplicate: Lesson = {
         },
         because:
           'S1 stores x=5 first and then sends it to S2 and S3, which store it too. Copying data to several servers is called replication, and each copy is a replica.',
+        answerSlide: {
+          headline: 'The leader replicates the write to every follower',
+          caption: 'S1 stores x=5 first and then sends it to S2 and S3. Each copy is called a replica.',
+          focus: {
+            views: ['cluster', 'logs'],
+            clients: [1],
+            messages: [{ type: 'AppendEntries', only: 'entries' }],
+            entries: [{ index: 1 }],
+          },
+        },
       },
       claims: [],
     },
@@ -141,23 +190,44 @@ export const whyReplicate: Lesson = {
       id: 'one-is-lost',
       text: 'S1 crashes, but S2 and S3 still have x=5 in their logs.',
       startMarker: 'crashed',
-      highlight: [
-        { kind: 'entry', server: 2, index: 1 },
-        { kind: 'entry', server: 3, index: 1 },
-      ],
+      slide: {
+        headline: 'Two replicas survive the leader’s crash',
+        caption: 'S1 is down, but S2 and S3 still have x=5 in their logs.',
+        focus: {
+          views: ['cluster', 'logs'],
+          entries: [
+            { server: 2, index: 1 },
+            { server: 3, index: 1 },
+          ],
+        },
+        since: 'three-copies',
+      },
     },
     {
       id: 'service-goes-on',
       text: 'S2 takes over as leader, and the client’s next write, x=6, succeeds even though S1 is still down. A service that keeps working when a server fails is called fault-tolerant.',
       startMarker: 'done-again',
-      view: 'timeline',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S2 takes over, and the service keeps working',
+        caption: 'The write x=6 succeeds while S1 is still down. Such a service is called fault-tolerant.',
+        focus: {
+          views: ['cluster', 'logs'],
+          clients: [1],
+          messages: [{ type: 'ClientResponse' }],
+          entries: [{ index: 2 }],
+        },
+      },
       speakerNotes:
         'Compare the two runs. The single server was unavailable until someone restarted it, but the three-server cluster recovered by itself in a fraction of a second.',
     },
     {
       id: 'agree',
       text: 'Replicas are useful only if they agree with each other. Getting servers to agree despite failures is called consensus, and Raft is a consensus algorithm (§2 of the Raft paper).',
+      slide: {
+        headline: 'Replicas must agree, even when servers fail',
+        caption: 'Getting servers to agree despite failures is called consensus, and Raft is a consensus algorithm.',
+        focus: { views: ['logs'] },
+      },
       claims: ['committed-entries-never-conflict'],
     },
   ],

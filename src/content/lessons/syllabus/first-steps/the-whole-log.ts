@@ -24,18 +24,34 @@ export const electionRestriction: Lesson = {
       text: 'S1 is the leader of term 1. Its entry x=1 is committed because S1, S2 and S3 have stored it, and the client knows that the write succeeded. S4 and S5 have not received the entry yet.',
       startMarker: 'done',
       jumpsToMarker: true,
-      view: 'logs',
+      slide: {
+        headline: 'x=1 is committed on three of five servers',
+        caption: 'The client knows that the write succeeded. S4 and S5 don’t have the entry yet.',
+        focus: { views: ['logs'], clients: [1], entries: [{ index: 1 }] },
+      },
     },
     {
       id: 'leader-crashes',
       text: 'S1 crashes, and the messages that it had sent to S4 and S5 are lost.',
       startMarker: 's1-crashes',
+      slide: {
+        headline: 'The leader crashes before S4 and S5 get x=1',
+        caption: 'The messages that S1 had sent to S4 and S5 are lost.',
+        focus: { views: ['logs'], messages: [{ type: 'AppendEntries', from: 1, only: 'lost' }] },
+      },
     },
     {
       id: 's5-asks',
       text: 'S5 times out first and becomes a candidate in term 2. A RequestVote message describes the candidate’s last log entry in the fields lastLogIndex and lastLogTerm. S5’s log is empty, so both fields are 0.',
       startMarker: 's5-asks',
-      highlight: [{ kind: 'log', server: 5 }],
+      slide: {
+        headline: 'S5 becomes a candidate with an empty log',
+        caption: 'Its RequestVote describes its last log entry.',
+        focus: {
+          views: ['logs'],
+          messages: [{ type: 'RequestVote', from: 5, fields: ['lastLogIndex', 'lastLogTerm'] }],
+        },
+      },
       question: {
         text: 'Which of the other servers will vote for S5? Select all that apply.',
         hint: 'Each voter compares the last entry in its own log with the last entry in the candidate’s log.',
@@ -83,6 +99,14 @@ export const electionRestriction: Lesson = {
         },
         because:
           'A server votes for a candidate only if the candidate’s log is at least as up-to-date as its own. This rule is called the election restriction (§5.4.1). S4 can vote for S5 because both of their logs are empty.',
+        answerSlide: {
+          headline: 'Servers that have x=1 deny S5 their votes',
+          caption: 'A voter requires a log at least as up-to-date as its own. This is the election restriction.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 5, fields: ['lastLogIndex', 'lastLogTerm'], only: 'delivered' }],
+          },
+        },
       },
       speakerNotes:
         'Expect most of the class to choose S2, S3 and S4, since votes are first come, first served. Explain that a voter also checks the candidate’s log.',
@@ -92,12 +116,24 @@ export const electionRestriction: Lesson = {
       id: 'not-enough',
       text: 'S5 has two of the five votes, its own and S4’s, so S5 does not become the leader of term 2.',
       startMarker: 's5-has-two',
+      slide: {
+        headline: 'S5 cannot win without the committed entry',
+        caption: 'S5 has only its own vote and S4’s, so it does not become the leader of term 2.',
+        focus: { views: ['votes'] },
+      },
     },
     {
       id: 's2-asks',
       text: 'S2 times out next and becomes a candidate in term 3. S2’s log contains x=1.',
       startMarker: 's2-asks',
-      highlight: [{ kind: 'log', server: 2 }],
+      slide: {
+        headline: 'S2 becomes a candidate in term 3',
+        caption: 'S2’s log contains x=1.',
+        focus: {
+          views: ['logs'],
+          messages: [{ type: 'RequestVote', from: 2, fields: ['lastLogIndex', 'lastLogTerm'] }],
+        },
+      },
       question: {
         text: 'Which of the other servers will vote for S2? Select all that apply.',
         hint: 'A candidate’s log is up-to-date enough if it is identical to the voter’s log. Votes from earlier terms do not carry over to term 3.',
@@ -148,6 +184,14 @@ export const electionRestriction: Lesson = {
         },
         because:
           'S3, S4 and S5 can all vote again in term 3, and S2’s log is at least as up-to-date as each of their logs.',
+        answerSlide: {
+          headline: 'S2’s log is up-to-date enough for every voter',
+          caption: 'S3, S4 and S5 can vote again in term 3, and none of them has a more up-to-date log than S2.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 2, fields: ['lastLogIndex', 'lastLogTerm'], only: 'delivered' }],
+          },
+        },
       },
       claims: ['no-vote-for-outdated-log', 'one-vote-per-term'],
     },
@@ -155,17 +199,46 @@ export const electionRestriction: Lesson = {
       id: 's2-leads',
       text: 'S2 becomes the leader of term 3, and the committed entry x=1 is in its log.',
       startMarker: 's2-leads',
-      highlight: [{ kind: 'entry', server: 2, index: 1 }],
+      slide: {
+        headline: 'The new leader has the committed entry',
+        caption: 'S2 wins the election for term 3 with x=1 in its log.',
+        focus: { views: ['logs'], entries: [{ server: 2, index: 1 }] },
+      },
     },
     {
       id: 'all-have-it',
       text: 'S2 replicates x=1 to S4 and S5. As long as the servers’ disks keep their data, a committed entry is never lost.',
       startMarker: 'all-have-x',
+      slide: {
+        headline: 'The committed entry survives the crash',
+        caption:
+          'S2 replicates x=1 to S4 and S5. As long as the disks keep their data, a committed entry is never lost.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 4, index: 1 },
+            { server: 5, index: 1 },
+          ],
+        },
+      },
       claims: ['committed-entries-never-conflict', 'latest-leader-has-committed-entries'],
     },
     {
       id: 'two-majorities',
-      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
+      text: 'Look again at S5’s election. The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
+      startMarker: 'all-asked',
+      jumpsToMarker: true,
+      slide: {
+        headline: 'Every majority of voters includes a replica of x=1',
+        caption:
+          'That voter denies its vote to a candidate without x=1, so later leaders have every committed entry. This is Leader Completeness.',
+        focus: {
+          views: ['logs'],
+          entries: [{ index: 1 }],
+          messages: [{ type: 'RequestVote', from: 5, only: 'delivered' }],
+        },
+        since: 's5-asks',
+      },
       speakerNotes:
         'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',
       claims: ['latest-leader-has-committed-entries', 'no-vote-for-outdated-log'],

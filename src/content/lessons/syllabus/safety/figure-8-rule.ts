@@ -14,7 +14,7 @@ export const figure8Rule: Lesson = {
   sections: ['§5.4.2', '§8'],
   instructorNotes:
     'This lesson repeats Figure 8 with the commit rule intact. Ask why stage (d) is now harmless (no server ' +
-    'applied x=A, and no client was told that the write succeeded). Then compare the two branches side by ' +
+    'applied x=A, and no client was told that the write succeeded). Then compare the two runs side by ' +
     'side. Finish with the no-op entry that a new leader appends. Allow 8 minutes. Next: Figure 8 with three ' +
     'servers.',
   runs: {
@@ -28,18 +28,42 @@ export const figure8Rule: Lesson = {
       run: 'ruleEnabled',
       startMarker: 'third-copy',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'This is stage (c) of Figure 8 again, now with every rule turned on. S1 was the leader of term 2, ' +
         'crashed, and is now the leader of term 4. Its entry 2 (x=A, from term 2) is stored on S1, S2 and S3. S5 ' +
         'is down and has a different entry 2 (x=B, from term 3).',
-      highlight: [{ kind: 'entry', server: 1, index: 2 }],
+      slide: {
+        headline: '(c) again: x=A is on a majority, but not committed',
+        caption: 'Every rule is on. S1 leads term 4, and x=A is from term 2. S5 is down with x=B from term 3.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+            { server: 3, index: 2 },
+          ],
+        },
+      },
     },
     {
       id: 'own-term',
       text:
         'S2 is about to acknowledge entry 2, so S1 will know of three replicas. Under the commit rule, a leader ' +
         'counts replicas only for entries from its current term (§5.4.2, CM-1).',
+      slide: {
+        headline: 'S1 is about to learn of three replicas of x=A',
+        caption: 'A leader counts replicas only for entries from its current term.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+            { server: 3, index: 2 },
+          ],
+          fields: ['commitIndex'],
+        },
+        since: 'third-copy',
+      },
       question: {
         text: 'What will S1 do when S2’s reply arrives?',
         prompt: {
@@ -55,7 +79,7 @@ export const figure8Rule: Lesson = {
             { text: 'Leave commitIndex unchanged', detail: 'Entry 2 is not from term 4.', right: true },
             {
               text: 'Delete entry 2 and append it again',
-              detail: 'The new entry would be from term 4.',
+              detail: 'It would be from term 4.',
               misconception: 'A leader rewrites old entries with its current term.',
               because:
                 'A leader never deletes or overwrites entries in its own log. This is the Leader Append-Only property (LR-7).',
@@ -70,6 +94,10 @@ export const figure8Rule: Lesson = {
         },
         because:
           'Entry 2 is from term 2 and S1’s current term is 4, so S1 cannot commit entry 2 by counting its replicas.',
+        answerSlide: {
+          headline: 'S1 does not count replicas of an older entry',
+          caption: 'Entry 2 is from term 2, and S1’s current term is 4.',
+        },
       },
       claims: ['commits-need-current-term-entry', 'leaders-only-append'],
     },
@@ -79,6 +107,12 @@ export const figure8Rule: Lesson = {
       text:
         '(d) S1 crashes. S5 restarts, wins the election for term 5 and overwrites x=A. Overwriting x=A is safe, ' +
         'because no server has applied it and no client was told that the write succeeded.',
+      slide: {
+        headline: '(d) Overwriting the uncommitted x=A is safe',
+        caption:
+          'S5 wins term 5 and overwrites x=A. No server had applied it, and no client was told that the write succeeded.',
+        focus: { views: ['logs'], fields: ['stateMachine'], entries: [{ server: 2, index: 2 }] },
+      },
     },
     {
       id: 'side-by-side',
@@ -86,10 +120,16 @@ export const figure8Rule: Lesson = {
       startMarker: 'applied-twice',
       jumpsToMarker: true,
       text:
-        'Compare the two branches at the end of stage (d). Without the commit rule, S1 and S5 applied different ' +
+        'Compare the two runs at the end of stage (d). Without the commit rule, S1 and S5 applied different ' +
         'commands at index 2, and both Leader Completeness and State Machine Safety are violated. With the ' +
         'commit rule, all five safety properties hold.',
-      compareWithEnabled: 'rule',
+      slide: {
+        headline: 'The commit rule keeps the state machines consistent',
+        caption: 'S1 applied x=A at index 2, and S5 applied x=B there.',
+        focus: { views: ['logs'] },
+        since: 's5-leads-again',
+        comparison: { caption: 'S1 never applied x=A, so overwriting it is harmless.', enabled: 'rule' },
+      },
     },
     {
       id: 'e',
@@ -99,11 +139,21 @@ export const figure8Rule: Lesson = {
       text:
         '(e) This run shows a different way to continue from stage (c). Before it crashes, S1 appends y=C as ' +
         'entry 3, in its current term, term 4.',
-      highlight: [{ kind: 'entry', server: 1, index: 3 }],
+      slide: {
+        headline: '(e) S1 appends an entry from its own term',
+        caption: 'This is another way to continue from (c). Entry 3, y=C, is from term 4.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
+      },
     },
     {
       id: 'how-far',
       text: 'S1 now replicates entry 3 to S2 and S3, which already have entry 2.',
+      slide: {
+        headline: 'S1 replicates entry 3 to S2 and S3',
+        caption: 'S2 and S3 already have entry 2.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
+        since: 'c-appended',
+      },
       question: {
         text: 'What will S1’s commitIndex be after S2 and S3 reply?',
         prompt: {
@@ -143,6 +193,11 @@ export const figure8Rule: Lesson = {
         because:
           'Entry 3 is from term 4 and is stored on three of the five servers, so it is committed. Committing an ' +
           'entry also commits every earlier entry in the log, including entry 2 (§5.4.2).',
+        answerSlide: {
+          headline: 'Committing entry 3 also commits entry 2',
+          caption: 'Entry 3 is from term 4 and is on a majority. Every earlier entry is committed with it.',
+          focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['commitIndex', 'stateMachine'] },
+        },
       },
       claims: ['earlier-entries-commit-indirectly'],
     },
@@ -153,7 +208,11 @@ export const figure8Rule: Lesson = {
         'S1 crashes, and S5 restarts with a log that ends in term 3. S5 will send RequestVote to S2, S3 and S4. ' +
         'Under the election restriction, a server denies its vote if the candidate’s log ends in an earlier term ' +
         'than its own (§5.4.1).',
-      highlight: [{ kind: 'log', server: 5 }],
+      slide: {
+        headline: 'S5 restarts with a log that ends in term 3',
+        caption: 'S1 is down, and S5 will request votes.',
+        focus: { views: ['logs'] },
+      },
       question: {
         text: 'Which of S2, S3 and S4 will vote for S5? Select all that apply.',
         prompt: {
@@ -188,6 +247,14 @@ export const figure8Rule: Lesson = {
         because:
           'S4 votes for S5, but two votes out of five are not a majority. The servers that store entry 3 form a ' +
           'majority, and none of them will vote for S5, so the committed entries are safe.',
+        answerSlide: {
+          headline: 'S5 can no longer win, so x=A is safe',
+          caption: 'The logs of S2 and S3 end in term 4, so S5 gets only two of the five votes.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 5, fields: ['lastLogTerm'], only: 'delivered' }],
+          },
+        },
       },
       claims: ['no-vote-for-outdated-log', 'current-term-entry-protects-earlier-ones'],
     },
@@ -198,6 +265,12 @@ export const figure8Rule: Lesson = {
         'S2 is now the leader. To advance its commitIndex, S2 must replicate an entry from its own term to a ' +
         'majority. That is why the paper has every new leader immediately append a no-op entry, which contains ' +
         'no command (§8).',
+      slide: {
+        headline: 'A new leader needs an entry from its own term',
+        caption:
+          'S2 can’t advance commitIndex until such an entry is on a majority. That is why a new leader normally appends a no-op entry.',
+        focus: { views: ['logs'], fields: ['commitIndex'] },
+      },
       claims: ['earlier-entries-commit-indirectly'],
     },
   ],

@@ -25,21 +25,33 @@ export const figure8: Lesson = {
       id: 'rule-off',
       startMarker: 'entry-1',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
         'that is stored on a majority as committed. At the start, all five servers have entry 1.',
+      slide: {
+        headline: 'In this run, a leader only counts replicas',
+        caption:
+          'It treats any entry on a majority as committed, even one from an earlier term. At the start, all five servers have entry 1.',
+        focus: { views: ['logs'] },
+      },
       claims: ['commits-need-current-term-entry'],
     },
     {
       id: 'a',
       startMarker: 'two-copies',
       text: '(a) S1 is the leader of term 2. It has replicated entry 2 (x=A) to S2.',
-      highlight: [
-        { kind: 'entry', server: 1, index: 2 },
-        { kind: 'entry', server: 2, index: 2 },
-      ],
+      slide: {
+        headline: '(a) S1 replicates x=A to only one follower',
+        caption: 'S1 is the leader of term 2. Entry 2 is on two of the five servers.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+          ],
+        },
+      },
     },
     {
       id: 'b',
@@ -47,7 +59,11 @@ export const figure8: Lesson = {
       text:
         '(b) S1 crashes. S5 wins the election for term 3 with votes from S3 and S4, and appends x=B at index 2. ' +
         'No other server has received x=B yet.',
-      highlight: [{ kind: 'entry', server: 5, index: 2 }],
+      slide: {
+        headline: '(b) S5 appends x=B at the same index',
+        caption: 'S1 crashes, and S5 wins term 3 with votes from S3 and S4. No other server receives x=B.',
+        focus: { views: ['logs'], entries: [{ server: 5, index: 2 }] },
+      },
     },
     {
       id: 'c',
@@ -55,12 +71,36 @@ export const figure8: Lesson = {
       text:
         '(c) S5 crashes. S1 restarts, wins the election for term 4 and continues to replicate its log. S3 has ' +
         'just stored entry 2 from term 2.',
-      highlight: [{ kind: 'entry', server: 3, index: 2 }],
+      slide: {
+        headline: '(c) S1 returns and puts x=A on a majority',
+        caption: 'S5 crashes, and S1 wins term 4. S3 has just stored entry 2, which is still from term 2.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+            { server: 3, index: 2 },
+          ],
+        },
+      },
     },
     {
       id: 'counts',
-      highlight: [{ kind: 'server', server: 2 }],
       text: 'S2 is about to acknowledge entry 2 again. S1 will then know that entry 2 is stored on three servers.',
+      slide: {
+        headline: 'S1 is about to learn of three replicas of x=A',
+        caption: 'S2 is about to acknowledge entry 2 again.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+            { server: 3, index: 2 },
+          ],
+          fields: ['stateMachine'],
+        },
+        since: 'third-copy',
+      },
       question: {
         text: 'What will S1 do, given that the current-term check is turned off?',
         prompt: {
@@ -68,12 +108,12 @@ export const figure8: Lesson = {
           answers: [
             {
               text: 'Advance commitIndex and apply x=A',
-              detail: 'Three of the five servers have entry 2.',
+              detail: 'A majority has it.',
               right: true,
             },
             {
               text: 'Wait for a fourth replica',
-              detail: 'S4 and S5 do not have x=A yet.',
+              detail: 'S4 and S5 lack x=A.',
               misconception: 'An entry from an earlier term needs more replicas than a simple majority.',
               because:
                 'S1 counted three replicas out of five and advanced commitIndex. Even a fourth replica would not make entry 2 safe.',
@@ -99,6 +139,10 @@ export const figure8: Lesson = {
         },
         because:
           'S1 does not check which term an entry is from, so it treats any entry that a majority stores as committed. S1 advanced commitIndex to 2 and applied x=A.',
+        answerSlide: {
+          headline: 'S1 treats x=A as committed and applies it',
+          caption: 'S1 counts three replicas and ignores that entry 2 is from an earlier term.',
+        },
       },
       claims: ['entry-on-four-of-five-can-be-lost'],
     },
@@ -107,6 +151,12 @@ export const figure8: Lesson = {
       text:
         'S1 has violated the commit rule, but State Machine Safety still holds: no two servers have applied ' +
         'different commands at the same index. Next, S1 will crash and S5 will restart.',
+      slide: {
+        headline: 'x=A is on a majority, and S1 has applied it',
+        caption: 'Next, S1 will crash and S5 will restart.',
+        focus: { views: ['logs'], fields: ['stateMachine'] },
+        since: 'counted',
+      },
       question: {
         text: 'Which server could win an election and overwrite x=A at index 2? Select that server.',
         prompt: {
@@ -154,6 +204,15 @@ export const figure8: Lesson = {
         because:
           'S5’s log ends in term 3, while the logs of S2 and S3 end in term 2. S5’s log is therefore more ' +
           'up-to-date, so the election restriction lets S2 and S3 vote for S5 (§5.4.1, RV-3).',
+        answerSlide: {
+          headline: 'S5 wins, because its log ends in a later term',
+          caption: 'Term 3 is later than term 2, so S2 and S3 vote for S5 even though they have x=A.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 5, fields: ['lastLogTerm'], only: 'delivered' }],
+            entries: [{ server: 5, index: 2 }],
+          },
+        },
       },
       speakerNotes:
         'This is the key step of the lesson. A voter compares the last entries of the two logs and does not ' +
@@ -163,6 +222,12 @@ export const figure8: Lesson = {
     {
       id: 'd',
       text: '(d) S5 is the leader of term 5, and its log does not contain x=A. S5 now replicates its log to S2 and S3.',
+      slide: {
+        headline: '(d) The leader of term 5 does not have x=A',
+        caption: 'S5 now replicates its log to S2 and S3.',
+        focus: { views: ['logs'], entries: [{ server: 5, index: 2 }] },
+        since: 's5-leads-again',
+      },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
@@ -195,6 +260,17 @@ export const figure8: Lesson = {
         because:
           'S3 replaced x=A with the leader’s entry from term 3. S1 applied x=A at index 2 and S5 applied x=B at ' +
           'the same index, which violates State Machine Safety (§5.4.3).',
+        answerSlide: {
+          headline: 'x=B replaces x=A, which S1 had already applied',
+          caption: 'S1 applied x=A at index 2, and S5 applied x=B at the same index.',
+          focus: {
+            views: ['logs'],
+            entries: [
+              { server: 1, index: 2 },
+              { server: 5, index: 2 },
+            ],
+          },
+        },
       },
       claims: [],
     },
@@ -204,6 +280,13 @@ export const figure8: Lesson = {
       text:
         'When S1 restarts, it also deletes x=A from its log, even though it applied that entry earlier. An entry ' +
         'from an earlier term is not necessarily safe just because a majority of the servers store it (§5.4.2).',
+      slide: {
+        headline: 'An entry on a majority was lost',
+        caption:
+          'Even S1 deletes x=A when it restarts. Counting replicas does not make an entry from an earlier term safe.',
+        focus: { views: ['logs'] },
+        since: 's5-leads-again',
+      },
       claims: ['entry-on-four-of-five-can-be-lost'],
     },
   ],

@@ -20,11 +20,15 @@ export const figure8WithThreeServers: Lesson = {
       id: 'start',
       startMarker: 'entry-1',
       jumpsToMarker: true,
-      view: 'logs',
       text:
         'This cluster has three servers, and all three have entry 1. The current-term check in the commit rule ' +
         '(§5.4.2) is turned off again, so a leader treats any entry that a majority stores as committed. Can such a small ' +
         'cluster lose an applied entry?',
+      slide: {
+        headline: 'Three servers, again without the commit rule',
+        caption: 'The current-term check is off again, so a leader treats any entry on a majority as committed.',
+        focus: { views: ['logs'] },
+      },
     },
     {
       id: 'two-leaders-later',
@@ -32,15 +36,27 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'S1 became the leader of term 2, appended x=A and crashed. S2 then won the election for term 3 with S3’s ' +
         'vote and appended x=B. Neither entry has been replicated.',
-      highlight: [
-        { kind: 'entry', server: 1, index: 2 },
-        { kind: 'entry', server: 2, index: 2 },
-      ],
+      slide: {
+        headline: 'Two leaders append different entries at index 2',
+        caption: 'S1 appended x=A in term 2 and crashed. S2 then won term 3 with S3’s vote and appended x=B.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+          ],
+        },
+      },
     },
     {
       id: 'third-election',
       startMarker: 's1-leads-again',
       text: 'S2 crashes. S1 restarts and wins the election for term 4 with S3’s vote. S1 is about to send x=A to S3.',
+      slide: {
+        headline: 'S1 returns as the leader of term 4',
+        caption: 'S2 crashes, and S1 wins with S3’s vote. S1 is about to send x=A to S3.',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
+      },
     },
     {
       id: 'who-can-overwrite',
@@ -48,7 +64,11 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'S3 has stored x=A, so the entry is on two of the three servers. S1 advances commitIndex too early and ' +
         'applies x=A. Next, S1 will crash and S2 will restart.',
-      highlight: [{ kind: 'entry', server: 3, index: 2 }],
+      slide: {
+        headline: 'x=A is on two of three servers, and S1 applies it',
+        caption: 'Next, S1 will crash and S2 will restart.',
+        focus: { views: ['logs'], fields: ['stateMachine'] },
+      },
       question: {
         text: 'Which server could then win an election and overwrite x=A? Select that server.',
         prompt: {
@@ -80,6 +100,15 @@ export const figure8WithThreeServers: Lesson = {
         },
         because:
           'S2’s log ends in term 3 and S3’s log ends in term 2, so the election restriction lets S3 vote for S2 (§5.4.1, RV-3).',
+        answerSlide: {
+          headline: 'S2 wins, because its log ends in a later term',
+          caption: 'Term 3 is later than term 2, so S3 votes for S2 even though it has x=A.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 2, fields: ['lastLogTerm'], only: 'delivered' }],
+            entries: [{ server: 2, index: 2 }],
+          },
+        },
       },
       // The model checker claims that support the step's general statements. An empty list means that it makes none.
       claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
@@ -87,6 +116,12 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'fourth-election',
       text: 'Since entry 1 was committed, there have been four successful elections, and S2 won the latest one. As the leader of term 5, S2 now sends its own entry 2 to S3.',
+      slide: {
+        headline: 'S2 leads term 5 after the fourth election',
+        caption: 'S2 now sends its own entry 2 to S3.',
+        focus: { views: ['logs'] },
+        since: 's2-leads-again',
+      },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
@@ -118,6 +153,17 @@ export const figure8WithThreeServers: Lesson = {
         because:
           'S3 replaced x=A with the leader’s entry from term 3. S1 applied x=A and S2 applied x=B at the same ' +
           'index, so three servers are enough to violate State Machine Safety.',
+        answerSlide: {
+          headline: 'Three servers are enough to lose an applied entry',
+          caption: 'S1 applied x=A at index 2, and S2 applied x=B at the same index.',
+          focus: {
+            views: ['logs'],
+            entries: [
+              { server: 1, index: 2 },
+              { server: 2, index: 2 },
+            ],
+          },
+        },
       },
       claims: [],
     },
@@ -127,6 +173,13 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'In this run, a three-server cluster lost an applied entry after four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
         'run that does it with fewer elections.',
+      slide: {
+        headline: 'Losing the entry takes four elections',
+        caption:
+          'The leaders of terms 2 to 5 were S1, S2, S1 and S2. The model checker found no run that needs fewer elections.',
+        focus: { views: ['timeline'] },
+        since: 'entry-1',
+      },
       claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
     {
@@ -137,10 +190,19 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'This second run has five servers, and every rule is turned on. The entry x=A is from term 1 and is ' +
         'stored on four servers. S1 is now the leader of term 3. Because x=A is from an earlier term, it is still not committed.',
-      highlight: [
-        { kind: 'log', server: 4 },
-        { kind: 'log', server: 5 },
-      ],
+      slide: {
+        headline: 'Four replicas, and x=A is still not committed',
+        caption: 'Every rule is on in this run. S1 is the leader of term 3, but x=A is from term 1.',
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 1 },
+            { server: 2, index: 1 },
+            { server: 3, index: 1 },
+            { server: 4, index: 1 },
+          ],
+        },
+      },
     },
     {
       id: 'four-against-one',
@@ -149,7 +211,11 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'S1 crashes, and S5 restarts. S5 loses the election for term 3, because S2 and S3 already voted for S1 ' +
         'in that term. S5 will try again in term 4.',
-      highlight: [{ kind: 'log', server: 5 }],
+      slide: {
+        headline: 'Four servers have x=A, and only S5 has x=B',
+        caption: 'S5 lost the election for term 3 and will try again.',
+        focus: { views: ['logs'] },
+      },
       question: {
         text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Select all that apply.',
         prompt: {
@@ -184,6 +250,14 @@ export const figure8WithThreeServers: Lesson = {
         },
         because:
           'S5’s log ends in the latest term, so S2, S3 and S4 all vote for S5. Having four replicas does not protect x=A.',
+        answerSlide: {
+          headline: 'Four replicas do not protect x=A',
+          caption: 'S5’s log ends in term 2 and the others end in term 1, so S2, S3 and S4 all vote for S5.',
+          focus: {
+            views: ['logs'],
+            messages: [{ type: 'RequestVote', from: 5, fields: ['lastLogTerm'], only: 'delivered' }],
+          },
+        },
       },
       claims: ['entry-on-four-of-five-can-be-lost', 'voter-can-have-extra-entries'],
     },
@@ -193,6 +267,13 @@ export const figure8WithThreeServers: Lesson = {
       text:
         'S5 overwrites x=A on S2, S3 and S4. No safety property is violated, because x=A was not committed and ' +
         'no client was told that the write succeeded.',
+      slide: {
+        headline: 'S5 overwrites x=A on three servers',
+        caption:
+          'No safety property is violated: x=A was not committed, and no client was told that the write succeeded.',
+        focus: { views: ['logs'] },
+        since: 's5-leads-again',
+      },
     },
     {
       id: 'summary',
@@ -200,6 +281,13 @@ export const figure8WithThreeServers: Lesson = {
         'An entry from an earlier term can be overwritten even when four of the five servers store it. The ' +
         'commit rule prevents a leader from reporting such an entry as committed just because it has enough ' +
         'replicas (§5.4.2).',
+      slide: {
+        headline: 'Counting replicas cannot commit an older entry',
+        caption:
+          'An entry from an earlier term can be overwritten even if four of five servers store it, so the commit rule doesn’t count its replicas.',
+        focus: { views: ['logs'] },
+        since: 's5-leads-again',
+      },
       claims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },
   ],
