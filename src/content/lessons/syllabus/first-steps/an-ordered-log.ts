@@ -27,7 +27,7 @@ export const replicatedLog: Lesson = {
       slide: {
         headline: 'Each server keeps a log of writes',
         caption:
-          'A log is a numbered list of entries, and an entry’s position is its index. All three logs are still empty.',
+          'A log is a numbered list of entries, and an entry’s position is called its index. All three logs are still empty.',
         focus: { views: ['cluster', 'logs'] },
         since: 'ready',
       },
@@ -39,7 +39,7 @@ export const replicatedLog: Lesson = {
       slide: {
         headline: 'Two writes are on their way to the leader',
         caption: 'The write x=1 was sent first, but x=2 will reach S1 first.',
-        focus: { views: ['cluster', 'logs'], clients: [1, 2], messages: [{ type: 'ClientRequest' }] },
+        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
       },
       question: {
         text: 'In what order will the two writes appear in the logs?',
@@ -48,14 +48,14 @@ export const replicatedLog: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'x=1, x=2 on every server',
-              detail: 'x=1 was sent first.',
+              text: 'x=1 first on every server',
+              detail: 'It was sent first.',
               misconception: 'Writes are ordered by the time they were sent.',
               because:
                 'x=2 arrived first, so S1 put it at index 1. A request does not include the time at which it was sent.',
               proof: 'x2-arrives',
             },
-            { text: 'x=2, x=1 on every server', detail: 'x=2 arrives at S1 first.', right: true },
+            { text: 'x=2 first on every server', detail: 'It reaches S1 first.', right: true },
             {
               text: 'It varies by server',
               detail: 'Each uses its own arrival order.',
@@ -77,6 +77,7 @@ export const replicatedLog: Lesson = {
           caption: 'S1 received x=2 first and gave it index 1. The followers store each entry at the same index.',
           focus: {
             views: ['cluster', 'logs'],
+            clients: [1],
             messages: [{ type: 'AppendEntries', only: 'entries' }],
             entries: [{ index: 1 }],
           },
@@ -134,7 +135,7 @@ export const replicatedLog: Lesson = {
       startMarker: 'quiet',
       slide: {
         headline: 'A duplicate of an old message is on its way to S3',
-        caption: 'It carries only entry 1. Both of S3’s entries have term 1, so its log is written 1 1.',
+        caption: 'It carries only entry 1.',
         focus: {
           views: ['logs'],
           servers: [1, 3],

@@ -195,6 +195,7 @@ export const whyReplicate: Lesson = {
         caption: 'S1 is down, but S2 and S3 still have x=5 in their logs.',
         focus: {
           views: ['cluster', 'logs'],
+          clients: [1],
           entries: [
             { server: 2, index: 1 },
             { server: 3, index: 1 },
@@ -213,7 +214,7 @@ export const whyReplicate: Lesson = {
         focus: {
           views: ['cluster', 'logs'],
           clients: [1],
-          messages: [{ type: 'ClientResponse' }],
+          messages: [{ type: 'ClientResponse', from: 2 }],
           entries: [{ index: 2 }],
         },
       },

@@ -225,19 +225,12 @@ export const electionRestriction: Lesson = {
     },
     {
       id: 'two-majorities',
-      text: 'Look again at S5’s election. The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
-      startMarker: 'all-asked',
-      jumpsToMarker: true,
+      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
       slide: {
         headline: 'Every majority of voters includes a replica of x=1',
         caption:
           'That voter denies its vote to a candidate without x=1, so later leaders have every committed entry. This is Leader Completeness.',
-        focus: {
-          views: ['logs'],
-          entries: [{ index: 1 }],
-          messages: [{ type: 'RequestVote', from: 5, only: 'delivered' }],
-        },
-        since: 's5-asks',
+        focus: { views: ['replicas', 'votes'], entries: [{ index: 1 }] },
       },
       speakerNotes:
         'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',

@@ -193,15 +193,7 @@ export const figure8WithThreeServers: Lesson = {
       slide: {
         headline: 'Four replicas, and x=A is still not committed',
         caption: 'Every rule is on in this run. S1 is the leader of term 3, but x=A is from term 1.',
-        focus: {
-          views: ['logs'],
-          entries: [
-            { server: 1, index: 1 },
-            { server: 2, index: 1 },
-            { server: 3, index: 1 },
-            { server: 4, index: 1 },
-          ],
-        },
+        focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 1 }] },
       },
     },
     {
@@ -227,12 +219,6 @@ export const figure8WithThreeServers: Lesson = {
               misconception: 'A server that has denied a candidate its vote will do so again in later terms.',
               because:
                 'Each vote applies to a single term. S2 and S3 had not voted in term 4 yet, so they voted for S5.',
-            },
-            {
-              answer: 5,
-              misconception:
-                'If more than a bare majority stores an entry, a candidate without that entry gets no votes.',
-              because: 'S2, S3 and S4 all have x=A, and they still voted for S5.',
             },
           ],
           defaultFeedback: {
