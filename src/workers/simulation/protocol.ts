@@ -33,10 +33,9 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { RunCommand, CommandArgs } from '../../sim/index.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import type { EventId, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
+import type { EventId, LossReason, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
-import type { EventSequence, TimeRange } from './queries/event-sequence.ts';
 import type { Scene, SceneQuery } from './scene/types.ts';
 
 export interface SimulationApi
@@ -332,4 +331,40 @@ export interface MessageDetail {
   readonly reply: MessageRecord | null;
   /** Whether the receiver has a reply that it may send only after a disk write. */
   readonly isReplyAwaitingDisk: boolean;
+}
+
+/** A time range that includes both of its ends. */
+export interface TimeRange {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+export interface EventSequence {
+  /** The moments before the first event of the range and after its last. */
+  readonly start: Moment;
+  readonly end: Moment;
+  /** The number of servers at the end of the range. */
+  readonly serverCount: number;
+  readonly events: readonly SequenceEvent[];
+  /** The messages that are still in flight at the end of the range. */
+  readonly unfinishedMessages: readonly SequenceMessage[];
+}
+
+export interface SequenceEvent {
+  readonly id: EventId;
+  readonly at: Micros;
+  /** The client that takes part in the event, or 0. */
+  readonly client: number;
+  /** The message that arrives or is lost in the event. */
+  readonly message: SequenceMessage | null;
+  /** Null if the event has no marks, like most heartbeats. */
+  readonly row: EventRow | null;
+}
+
+export interface SequenceMessage extends MessageSummary {
+  readonly isReply: boolean;
+  readonly fields: readonly MessageField[];
+  readonly sentAt: Micros;
+  readonly sendEventId: EventId;
+  readonly fate: 'arrived' | 'inFlight' | LossReason;
 }

@@ -2,7 +2,7 @@
 import monoFontUrl from '@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson-hyperlegible-mono-latin-wght-normal.woff2?url';
 import uiFontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
 import { formatClock } from '../../../narration/core/numbers.ts';
-import type { TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import type { TimeRange } from '../../../workers/simulation/protocol.ts';
 import type { State } from '../../store/index.ts';
 import type { ExportScope } from './regions.ts';
 import { createSvgElement } from './svg.ts';

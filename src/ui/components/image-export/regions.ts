@@ -1,7 +1,7 @@
 /** Finds the regions of the page that can be exported, and arranges them in an image. */
 
 /** The views that can be exported. Each marks its root element with `data-picture`. */
-const EXPORTABLE_VIEWS = ['stage', 'logs', 'spaceTime', 'timeline'] as const;
+const EXPORTABLE_VIEWS = ['picture', 'stage', 'logs', 'spaceTime', 'timeline'] as const;
 export type ExportRegion = (typeof EXPORTABLE_VIEWS)[number];
 
 /** One view, or all views that are on the screen. */

@@ -33,7 +33,7 @@ export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
       }
       onKeyDown={hasTargets ? (event) => moveRovingFocus(event, '[role=button]', 'vertical') : undefined}
     >
-      <div style={sizeOnScreen}>
+      <div style={sizeOnScreen} data-picture="picture">
         {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} />}
       </div>
     </div>

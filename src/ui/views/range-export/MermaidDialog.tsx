@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { EventSequence, TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';
 import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { rangeFileName, saveFile } from '../../components/image-export/files.ts';
 import { runTitle } from '../../components/sharing/run-title.ts';

@@ -1,7 +1,7 @@
 /** Chooses the frames of an animation. It stops at each key event, and hurries through the time between them. */
 import { plainText } from '../../../narration/core/parts.ts';
 import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
-import type { EventSequence } from '../../../workers/simulation/queries/event-sequence.ts';
+import type { EventSequence } from '../../../workers/simulation/protocol.ts';
 import type { Moment } from '../../store/index.ts';
 
 export interface AnimationFrame {

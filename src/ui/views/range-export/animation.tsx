@@ -1,6 +1,6 @@
 /** Draws a time range of the open run frame by frame, and saves it as a GIF. The run's position doesn't change. */
 import type { Focus, FocusView } from '../../../formats/focus.ts';
-import type { EventSequence, TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';
 import { paintSlide } from '../../components/file-export/slide-painter.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { type ExportJob, ExportProblem } from '../../components/file-export/use-export-job.ts';

@@ -4,16 +4,16 @@ import { plainText } from '../../../narration/core/parts.ts';
 import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { EventId } from '../../../sim/state/types.ts';
-import type { MessageField } from '../../../workers/simulation/protocol.ts';
 import type {
   EventSequence,
+  MessageField,
   SequenceEvent,
   SequenceMessage,
-} from '../../../workers/simulation/queries/event-sequence.ts';
+} from '../../../workers/simulation/protocol.ts';
 
 import { fillLines } from '../../components/image-export/text.ts';
 
-/** By default, Mermaid refuses to draw more characters than this. */
+/** By default, Mermaid doesn't draw more characters than this. */
 export const MAX_DIAGRAM_LENGTH = 50_000;
 
 /** The arrow and the message's name already show these fields. */

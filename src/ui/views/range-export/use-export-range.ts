@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import type { EventSequence, TimeRange } from '../../../workers/simulation/queries/event-sequence.ts';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { ExportProblem } from '../../components/file-export/use-export-job.ts';
 import { actions, type State, useStore } from '../../store/index.ts';

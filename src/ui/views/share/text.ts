@@ -101,6 +101,7 @@ export const shareText = {
   export: 'Export',
   viewToExport: 'View to export',
   exportScopes: {
+    picture: 'Picture',
     stage: 'Cluster',
     spaceTime: 'Space-time',
     timeline: 'Timeline',

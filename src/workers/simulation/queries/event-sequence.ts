@@ -1,59 +1,14 @@
 /** Lists the events of a time range in order, for an animation or a sequence diagram. */
-import type { EventRow } from '../../../history/describe/types.ts';
 import { describeRecordedEvent } from '../../../history/record/event-rows.ts';
 import type { History } from '../../../history/record/history.ts';
-import type { Moment } from '../../../history/record/moment.ts';
 import { eventsFrom, worldAtTime } from '../../../history/record/replay.ts';
 import { endsMessage } from '../../../sim/network/message-end.ts';
 import { summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { messagesInFlight } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import {
-  type EventId,
-  EventMark,
-  type LossReason,
-  type MessageSummary,
-  type Micros,
-  type SimEvent,
-} from '../../../sim/state/types.ts';
-import type { MessageField } from '../protocol.ts';
+import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
+import type { EventSequence, SequenceEvent, SequenceMessage, TimeRange } from '../protocol.ts';
 import { messageFields } from './message-fields.ts';
-
-/** A time range that includes both of its ends. */
-export interface TimeRange {
-  readonly from: Micros;
-  readonly to: Micros;
-}
-
-export interface EventSequence {
-  /** The moments before the first event of the range and after its last. */
-  readonly start: Moment;
-  readonly end: Moment;
-  /** The number of servers at the end of the range. */
-  readonly serverCount: number;
-  readonly events: readonly SequenceEvent[];
-  /** The messages that are still in flight at the end of the range. */
-  readonly unfinishedMessages: readonly SequenceMessage[];
-}
-
-export interface SequenceEvent {
-  readonly id: EventId;
-  readonly at: Micros;
-  /** The client that takes part in the event, or 0. */
-  readonly client: number;
-  /** The message that arrives or is lost in the event. */
-  readonly message: SequenceMessage | null;
-  /** Null if the event has no marks, like most heartbeats. */
-  readonly row: EventRow | null;
-}
-
-export interface SequenceMessage extends MessageSummary {
-  readonly isReply: boolean;
-  readonly fields: readonly MessageField[];
-  readonly sentAt: Micros;
-  readonly sendEventId: EventId;
-  readonly fate: 'arrived' | 'inFlight' | LossReason;
-}
 
 /** About 25 seconds of an idle cluster with five servers. */
 const MAX_EVENTS = 5000;

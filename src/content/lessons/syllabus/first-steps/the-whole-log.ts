@@ -117,8 +117,8 @@ export const electionRestriction: Lesson = {
       text: 'S5 has two of the five votes, its own and S4’s, so S5 does not become the leader of term 2.',
       startMarker: 's5-has-two',
       slide: {
-        headline: 'S5 cannot win without the committed entry',
-        caption: 'S5 has only its own vote and S4’s, so it does not become the leader of term 2.',
+        headline: 'Without the committed entry, S5 has no majority',
+        caption: 'S5 has its own vote and S4’s, so it does not become the leader of term 2.',
         focus: { views: ['votes'] },
       },
     },

@@ -268,7 +268,7 @@ export const figure8Rule: Lesson = {
       slide: {
         headline: 'A new leader needs an entry from its own term',
         caption:
-          'S2 can’t advance commitIndex until such an entry is on a majority. That is why a new leader normally appends a no-op entry.',
+          'S2’s commitIndex stays at 1 until such an entry is on a majority. That is why a new leader normally appends a no-op entry.',
         focus: { views: ['logs'], fields: ['commitIndex'] },
       },
       claims: ['earlier-entries-commit-indirectly'],

@@ -30,7 +30,7 @@ export const figure8: Lesson = {
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
         'that is stored on a majority as committed. At the start, all five servers have entry 1.',
       slide: {
-        headline: 'In this run, a leader only counts replicas',
+        headline: 'In this run, a leader ignores an entry’s term',
         caption:
           'It treats any entry on a majority as committed, even one from an earlier term. At the start, all five servers have entry 1.',
         focus: { views: ['logs'] },
@@ -42,7 +42,7 @@ export const figure8: Lesson = {
       startMarker: 'two-copies',
       text: '(a) S1 is the leader of term 2. It has replicated entry 2 (x=A) to S2.',
       slide: {
-        headline: '(a) S1 replicates x=A to only one follower',
+        headline: '(a) S1 replicates x=A to one follower',
         caption: 'S1 is the leader of term 2. Entry 2 is on two of the five servers.',
         focus: {
           views: ['logs'],

@@ -1,0 +1,42 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright/test';
+import { expect, test } from '../../support/test.ts';
+
+/** Presses the button, and returns the downloaded file with one character for each byte. */
+async function download(page: Page, button: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()]);
+  return readFile(await file.path(), 'latin1');
+}
+
+test('a lesson can be saved as a PDF, and a time range as a GIF and as Mermaid code', async ({ page }) => {
+  await page.goto('./#lesson/an-ordered-log');
+  await page.getByRole('button', { name: 'Share' }).click();
+
+  await test.step('the PDF has a page for each slide, and text instead of images', async () => {
+    const pdf = await download(page, 'Slides (PDF)');
+    // The lesson has five steps, three of which have a question and an answer.
+    expect(pdf.match(/\/Type \/Page\n/g)).toHaveLength(8);
+    expect(pdf).toContain('/FontFile2');
+    expect(pdf).not.toContain('/Subtype /Image');
+  });
+
+  await test.step('the GIF has a frame for each key event', async () => {
+    await page.getByRole('button', { name: 'Animation (GIF)' }).click();
+    await page.getByLabel('To', { exact: true }).fill('1 ms');
+    const gif = await download(page, 'Download GIF');
+    expect(gif.slice(0, 6)).toBe('GIF89a');
+    // Each frame starts with a graphic control extension (GIF89a, §23).
+    expect(gif.split('\u0021\u00f9\u0004').length - 1).toBeGreaterThanOrEqual(3);
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('the Mermaid code follows the range', async () => {
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Sequence diagram (Mermaid)' }).click();
+    const code = page.getByRole('textbox', { name: 'Mermaid code' });
+    await expect(code).toHaveValue(/S1->>S2: RequestVote/);
+    await page.getByLabel('To', { exact: true }).fill('99');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The run ends at');
+    await expect(code).toHaveValue('');
+  });
+});
