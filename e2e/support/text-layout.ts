@@ -1,14 +1,15 @@
 import type { Page } from 'playwright/test';
 
 /**
- * Describes each visible text that is clipped, overflows its button, overlaps other text or is smaller than 13 px. Text
+ * Describes each visible text that is clipped, overflows its button, overlaps other text or is too small. Text
  * that the user can scroll into view doesn't count as clipped. An element that scrolls by script, such as the
  * timeline, says so with `data-scrolls`.
  */
-export const findTextProblems = (page: Page): Promise<string[]> => page.evaluate(inspectText);
+export const findTextProblems = (page: Page, minFontSize = 13): Promise<string[]> =>
+  page.evaluate(inspectText, minFontSize);
 
 /** Runs in the page, so it can't use anything outside itself. */
-export async function inspectText(): Promise<string[]> {
+export async function inspectText(minFontSize: number): Promise<string[]> {
   interface Box {
     readonly left: number;
     readonly right: number;
@@ -16,7 +17,6 @@ export async function inspectText(): Promise<string[]> {
     readonly bottom: number;
   }
   const TOLERANCE = 1.5;
-  const MIN_FONT_SIZE = 13;
   /** These are opaque and cover other content on purpose. Notices and the timeline's top layers have `data-opaque`. */
   const OVERLAYS = '[role=menu], [role=tooltip], [role=dialog], dialog, [popover], [data-opaque]';
 
@@ -91,7 +91,7 @@ export async function inspectText(): Promise<string[]> {
       const line = { left, right, top: top + height * 0.22, bottom: bottom - height * 0.22 };
       const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM()! : { a: 1, b: 0 };
       const fontSize = parseFloat(getComputedStyle(element).fontSize) * Math.hypot(scale.a, scale.b);
-      if (fontSize < MIN_FONT_SIZE - 0.1) problems.add(`${name} is ${fontSize.toFixed(1)} px`);
+      if (fontSize < minFontSize - 0.1) problems.add(`${name} is ${fontSize.toFixed(1)} px`);
       const button = element.closest('button')?.getBoundingClientRect();
       if (button && (exceedsWidth(line, button) || exceedsHeight(line, button)))
         problems.add(`${name} overflows its button`);

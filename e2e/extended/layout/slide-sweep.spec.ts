@@ -1,0 +1,50 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
+import { expect, test } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
+
+const MIN_FONT_SIZE = 22;
+
+// Without motion, each press of the clicker goes straight to the next slide.
+test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+
+/** Reads the lessons' ids and slides from their sources, because only Vite can import the scenarios that they contain. */
+function lessonsOf(topic: string) {
+  const folder = join(import.meta.dirname, '../../../src/content/lessons/syllabus', topic);
+  return readdirSync(folder).flatMap((file) => {
+    const source = readFileSync(join(folder, file), 'utf8');
+    const id = /^ {2}id: '(.+)',$/m.exec(source)?.[1];
+    const slides = source
+      .split(/^ {6}id: '/m)
+      .slice(1)
+      .flatMap((step) => {
+        const kinds = /^ {6}question: /m.test(step) ? ['question', 'answer'] : ['statement'];
+        return kinds.map((kind) => `${step.slice(0, step.indexOf("'"))}/${kind}`);
+      });
+    return id === undefined ? [] : [{ id, slides }];
+  });
+}
+
+for (const { id: topic } of SYLLABUS_TOPICS)
+  test(`the clicker reaches every slide in ${topic}, and none has clipped, overlapping or small text`, async ({
+    page,
+  }) => {
+    test.slow();
+    const lessons = lessonsOf(topic);
+    expect(lessons.flatMap(({ slides }) => slides).length).toBeGreaterThan(10);
+    const problems: string[] = [];
+    for (const { id, slides } of lessons) {
+      await page.goto(`./#lesson/${id}/${slides[0]!.split('/')[0]}`);
+      await expect(page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
+      await page.keyboard.press('F');
+      for (const [i, slide] of slides.entries()) {
+        if (i > 0) await page.keyboard.press('PageDown');
+        await page.waitForSelector(`[data-slide="${slide}"]`);
+        for (const problem of await findTextProblems(page, MIN_FONT_SIZE)) problems.push(`${id}/${slide}: ${problem}`);
+      }
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
+    }
+    expect(problems).toEqual([]);
+  });
