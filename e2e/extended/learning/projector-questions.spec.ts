@@ -34,7 +34,7 @@ test('hands are counted privately in the presentation and the notes, then reveal
   });
 
   await test.step('the counts stay hidden', async () => {
-    await presentation.advanceTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
+    await presentation.advanceTo('asking', () => notes.getByRole('button', { name: 'Next', exact: true }).click());
     await presentation.button('Count a hand for A').click();
     // A digit counts one hand for the option at that position, and U undoes the last hand.
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
@@ -50,8 +50,8 @@ test('hands are counted privately in the presentation and the notes, then reveal
   });
 
   await test.step('the notes control the presentation', async () => {
-    await notes.getByRole('button', { name: 'Add a vote for B' }).click();
-    await notes.getByLabel('Votes for A').fill('12');
+    await notes.getByRole('button', { name: 'Count a hand for B' }).click();
+    await notes.getByLabel('Hands for A').fill('12');
     await expect(presentation.root.getByText('15 answers')).toBeVisible();
     await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
@@ -70,7 +70,10 @@ test('hands are counted privately in the presentation and the notes, then reveal
     await page.mouse.move(900, 500);
     await presentation.button('Exit').click();
     await expect(reopenedNotes.getByRole('status').first()).toHaveText(/^The presentation has closed/);
-    await expect(reopenedNotes.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
+    await expect(reopenedNotes.getByRole('button', { name: 'Next', exact: true })).toHaveAttribute(
+      'aria-disabled',
+      'true',
+    );
     await page.keyboard.press('F');
     await expect(reopenedNotes.getByText(/^The presentation has closed/)).toBeHidden();
     // The presentation timer is still running.

@@ -326,15 +326,12 @@ test('the QR code links to the current state, exiting restores the page, and a s
   });
 });
 
-test('a notification that is taller than the headline starts on screen', async ({ page }) => {
+test('a long notification fits on the screen', async ({ page }) => {
   // The misspelled preset causes a long error notification.
   await page.goto('./#cluster?options=etdc');
   const notice = page.getByRole('list', { name: 'Notifications' }).filter({ visible: true }).getByRole('listitem');
   await expect(notice).toContainText('not “etdc”');
   await new Presentation(page).startPresenting();
   await expect(notice).toContainText('not “etdc”');
-  const { y, height } = (await notice.boundingBox())!;
-  expect(y).toBeGreaterThan(0);
-  // The test is meaningful only if the notification is this tall.
-  expect(y + height).toBeGreaterThan(110);
+  await expect(notice).toBeInViewport({ ratio: 0.999 });
 });

@@ -139,7 +139,8 @@ export const liveProjectorShortcuts = addUnbound(
   shortcutsExcept(
     ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
     ['spaceTime', ...PAGE_ACTIONS],
-  ),
+    // A presenter may have only one hand free.
+  ).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
 );
 
 const taskShortcuts = addUnbound(slideArrowShortcuts, liveProjectorShortcuts);

@@ -27,7 +27,7 @@ export function VoteSteppers({ options, voteCounts, onCountChange }: Props) {
               {option}
             </span>
             <Button
-              aria-label={questionText.removeVote(option)}
+              aria-label={questionText.removeHand(option)}
               unavailable={count === 0}
               onClick={() => setCount(i, count - 1)}
             >
@@ -36,12 +36,12 @@ export function VoteSteppers({ options, voteCounts, onCountChange }: Props) {
             <input
               inputMode="numeric"
               autoComplete="off"
-              aria-label={questionText.votesFor(option)}
+              aria-label={questionText.handsFor(option)}
               value={count}
               onFocus={({ currentTarget }) => currentTarget.select()}
               onChange={({ currentTarget }) => setCount(i, Number(currentTarget.value.replaceAll(/\D/g, '')))}
             />
-            <Button aria-label={questionText.addVote(option)} onClick={() => setCount(i, count + 1)}>
+            <Button aria-label={questionText.addHand(option)} onClick={() => setCount(i, count + 1)}>
               +
             </Button>
           </li>

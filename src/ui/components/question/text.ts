@@ -41,9 +41,9 @@ export const questionText = {
   entry: (id: number, index: number) => `entry ${index} on S${id}`,
   oneOf: (items: readonly string[]) => formatList(items, 'or'),
   amount: (n: number, unit: string) => pluralize(n, unit.replace(/s$/, ''), unit).trim(),
-  voteCount: (n: number) => pluralize(n, 'vote', 'votes'),
+  answerCount: (n: number) => pluralize(n, 'answer', 'answers'),
 
-  votesFor: (option: string) => `Votes for ${option}`,
-  removeVote: (option: string) => `Remove a vote for ${option}`,
-  addVote: (option: string) => `Add a vote for ${option}`,
+  handsFor: (option: string) => `Hands for ${option}`,
+  removeHand: (option: string) => `Remove a hand for ${option}`,
+  addHand: (option: string) => `Count a hand for ${option}`,
 } as const;

@@ -62,7 +62,7 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
               <button
                 type="button"
                 className={styles.cover}
-                aria-label={slideText.countHandFor(letter)}
+                aria-label={questionText.addHand(letter)}
                 title={slideText.countHand}
                 // Keep a click from moving the focus, so that Enter still reveals the answer.
                 onMouseDown={(event) => event.preventDefault()}
@@ -80,12 +80,12 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
             {highestCount > 0 && <i className={styles.bar} style={{ width: `${(100 * count) / highestCount}%` }} />}
             <span className={styles.result}>
               {renderCountField?.(i)}
-              {isCorrect && <TickOrCross isCorrect label={slideText.correct} />}
+              {isCorrect && <TickOrCross isCorrect label={questionText.correct} />}
               {isRevealed && !isCorrect && i === chosenOption && (
                 <TickOrCross isCorrect={false} label={questionText.yourAnswer} />
               )}
               {highestCount > 0 && (
-                <b role="img" aria-label={slideText.answerCount(count)}>
+                <b role="img" aria-label={questionText.answerCount(count)}>
                   {count}
                 </b>
               )}

@@ -120,13 +120,13 @@ export const lessonPlayerText = {
   poll: {
     ask: 'Poll the class',
     title: 'Show of hands',
-    instructions: 'Count the votes, then reveal the answer.',
+    instructions: 'Count the hands, then reveal the answer.',
     reveal: 'Reveal',
     clear: 'Clear',
     close: 'Close',
-    total: (n: number) => `${pluralize(n, 'vote', 'votes')} counted so far.`,
+    total: (n: number) => `${pluralize(n, 'answer', 'answers')} counted so far.`,
     bar: (option: string, n: number, total: number, right: boolean) =>
-      `${option}: ${n} of ${pluralize(total, 'vote', 'votes')}${right ? ', correct' : ''}`,
-    chart: 'Votes for each answer',
+      `${option}: ${n} of ${pluralize(total, 'answer', 'answers')}${right ? ', correct' : ''}`,
+    chart: 'Hands for each option',
   },
 } as const;

@@ -3,7 +3,6 @@ import { sum } from 'd3';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { questionText } from '../../components/question/text.ts';
 import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
-import { slideText } from '../../components/slide/text.ts';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import styles from './projector.module.css';
@@ -24,7 +23,7 @@ export function HandCountStatus({ handCounts }: Pick<OpenLesson, 'handCounts'>) 
   const isTyping = useStore((state) => state.isTypingHandCounts);
   const total = sum(handCounts);
   // The total stays hidden during typing, because it would reveal the first option's count.
-  const message = isTyping ? projectorText.howToType : total > 0 ? slideText.answerCount(total) : '';
+  const message = isTyping ? projectorText.howToType : total > 0 ? questionText.answerCount(total) : '';
   return (
     <div className={styles.handCount}>
       <b role="status">{message}</b>
@@ -68,7 +67,7 @@ function HandCountField({ option }: { readonly option: number }) {
     <input
       ref={field}
       className={styles.countField}
-      aria-label={projectorText.handsFor(questionText.optionLetter(option))}
+      aria-label={questionText.handsFor(questionText.optionLetter(option))}
       value={digits}
       inputMode="numeric"
       autoComplete="off"

@@ -17,7 +17,6 @@ export const projectorText = {
   leave: 'Exit presentation',
   typeCounts: 'Type counts',
   howToType: 'Type each count, then Enter',
-  handsFor: (letter: string) => `Hands for ${letter}`,
   undoHand: 'Undo the last hand',
   blank: 'The screen is blank. Press any key to show it again.',
   why: 'Why?',
