@@ -6,6 +6,7 @@ import { range } from 'd3';
 import type { Tiling } from '../../geometry/time-axis/tiling.ts';
 import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts';
 import { joinSegments, type RoleSegment, segmentAt } from '../../geometry/timeline/role-bars.ts';
+import type { LeasePeriod } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { TimelineData, TimelineCommit, TimelineMark, TimelineConfiguration } from '../../store/index.ts';
 
@@ -165,6 +166,11 @@ export function linkCutIntervalsOf(tiles: readonly TimelineTile[]): readonly Lin
   for (const { timeline } of tiles) for (const cut of timeline.partitions) cuts.set(cut.at, cut);
   return [...cuts.values()];
 }
+
+/** Returns each lease according to the newest tile that includes it, because an older tile may lack its renewals. */
+export const leasesOf = (tiles: readonly TimelineTile[]): readonly LeasePeriod[] => [
+  ...new Map(tiles.flatMap(({ timeline }) => timeline.leases ?? []).map((lease) => [lease.event, lease])).values(),
+];
 
 /** Returns a server's term at the given time, or 0 if the tiles don't cover it. */
 export const termAt = (tiles: readonly TimelineTile[], server: number, at: Micros): number =>

@@ -5,7 +5,13 @@ import { actions, type Bookmark, useStore } from '../../store/index.ts';
 import { type RovingCell, useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { RowHeader, type ServerRows, scrollRows } from '../../components/timeline/server-rows.tsx';
-import { commitsOf, headerMarksOf, lifelineSegmentsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import {
+  commitsOf,
+  headerMarksOf,
+  leasesOf,
+  lifelineSegmentsOf,
+  type TimelineTile,
+} from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { useBranchBookmarks } from '../../hooks/use-branch-bookmarks.ts';
 import type { HighlightRing } from './overlays.tsx';
@@ -143,7 +149,7 @@ const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmar
   })),
 ];
 
-/** Returns a server's role periods and its latest `maxCommits` commits, in chronological order. */
+/** Returns a server's role periods, its leases and its latest `maxCommits` commits, in chronological order. */
 function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: number): readonly GridCell[] {
   const [from, to] = [tiles[0]?.from ?? 0, tiles.at(-1)?.to ?? 0];
   const segments = lifelineSegmentsOf(tiles, id);
@@ -166,5 +172,14 @@ function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: num
       at,
       activate: () => actions.seekEvent(event),
     }));
-  return sort<GridCell>([...periods, ...commits], (a, b) => a.at - b.at);
+  const leases = leasesOf(tiles)
+    .filter(({ server }) => server === id)
+    .map(({ event, at, until }) => ({
+      key: `lease ${event}`,
+      name: timelineText.lease(id, at, until),
+      at: Math.max(at, from),
+      until: Math.min(until, to),
+      activate: () => actions.seekEvent(event),
+    }));
+  return sort<GridCell>([...periods, ...leases, ...commits], (a, b) => a.at - b.at);
 }

@@ -4,6 +4,7 @@ import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { edgeTermsAt } from '../../geometry/timeline/edge-terms.ts';
 import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
 import { PartitionBands } from '../../components/timeline/shapes.tsx';
 import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
@@ -27,6 +28,7 @@ import {
   linkCutIntervalsOf,
   headerMarksOf,
   configurationSpansOf,
+  leasesOf,
   lifelineSegmentsOf,
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
@@ -63,6 +65,8 @@ interface Props {
   /** Zooms to the heartbeat round at `x`, or back out. */
   readonly onZoomToHeartbeat: (x: number) => void;
 }
+
+const LeaseBars = lazyComponent(async () => (await import('./LeaseBars.tsx')).LeaseBars);
 
 /** Two term bullets that are closer than this many pixels overlap. */
 const BULLET_WIDTH = 20;
@@ -198,6 +202,7 @@ export const TimelinePlot = memo(function TimelinePlot({
             {tiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
+            {leasesOf(tiles).length > 0 && <LeaseBars {...layerProps} height={allRowsHeight(layout)} />}
             {causalChain && <CausalChainOverlay {...layerProps} chain={causalChain} />}
             <SelectedMessageOverlay {...layerProps} />
             {tiles.map((tile) => (

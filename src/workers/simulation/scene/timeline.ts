@@ -100,7 +100,9 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
     leases: leases.filter(({ until }) => until > startAt),
     leaseDuration: leaseDuration(world.settings),
     leaderlessPeriods: leaderlessPeriodsOf(history, start, now),
-    linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(changesLinks).map(instantOf)], now),
+    linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(changesLinks).map(instantOf)], now).filter(
+      (faults) => concernsServers(faults, servers),
+    ),
     messages: messages.filter(({ sent }) => sent.at >= startAt),
     operations: timedOperations(history, clients, startAt),
   };
@@ -177,7 +179,17 @@ function linkFaultsOf(history: History, changes: readonly Instant[], now: Instan
     if (isUnchanged) periods[periods.length - 1] = { ...previous!, until };
     else periods.push({ from, until, sides, cuts, degradedLinks });
   });
-  return periods.filter(({ cuts, degradedLinks }) => cuts.length + degradedLinks.length > 0);
+  return periods;
+}
+
+/** Whether a faulty link connects two of the servers, or one of the servers is on the smaller side of a partition. */
+function concernsServers({ sides, cuts, degradedLinks }: LinkFaults, servers: readonly ServerId[]): boolean {
+  const links = [...cuts, ...degradedLinks.map(({ from, to }) => [from, to])];
+  const minorities = sides.filter((side) => 2 * side.length <= sides.flat().length);
+  return (
+    links.some((ends) => ends.every((id) => servers.includes(id))) ||
+    minorities.flat().some((id) => servers.includes(id))
+  );
 }
 
 function timedMessages(history: History, focus: Focus, since: Moment): readonly TimedMessage[] {

@@ -185,16 +185,10 @@ export const readIndexLesson: Lesson = {
           headline: 'ReadIndex costs heartbeats, but no log entry',
           caption: 'S3 returns 2 as soon as a majority has replied.',
           focus: {
-            views: ['timeline'],
+            views: ['logs'],
             servers: [3, 4, 5],
             clients: [2],
-            fields: ['pendingReads'],
-            messages: [
-              { type: 'ClientRequest' },
-              { type: 'ClientResponse' },
-              { type: 'AppendEntries', from: 3 },
-              { type: 'AppendEntriesResponse', to: 3 },
-            ],
+            messages: [{ type: 'AppendEntriesResponse', to: 3, only: 'delivered' }],
           },
         },
       },
@@ -206,8 +200,8 @@ export const readIndexLesson: Lesson = {
         'The partition heals. S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, ' +
         'but the history is linearizable.',
       slide: {
-        headline: 'C1 waits a long time but gets the latest value',
-        caption: 'After the partition heals, S1 steps down and redirects C1 to S3. The history is linearizable.',
+        headline: 'After the partition heals, C1 gets the latest value',
+        caption: 'S1 steps down and redirects C1 to S3. C1 had to wait a long time, but the history is linearizable.',
         focus: {
           views: ['timeline'],
           servers: [1, 3],
@@ -253,8 +247,8 @@ export const readIndexLesson: Lesson = {
           messages: [
             { type: 'ClientRequest' },
             { type: 'ClientResponse' },
-            { type: 'AppendEntries', from: 3 },
-            { type: 'AppendEntriesResponse', to: 3 },
+            { type: 'AppendEntries', from: 3, only: 'delivered' },
+            { type: 'AppendEntriesResponse', to: 3, only: 'delivered' },
           ],
         },
         since: 'waits',

@@ -74,7 +74,7 @@ export const readIndexOnNewLeader: Lesson = {
         answerSlide: {
           headline: 'S2’s commitIndex is too low, so the read is stale',
           caption: 'The readIndex is 2, which does not cover the completed write x=2.',
-          focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1], fields: ['pendingReads'] },
+          focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1], fields: ['pendingReads'], spacing: 'events' },
           since: 'cut',
         },
       },
@@ -143,15 +143,10 @@ export const readIndexOnNewLeader: Lesson = {
           'An entry from its term must be committed, a majority must acknowledge its heartbeats, and lastApplied must reach the readIndex.',
         focus: {
           views: ['timeline'],
-          servers: [2, 3],
+          servers: [2],
           clients: [1],
           fields: ['pendingReads'],
-          messages: [
-            { type: 'ClientRequest' },
-            { type: 'ClientResponse' },
-            { type: 'AppendEntries', from: 2 },
-            { type: 'AppendEntriesResponse', to: 2 },
-          ],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
         since: 's2-leads',
       },

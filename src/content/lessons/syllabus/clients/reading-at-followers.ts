@@ -68,8 +68,8 @@ export const followerReads: Lesson = {
           'returned an older value than its first.',
         answerSlide: {
           headline: 'C1 reads 2 and then the older value 1',
-          caption: 'Neither follower had applied x=2 yet.',
-          focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['stateMachine'] },
+          caption: 'When C1 read 2 from S1, neither follower had applied x=2 yet.',
+          focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['lastApplied'] },
           since: 'slow',
         },
       },
@@ -87,7 +87,13 @@ export const followerReads: Lesson = {
       slide: {
         headline: 'With monotonic reads, clients send an index',
         caption: 'C1 has seen index 3, and C3 is a new client. S3 has applied only entry 2.',
-        focus: { views: ['timeline'], servers: [1, 3], clients: [1, 3], fields: ['stateMachine'] },
+        focus: {
+          views: ['timeline'],
+          servers: [1, 3],
+          clients: [1, 3],
+          fields: ['stateMachine'],
+          messages: [{ type: 'ClientResponse', fields: ['index'] }],
+        },
         since: 'slow',
       },
       question: {
@@ -123,10 +129,9 @@ export const followerReads: Lesson = {
           caption: 'S3 delays C1’s read until it has applied entry 3, but it serves C3 immediately.',
           focus: {
             views: ['timeline'],
-            servers: [3],
+            servers: [1, 3],
             clients: [1, 3],
             fields: ['pendingReads', 'lastApplied'],
-            messages: [{ type: 'ClientRequest', fields: ['seen'] }, { type: 'ClientResponse' }],
           },
         },
       },
@@ -144,7 +149,7 @@ export const followerReads: Lesson = {
       slide: {
         headline: 'Followers ask their leader for a readIndex',
         caption: 'C1 reads x from S2, and C2 reads x from S4.',
-        focus: { views: ['cluster'], clients: [1, 2], messages: [{ type: 'ClientRequest' }] },
+        focus: { views: ['cluster'], clients: [1, 2] },
         since: 'asked',
       },
       question: {

@@ -93,6 +93,7 @@ export const retriesAndSessions: Lesson = {
           headline: 'The retry executes x+1 a second time',
           caption: 'The retry becomes a second log entry, and nothing links it to the first.',
           focus: { views: ['logs'], servers: [2, 3], entries: [{ index: 3 }, { index: 5 }], fields: ['stateMachine'] },
+          since: 's2-leads',
         },
       },
     },
@@ -133,7 +134,7 @@ export const retriesAndSessions: Lesson = {
           'When S2 applied entry 6, it found the same sequence number in C1’s session. S2 skipped the duplicate ' +
           'command and returned the saved response from entry 4 (CL-3).',
         answerSlide: {
-          headline: 'S2 skips the duplicate and returns the saved response',
+          headline: 'S2 skips the duplicate and returns the saved result',
           caption: 'C1’s session still has the response from entry 4.',
           focus: {
             views: ['logs'],
@@ -174,9 +175,9 @@ export const retriesAndSessions: Lesson = {
         'Servers therefore check for duplicates when they apply an entry. Every server executes the command in ' +
         'entry 4 and skips the duplicate in entry 5.',
       slide: {
-        headline: 'Servers check for duplicates when they apply entries',
+        headline: 'Servers detect duplicates when they apply entries',
         caption: 'Every server executes the command in entry 4 and skips the duplicate in entry 5, so x is 1.',
-        focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }], fields: ['stateMachine'] },
+        focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }], fields: ['stateMachine', 'sessions'] },
       },
     },
     {
@@ -191,18 +192,8 @@ export const retriesAndSessions: Lesson = {
         headline: 'A snapshot includes the sessions',
         caption:
           'S3 received a snapshot instead of the original x+1 entry, and it still recognizes the retry as a duplicate.',
-        focus: {
-          views: ['timeline'],
-          servers: [1, 3],
-          clients: [1],
-          fields: ['snapshot', 'sessions'],
-          messages: [
-            { type: 'ClientRequest' },
-            { type: 'ClientResponse' },
-            { type: 'InstallSnapshot', only: 'delivered' },
-          ],
-        },
-        since: 'sent',
+        focus: { views: ['logs'], servers: [3], entries: [{ index: 6 }], fields: ['stateMachine', 'sessions'] },
+        since: 'once',
       },
     },
     {
@@ -258,7 +249,7 @@ export const retriesAndSessions: Lesson = {
           'The servers reject a command whose session has expired (CL-4). The command is not executed twice, but ' +
           'C1 does not find out whether it was executed at all.',
         answerSlide: {
-          headline: 'After its session expires, C1 cannot learn the outcome',
+          headline: 'Without its session, C1 cannot learn the outcome',
           caption: 'S1 rejects the retry, so the command is not executed twice.',
           focus: {
             views: ['timeline'],

@@ -30,7 +30,7 @@ export const staleRead: Lesson = {
       slide: {
         headline: 'A read overlaps a write',
         caption: 'Each bar runs from a request to its response.',
-        focus: { views: ['timeline'], servers: [], clients: [1, 2] },
+        focus: { views: ['timeline'], servers: [], clients: [1, 2], spacing: 'events' },
         since: 'overlap',
       },
       question: {
@@ -169,8 +169,8 @@ export const staleRead: Lesson = {
             servers: [1, 3],
             clients: [2, 1],
             fields: ['stateMachine'],
-            messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
           },
+          since: 'unknown',
         },
       },
     },

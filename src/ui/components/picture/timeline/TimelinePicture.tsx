@@ -2,13 +2,14 @@ import { Fragment } from 'react';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
-import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { placeLabels } from '../../../geometry/picture/timeline/labels.ts';
 import { layOutPlot, MIN_WIDE_PLOT } from '../../../geometry/picture/timeline/plot.ts';
 import { leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
+import { LEASE_OVERLAP_LABEL } from '../../timeline/lease-text.ts';
 import { TermColor } from '../parts/TermColor.tsx';
 import type { PictureViewProps } from '../types.ts';
 import { axisLayer } from './axis-layer.tsx';
@@ -31,9 +32,11 @@ import {
   lifelineLayer,
   type RowDetails,
   rowHeadLayer,
+  STATE_MACHINE_ROOM,
+  stateMachineLayer,
   symbolLayer,
 } from './server-layers.tsx';
-import { clockLines, describeTimeline, OVERLAP_LABEL } from './text.ts';
+import { clockLines, describeTimeline } from './text.ts';
 import styles from './timeline.module.css';
 
 /** One row for each server and client in the focus, with time running to the right. */
@@ -50,7 +53,16 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
   const visibleLeases = timeline.leases.filter((lease) => !hidesVerdicts || !isStretched(lease, timeline));
   const overlaps = hidesVerdicts ? [] : leaseOverlaps(timeline.leases);
   const hasClockDrift = timeline.servers.some(({ server }) => scene.servers[server - 1]!.clockRate !== undefined);
-  const detailsOf = (server: ServerState) => rowDetails(scene, server, hasClockDrift, width);
+  const detailsOf = (server: ServerState): RowDetails | null =>
+    hasClockDrift
+      ? { lines: clockLines(server, width < MIN_WIDE_PLOT), isWarning: server.clockRate !== undefined }
+      : null;
+  // Leases and timers extend past the current time, where the state machine would be written.
+  const showsStateMachines =
+    scene.focus.fields?.includes('stateMachine') === true &&
+    timeline.leases.length === 0 &&
+    timeline.servers.every(({ timer }) => timer === null) &&
+    height / (timeline.servers.length + (scene.focus.clients?.length ?? 0) + 1) >= 56;
   const detailLines = timeline.servers.flatMap(({ server }) => detailsOf(scene.servers[server - 1]!)?.lines ?? []);
   const labelSize = operationLabelSize(hasServers, width);
 
@@ -59,12 +71,15 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     height,
     detailsWidth: Math.max(0, ...detailLines.map((line) => lineWidth(line, 22, true))),
     lastTime: lastTimeOf(timeline, visibleLeases.includes(timeline.leases[0]!)),
-    trailingLabels: operations
-      .filter((operation) => hasServers && operation.outcome === 'done' && operation.retries === undefined)
-      .map((operation) => ({
-        after: operationEnd(operation, timeline.now),
-        width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, labelSize, operation.isWrong) + 16,
-      })),
+    trailingLabels: [
+      ...operations
+        .filter((operation) => hasServers && operation.outcome === 'done' && operation.retries === undefined)
+        .map((operation) => ({
+          after: operationEnd(operation, timeline.now),
+          width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, labelSize, operation.isWrong) + 16,
+        })),
+      ...(showsStateMachines ? [{ after: timeline.now, width: STATE_MACHINE_ROOM }] : []),
+    ],
   });
   const rows = plot.serverIds.map((id, i) => ({
     server: scene.servers[id - 1]!,
@@ -107,6 +122,7 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, detailsOf(server))),
     ...plot.clientIds.map((client, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
     ...timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults)),
+    ...(showsStateMachines ? rows.map(({ server, y }) => stateMachineLayer(plot, server, y)) : []),
     ...verdictLayers,
     ...barLayers,
     ...operationLayers,
@@ -130,7 +146,7 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
   const omittedCount =
     timeline.servers.length + (scene.focus.clients?.length ?? 0) - rows.length - plot.clientIds.length;
   const verdicts = [
-    ...overlaps.map(() => OVERLAP_LABEL),
+    ...overlaps.map(() => LEASE_OVERLAP_LABEL),
     ...operations.filter(({ isWrong }) => isWrong).map(({ client }) => `C${client}’s result is not linearizable`),
   ];
   return (
@@ -178,27 +194,4 @@ function lastTimeOf({ now, leases: [lease], servers }: SceneTimeline, showsLease
     timer && (timer.kind === 'electionTimer' || timer.at < (lease?.until ?? 0)) ? [timer.until] : [],
   );
   return Math.max(now.at, ...[...timers, showsLease ? lease!.until : 0].filter(Number.isFinite));
-}
-
-const MAX_VALUE_WIDTH = 110;
-
-function rowDetails({ focus }: Scene, server: ServerState, hasClockDrift: boolean, width: number): RowDetails | null {
-  if (hasClockDrift) {
-    const lines = width >= MIN_WIDE_PLOT ? clockLines(server) : ['Clock', `${server.clockRate ?? 100}%`];
-    return { lines, isWarning: server.clockRate !== undefined };
-  }
-  if (!focus.fields?.includes('stateMachine')) return null;
-  const pairs = server.store.map((pair) => pair.join('='));
-  const fits = server.storeSize <= 2 && pairs.every((pair) => lineWidth(pair, 22, true) <= MAX_VALUE_WIDTH);
-  const lines =
-    server.storeSize === 0
-      ? ['no data']
-      : fits
-        ? pairs
-        : [`${server.storeSize} ${server.storeSize === 1 ? 'key' : 'keys'}`];
-  return {
-    lines: lines.length === 1 && server.storeSize > 0 ? ['has', ...lines] : lines,
-    isWarning: false,
-    draws: `field:stateMachine:${server.id}`,
-  };
 }

@@ -7,9 +7,10 @@ import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import type { LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
+import { LEASE_OVERLAP_LABEL, leaseName } from '../../timeline/lease-text.ts';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { OVERLAP_LABEL, timerLabels } from './text.ts';
+import { timerLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 /** A server's row, and the boxes of the symbols on it. */
@@ -83,7 +84,7 @@ export function leaseLayer(
   const halfHeight = leaseHalfHeight(plot);
   const band = { top: y - halfHeight, bottom: y + halfHeight };
   const duration = formatDuration(timeline.leaseDuration);
-  const name = `S${server.id}’s lease`;
+  const name = leaseName(server.id);
   const label = (
     texts: readonly string[],
     spots: readonly LabelSpot[],
@@ -149,7 +150,7 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap): L
   const spots = spotsInBand(left, right, top, clientsTop);
   return {
     labels: [
-      { texts: [[OVERLAP_LABEL]], spots, size: plot.serverPitch >= 100 ? 28 : 22, isBold: true, tone: 'danger' },
+      { texts: [[LEASE_OVERLAP_LABEL]], spots, size: plot.serverPitch >= 100 ? 28 : 22, isBold: true, tone: 'danger' },
     ],
     shapes: (
       <>

@@ -1,6 +1,6 @@
 /** Draws what happens between the rows: partitions, faulty links and messages. */
 import type { LinkFaults, TimedMessage } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
 import { spotsAlong } from '../../../geometry/picture/timeline/labels.ts';
 import { partitionBorders, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
@@ -10,12 +10,15 @@ import { describeMessage, messageLines, messageToken } from '../parts/message-te
 import { PictureText } from '../parts/PictureText.tsx';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
+import type { Tone } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import type { Layer, TimelineLabel } from './layer.ts';
 import { linkFaultLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 const BAND_HEIGHT = 14;
+/** A fault that has only just begun extends past the current time, to have room for its label. */
+const MIN_ONGOING_WIDTH = 260;
 const SIZE = 22;
 
 /** The band is closer to the row above it, because the row below has its labels on that side. */
@@ -29,7 +32,9 @@ export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonl
   const ys = borders.length > 0 ? borders.map((row) => bandY(plot, row)) : [plot.linkLaneY];
   const left = plot.x(faults.from);
   const isOngoing = faults.until.event === plot.timeline.now.event;
-  const right = isOngoing ? plot.right : plot.x(faults.until);
+  const right = isOngoing
+    ? Math.min(plot.right, Math.max(plot.x(faults.until) + 12, left + MIN_ONGOING_WIDTH))
+    : plot.x(faults.until);
   const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
   const text = texts.find((candidate) => lineWidth(candidate, SIZE, true) + 44 <= right - left);
   const gap = { left: left + 22, right: left + 22 + (text ? lineWidth(text, SIZE, true) + 12 : 0) };
@@ -85,6 +90,7 @@ interface MessageArrow {
 const IN_FLIGHT_WIDTH = 36;
 /** Equal labels are repeated only if their arrows are at least this far apart. */
 const REPEAT_DISTANCE = 320;
+const WRAP_WIDTH = 220;
 
 /** An arrow ends at the edge of any of the `obstacles` that lies on its row. */
 export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Layer {
@@ -114,7 +120,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
                 <Arrow
                   from={from}
                   to={to}
-                  tone="term"
+                  tone={toneOf(message)}
                   thickness={isDense ? 2 : 3.5}
                   isDashed={message.status === 'inFlight'}
                 />
@@ -151,13 +157,19 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
     )
     .flatMap((faults) => partitionBorders(faults, serverIds).map((row) => bandY(plot, row)));
   const shares = bandYs.map((y) => (y - from.y) / (to.y - from.y)).filter((share) => share > 0 && share < 1);
+  // The cross stays clear of the rows in between, where it would look like an arrival.
+  const lossShare =
+    message.lossReason === 'down' ? 0.85 : Math.min(0.6, (0.45 * plot.serverPitch) / Math.abs(to.y - from.y));
   const isBlocked = message.lossReason === 'cut' && message.client === undefined && shares.length > 0;
   return {
     message,
     from,
-    to: pointBetween(from, to, isBlocked ? Math.min(...shares) : message.lossReason === 'down' ? 0.85 : 0.6),
+    to: pointBetween(from, to, isBlocked ? Math.min(...shares) : lossShare),
   };
 }
+
+/** Messages of clients have no term. */
+const toneOf = ({ client }: TimedMessage): Tone => (client === undefined ? 'term' : 'ink');
 
 const linesOf = (message: TimedMessage): readonly string[] => {
   const [name, ...fields] = messageLines(message);
@@ -184,11 +196,21 @@ function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]):
   const { message } = group[0]!;
   const lines = linesOf(message);
   return {
-    texts: lines.length > 1 ? [lines, [lines.join(', ')], lines.slice(0, 1)] : [lines],
-    spots: group.slice(0, 8).flatMap(({ from, to }) => spotsAlong(from, to, serverPitch)),
+    texts: [
+      lines,
+      [lines.join(', ')],
+      lines.flatMap((line) => wrapText(line, WRAP_WIDTH, SIZE, true)),
+      lines.slice(0, 1),
+    ],
+    // A response is labeled near its client, where there are fewer other messages.
+    spots: group
+      .slice(0, 8)
+      .flatMap(({ from, to }) =>
+        message.kind === 'clientAnswer' ? spotsAlong(to, from, serverPitch) : spotsAlong(from, to, serverPitch),
+      ),
     size: SIZE,
     isBold: true,
-    tone: 'term',
+    tone: toneOf(message),
     term: colorTermOfMessage(message.kind, message.term),
   };
 }

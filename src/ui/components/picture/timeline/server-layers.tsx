@@ -3,6 +3,7 @@ import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Instant, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
+import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
 import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { dropCrowdedSymbols, type RowSymbol, rowSymbols } from '../../../geometry/picture/timeline/symbols.ts';
@@ -14,17 +15,22 @@ import { describeServer } from '../parts/server-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { FAULT_LABELS, outcomeLabels } from './text.ts';
+import { FAULT_LABELS, outcomeLabels, stateMachineText } from './text.ts';
 import styles from './timeline.module.css';
 
 /** Half the thickness of a leader's line. */
 export const LEADER_HALF_HEIGHT = 10;
 
+const STATE_MACHINE_TITLE = 'State machine';
+const STATE_MACHINE_OFFSET = 26;
+const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, 22);
+/** The room that `stateMachineLayer` needs after the current time. */
+export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
+
 /** Text next to a server's symbol. */
 export interface RowDetails {
   readonly lines: readonly string[];
   readonly isWarning: boolean;
-  readonly draws?: string;
 }
 
 export function rowHeadLayer(plot: TimelinePlot, server: ServerState, y: number, details: RowDetails | null): Layer {
@@ -51,7 +57,6 @@ export function rowHeadLayer(plot: TimelinePlot, server: ServerState, y: number,
             size={22}
             isBold={details.isWarning}
             tone={details.isWarning ? 'danger' : 'muted'}
-            draws={details.draws}
           />
         )}
       </>
@@ -90,6 +95,28 @@ export function lifelineLayer({ x, timeline }: TimelinePlot, { segments }: Serve
   };
 }
 
+/** Writes the contents of a server's state machine at the end of its line, because they are those of the current time. */
+export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerState, y: number): Layer {
+  if (server.status === 'down') return {};
+  const left = x(timeline.now) + STATE_MACHINE_OFFSET;
+  return {
+    boxes: [{ left, right: left + STATE_MACHINE_WIDTH, top: y - 28, bottom: y + 28 }],
+    shapes: (
+      <>
+        <PictureText x={left} y={y - 14} text={STATE_MACHINE_TITLE} size={22} tone="muted" />
+        <PictureText
+          x={left}
+          y={y + 14}
+          text={stateMachineText(server, STATE_MACHINE_WIDTH)}
+          size={24}
+          isBold
+          draws={`field:stateMachine:${server.id}`}
+        />
+      </>
+    ),
+  };
+}
+
 /** `barHalfHeight` is half the height of the thickest bar on the row, which the labels must clear. */
 export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, barHalfHeight: number): Layer {
   const { x, serverPitch, serverRadius, left } = plot;
@@ -116,7 +143,13 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       [LEADER_HALF_HEIGHT + 4, 21, 30, barHalfHeight + 2].toSorted((a, b) => a - b),
       side,
     );
-    return { texts: singleLines(texts), spots, size: 22, isBold: false, tone: 'ink' };
+    return {
+      texts: texts.flatMap((text) => [[text], wrapText(text, Math.max(150, 0.6 * lineWidth(text, 22)), 22)]),
+      spots,
+      size: 22,
+      isBold: false,
+      tone: 'ink',
+    };
   };
   // A lease depends on whether the clock stops too.
   const pauseLabels = ({ kind, event }: RowSymbol): readonly string[] =>

@@ -1,6 +1,12 @@
 /** The labels of the timeline picture, and its description for screen readers. */
 import type { EventOutcome } from '../../../../history/index.ts';
-import { configurationText, formatDuration, formatEntryRange, serversText } from '../../../../narration/index.ts';
+import {
+  configurationText,
+  formatDuration,
+  formatEntryRange,
+  pluralize,
+  serversText,
+} from '../../../../narration/index.ts';
 import { operationSentence, operationTimesText } from '../../../../narration/linearizability/operation-text.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type {
@@ -9,11 +15,10 @@ import type {
   SceneTimeline,
   TimerPeriod,
 } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
 import { timelineText } from '../../timeline/text.ts';
 import { describeMessage } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
-
-export const OVERLAP_LABEL = 'The leases overlap';
 
 /** Returns alternative labels for something that a server did, longest first. */
 export function outcomeLabels(outcome: EventOutcome): readonly string[] {
@@ -24,7 +29,7 @@ export function outcomeLabels(outcome: EventOutcome): readonly string[] {
     case 'learnsCommit':
       return [`commitIndex ${outcome.lastIndex}`];
     case 'applies':
-      return [`Applied entry ${outcome.index}`, `Applied ${outcome.index}`];
+      return [`Applied ${outcome.command || `entry ${outcome.index}`}`, `Applied ${outcome.index}`];
     case 'transfersLeadership':
       return [`Began a transfer to S${outcome.to}`, `Transfer to S${outcome.to}`];
     case 'abortsTransfer':
@@ -36,7 +41,7 @@ export function outcomeLabels(outcome: EventOutcome): readonly string[] {
     case 'skipsCommand':
       return [`Skipped ${outcome.command} in entry ${outcome.index}`, `Skipped entry ${outcome.index}`];
     case 'expiresSession':
-      return ['A session expired'];
+      return ['Evicted a session'];
     case 'queuesRead':
       return waitingReadLabels(outcome);
     default:
@@ -64,8 +69,17 @@ export function timerLabels({ kind, at, until }: TimerPeriod): readonly string[]
     : [`Election timeout: ${length}`, `Timeout: ${length}`, length];
 }
 
-export const clockLines = ({ clockRate }: ServerState): readonly string[] =>
-  clockRate === undefined ? ['Accurate', 'clock'] : ['Clock at', `${clockRate}% speed`];
+export function clockLines({ clockRate }: ServerState, isShort: boolean): readonly string[] {
+  if (isShort) return ['Clock', `${clockRate ?? 100}%`];
+  return clockRate === undefined ? ['Accurate', 'clock'] : ['Clock at', `${clockRate}% speed`];
+}
+
+/** Lists the keys and values of a state machine, or counts the keys if they don't fit. */
+export function stateMachineText({ store, storeSize }: ServerState, width: number): string {
+  if (storeSize === 0) return 'empty';
+  const text = store.map((pair) => pair.join('=')).join(', ');
+  return store.length === storeSize && lineWidth(text, 24, true) <= width ? text : pluralize(storeSize, 'key', 'keys');
+}
 
 /** Returns alternative labels for cut or slow links, longest first. */
 export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): readonly string[] {

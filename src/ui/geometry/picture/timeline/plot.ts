@@ -36,7 +36,7 @@ export interface PlotOptions {
 }
 
 export const MIN_WIDE_PLOT = 900;
-const MIN_DURATION = 10_000;
+const MIN_DURATION = 5000;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
 const LEAD_IN = 26;
 const LEAD_OUT = 44;
@@ -116,7 +116,7 @@ function stopsOf({ start, now, servers, linkFaults, messages, operations }: Scen
       0.6,
     ),
   ].filter(({ event }) => event > start.event);
-  return [...inner, ...stops([start, now], 0.1)];
+  return [...inner, ...stops([start], 0.1), ...stops([now], operations.some(({ to }) => to === Infinity) ? 1 : 0.1)];
 }
 
 /** If not all servers fit, those that are not plain followers come first. */

@@ -33,7 +33,8 @@ const MAX_PITCH = 170;
 /** A client's row is this share of a server's row, because a client has no labels above its line. */
 const CLIENT_SHARE = 0.56;
 /** A line is below the middle of its row if the row is high enough for labels above the line. */
-const MIN_PITCH_FOR_OFFSET = 90;
+const MIN_PITCH_FOR_OFFSET = 100;
+const MAX_LINE_OFFSET = 84;
 
 export function layOutRows(height: number, { servers, clients, hasLinkLane }: RowCounts): TimelineRows {
   const axisY = height >= MIN_HEIGHT_FOR_AXIS ? AXIS_HEIGHT : null;
@@ -47,14 +48,19 @@ export function layOutRows(height: number, { servers, clients, hasLinkLane }: Ro
   const space = bottom - top;
   const share = space / (serverCount + CLIENT_SHARE * clientCount);
   const clientPitch = Math.min(serverCount > 0 ? 90 : MAX_PITCH, Math.max(MIN_PITCH, CLIENT_SHARE * share));
-  const serverPitch = Math.min(MAX_PITCH, (space - clientCount * clientPitch) / Math.max(1, serverCount));
+  // Below the last server, the extra height goes to the messages between servers and clients.
+  const serverPitch = Math.min(
+    clientCount > 0 ? 1.6 * MAX_PITCH : MAX_PITCH,
+    (space - clientCount * clientPitch) / Math.max(1, serverCount),
+  );
   const serversTop = top + (space - serverCount * serverPitch - clientCount * clientPitch) / 2;
   const clientsTop = serversTop + serverCount * serverPitch;
-  const lineShare = serverPitch >= MIN_PITCH_FOR_OFFSET ? 0.62 : 0.5;
+  const lineOffset =
+    serverPitch < MIN_PITCH_FOR_OFFSET ? serverPitch / 2 : Math.min(MAX_LINE_OFFSET, 0.6 * serverPitch);
   return {
     axisY,
     linkLaneY: top - LANE_HEIGHT / 2 + 3,
-    serverYs: Array.from({ length: serverCount }, (_, i) => serversTop + (i + lineShare) * serverPitch),
+    serverYs: Array.from({ length: serverCount }, (_, i) => serversTop + lineOffset + i * serverPitch),
     clientYs: Array.from({ length: clientCount }, (_, i) => clientsTop + (i + 0.5) * clientPitch),
     serverPitch,
     clientPitch,

@@ -1,0 +1,66 @@
+import { memo } from 'react';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { LEASE_OVERLAP_LABEL, leaseName } from '../../components/timeline/lease-text.ts';
+import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
+import { leasesOf } from '../../components/timeline/tiles.ts';
+import { textWidth } from '../../geometry/text-width.ts';
+import { leaseOverlaps } from '../../geometry/timeline/lease-overlaps.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { useStore } from '../../store/index.ts';
+import styles from './LeaseBars.module.css';
+import type { TimelineLayerProps } from './overlays.tsx';
+
+interface Props extends TimelineLayerProps {
+  /** The height of all server and client rows, in pixels. */
+  readonly height: number;
+}
+
+const FONT_SIZE = 13;
+const LABEL_INSET = 6;
+
+/** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
+export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
+  const showsVerdicts = useStore(selectShowsVerdicts);
+  const leases = leasesOf(tiles);
+  // The last tile may be followed by the time that has passed since it was fetched.
+  const [first, last] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];
+  const x = (at: number) => (Math.max(first, Math.min(last, at)) - originTime) * scale;
+  const barHeight = Math.min(22, rowHeight - 2);
+  return (
+    <>
+      {(showsVerdicts ? leaseOverlaps(leases) : []).map(({ at, until }) => (
+        <rect key={at} className={styles.overlap} x={x(at)} width={x(until) - x(at)} height={height} />
+      ))}
+      {leases.map(({ server, term, at, until, event }) => {
+        const y = timelineRowY(ids, rowHeight, server);
+        if (y === undefined) return null;
+        const isOverlapping = showsVerdicts && leases.some((other) => other.event < event && other.until > at);
+        const texts = isOverlapping
+          ? [`${leaseName(server)}. ${LEASE_OVERLAP_LABEL}`, leaseName(server)]
+          : [leaseName(server)];
+        const fits = (text: string, left: number) =>
+          left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <= x(until);
+        const text = texts.find((candidate) => fits(candidate, x(at)));
+        // The start of a long lease scrolls out of view, so its name is repeated in every other tile.
+        const repeatXs = tiles
+          .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + 280 && fits(leaseName(server), x(from)))
+          .map(({ from }) => x(from));
+        return (
+          <g key={event} data-term={termColorSlot(term)} className={styles.lease} transform={`translate(0 ${y})`}>
+            <rect x={x(at)} y={-barHeight / 2} width={x(until) - x(at)} height={barHeight} rx={3} />
+            {text !== undefined && at >= first && (
+              <text x={x(at) + LABEL_INSET} y={4.5}>
+                {text}
+              </text>
+            )}
+            {repeatXs.map((left) => (
+              <text key={left} x={left + LABEL_INSET} y={4.5}>
+                {leaseName(server)}
+              </text>
+            ))}
+          </g>
+        );
+      })}
+    </>
+  );
+});
