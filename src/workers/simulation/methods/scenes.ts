@@ -4,7 +4,7 @@ import type { Run } from '../../../sim/index.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { SceneApi } from '../protocol.ts';
 import { buildScene } from '../scene/builder.ts';
-import { type ComparedRun, type ComparisonQuery, replayWithFeature, stopAtSameEvent } from '../scene/comparison.ts';
+import { type ComparedRun, type ComparisonQuery, followBranch, replayWithFeature } from '../scene/comparison.ts';
 import { outcomeOf } from '../scene/outcome.ts';
 import { currentHistory } from '../session/session.ts';
 import { openHistoryAt } from '../session/stop-conditions.ts';
@@ -19,7 +19,7 @@ export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi>
     if ('enabled' in query) return replayWithFeature(first, query.enabled, context.startDeadline(MAX_REPLAY_MS));
     if ('run' in query) return { history: open(query.run, query.moment), since: query.since };
     const branch = branchById(requireSession(context).branches, query.branch);
-    return branch === undefined ? null : stopAtSameEvent(first, branch.history);
+    return branch === undefined ? null : followBranch(first, branch.history, context.startDeadline(MAX_REPLAY_MS));
   }
 
   return {

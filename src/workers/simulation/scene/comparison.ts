@@ -3,7 +3,7 @@ import { forkWithSwitch } from '../../../history/branches/what-if.ts';
 import {
   type BranchId,
   catchUp,
-  currentMoment,
+  endMoment,
   eventById,
   eventsFrom,
   forkHistory,
@@ -47,18 +47,22 @@ export function replayWithFeature(
   const { world } = first.history;
   const whatIfSwitch = feature === 'rule' ? world.disabledRules[0] : feature;
   const replay = whatIfSwitch && forkWithSwitch(first.history, whatIfSwitch)?.history;
-  if (!replay) return null;
-  catchUp(replay, { events: Infinity, now: world.now + (world.isClockManual ? 0 : MAX_ARRIVAL_SHIFT) }, isOutOfTime);
-  return stopAtSameEvent(first, replay);
+  return replay ? stopAtSameEvent(first, replay, isOutOfTime) : null;
 }
 
-/** Returns a copy of `other` that stops at the message that the first run has just received, or else at the same time. */
-export function stopAtSameEvent(first: ComparedRun, other: History): ComparedRun {
-  const momentAt = (time: Micros): Moment => {
-    const { events, now } = worldAtTime(other, time);
-    return { events, now };
-  };
-  const { now } = currentMoment(first.history);
+/** Follows a copy of another branch, which may not have been simulated as far as the first run. */
+export function followBranch(first: ComparedRun, branch: History, isOutOfTime: () => boolean): ComparedRun {
+  const copy = forkHistory(branch, endMoment(branch));
+  copy.end.run = branch.end.run;
+  copy.isFrozen = branch.isFrozen;
+  return stopAtSameEvent(first, copy, isOutOfTime);
+}
+
+/** Runs `other`, and stops it at the message that the first run has just received, or else at the same time. */
+function stopAtSameEvent(first: ComparedRun, other: History, isOutOfTime: () => boolean): ComparedRun {
+  const { now, isClockManual } = first.history.world;
+  catchUp(other, { events: Infinity, now: now + (isClockManual ? 0 : MAX_ARRIVAL_SHIFT) }, isOutOfTime);
+  const momentAt = (time: Micros): Moment => ({ events: worldAtTime(other, time).events, now: time });
   const arrival = findSameArrival(first.history, other);
   const history = forkHistory(other, arrival === null ? momentAt(now) : momentAfter(other, arrival.id));
   return { history, since: momentAt(first.since.now) };
