@@ -18,6 +18,13 @@ import {
   wrongObservationOption,
 } from './testing/answers.ts';
 import { playThrough } from './testing/play-through.ts';
+import type { OptionId, ReadModeId, World } from '../../sim/index.ts';
+import { isOptionId } from '../../sim/settings/options.ts';
+
+function isEnabled({ disabledRules, options, clients }: World, feature: 'rule' | OptionId | ReadModeId): boolean {
+  if (feature === 'rule') return disabledRules.length === 0;
+  return isOptionId(feature) ? options[feature] === true : clients.readMode === feature;
+}
 import {
   countAcknowledgedCopies,
   logLengthOf,
@@ -128,11 +135,11 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         if (target.kind === 'entry')
           expect(target.index, message).toBeLessThanOrEqual(logLengthOf(world, target.server));
       }
-      // A comparison replays the run with the disabled rule or the given option turned on.
-      if (step.compareWithEnabled === 'rule')
-        expect(world.disabledRules, `${name}: the comparison must change something`).not.toEqual([]);
-      else if (step.compareWithEnabled)
-        expect(world.options[step.compareWithEnabled], `${name}: the comparison must change something`).not.toBe(true);
+      const comparison = step.slide?.comparison;
+      if (comparison && 'enabled' in comparison)
+        expect(isEnabled(world, comparison.enabled), `${name}: the comparison must change something`).toBe(false);
+      else if (comparison)
+        expect(playLessonRuns(lesson).get(comparison.run)?.markers.has(comparison.marker), name).toBe(true);
     }
   });
 

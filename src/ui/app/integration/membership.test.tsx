@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { within } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
 import {
@@ -13,7 +13,7 @@ import {
   queryButton,
   seekHeadline,
 } from '../../testing/playground.ts';
-import { user } from '../../testing/render-app.tsx';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 async function openWithLeaderS3(servers: number): Promise<void> {
   await openCluster({ seed: 3, servers });
@@ -58,4 +58,20 @@ test('leadership is transferred with a shortcut and from the context menu', asyn
   await seekHeadline(new RegExp(`^S${secondLeader} is the leader of term 2`));
   await chooseFromServerMenu(secondLeader, /^Transfer leadership/, new RegExp(`S${thirdLeader}`));
   await seekHeadline(new RegExp(`^S${thirdLeader} is the leader of term 3`));
+});
+
+test('Figure 10 opens as a quorum tally, and side by side with its replay', async () => {
+  const picture = (name: RegExp) => waitUntil(() => screen.queryByRole('img', { name }) !== null);
+  await renderApp('#figure-10');
+  await press('End');
+  await user.click(button('More playback actions'));
+  await user.click(screen.getByRole('menuitem', { name: /^Quorum tally/ }));
+  await picture(/No server is in both majorities/);
+  await press('Escape');
+
+  await user.click(screen.getByRole('tab', { name: /^Safety/ }));
+  await user.click(button('Compare both runs'));
+  await waitUntil(() => queryButton('Show side by side') !== null);
+  await user.click(button('Show side by side'));
+  await picture(/^With joint consensus: No violation/);
 });

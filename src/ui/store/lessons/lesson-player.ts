@@ -89,7 +89,7 @@ interface Dependencies {
   readonly seek: Pick<SeekActions, 'seekEvent'>;
   readonly capture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
-  readonly branchActions: Pick<BranchActions, 'compareWithBranch' | 'startWhatIfReplay'>;
+  readonly branchActions: Pick<BranchActions, 'compareWithBranch'>;
   readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
   readonly progress: ProgressTracker;
 }
@@ -173,11 +173,8 @@ export function createLessonPlayer({
 
   function afterArriving({ steps }: Lesson, position: LessonPosition): void {
     const { step, phase } = position;
-    const { task, compareWithEnabled } = steps[step]!;
+    const { task } = steps[step]!;
     if (phase === 'doingTask' && task !== undefined) void awaitTask(task, position);
-    // A 'rule' comparison replays the run with the first disabled rule enabled again.
-    const whatIfChange = compareWithEnabled === 'rule' ? getState().disabledRules[0] : compareWithEnabled;
-    if (phase === 'reading' && whatIfChange !== undefined) branchActions.startWhatIfReplay(whatIfChange, true);
   }
 
   async function awaitTask(
@@ -188,7 +185,7 @@ export function createLessonPlayer({
       dispatch({ kind: 'taskDone' });
   }
 
-  /** Moves the run to match the lesson. If `arrived` is true, also starts the step's task or comparison. */
+  /** Moves the run to match the lesson. If `arrived` is true, also starts the step's task. */
   async function syncRun(arrived: boolean): Promise<void> {
     const { lesson } = getState();
     const problem = await driveRun((target) => target);

@@ -1,13 +1,15 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
-import { advanceToPhase, TEST_LESSON, currentLessonPosition, eventually } from '../testing/lessons.ts';
+import { describe, expect, test } from 'vitest';
+import { LESSONS } from '../../../content/lessons/index.ts';
+import { advanceToPhase, currentLessonPosition, eventually } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
+import { slideAt } from '../../../content/lessons/slides.ts';
+import { liveSceneQuery } from './slide-queries.ts';
 import type { LessonProgress } from './state.ts';
 
 // Tests how lessons control their runs, and the runs that prove quiz answers. `playbackLimit` is the moment at
-// which a lesson holds the run. `comparedBranch` is the branch that is shown for comparison, or 0 for none.
+// which a lesson holds the run.
 
 /** Advances to the next task, and gives the lesson time to start watching the task's condition. */
 async function advanceToTask(testStore: TestStore): Promise<void> {
@@ -120,35 +122,15 @@ test(
   },
 );
 
-test('a comparison step shows a run with a disabled rule next to the same run with the rule enabled', async () => {
-  const steps = [
-    { id: 'broken', text: 'It is lost.', startMarker: 'end' },
-    { id: 'both', text: 'With the rule it is not.', compareWithEnabled: 'rule' as const },
-  ];
-  (LESSONS as Lesson[]).push({ ...TEST_LESSON, id: 'two-branches', runs: { one: { scenario: 'figure-8' } }, steps });
-  onTestFinished(() => void (LESSONS as Lesson[]).pop());
+test('a comparison step shows a replay with the rule enabled, and leaves the open run unchanged', async () => {
   const testStore = await startTestStore();
   const { actions, state } = testStore;
-  await actions.openLesson('two-branches', 'both');
+  await actions.openLesson('two-majorities', 'with-the-rule');
   await advanceToPhase(testStore, 'reading');
-  await eventually(() => expect(state()).toMatchObject({ comparedBranch: 1, disabledRules: [] }));
-  expect(state().branches).toHaveLength(2);
-  await actions.goToLessonStep(0);
-  await advanceToPhase(testStore, 'reading', 'asking');
-  expect(state()).toMatchObject({ comparedBranch: 0, branch: 1 });
-});
-
-test('a comparison step shows that with PreVote, a rejoining server does not raise the term', async () => {
-  const testStore = await startTestStore();
-  const { actions, state } = testStore;
-  await actions.openLesson('back-with-term-17', 'side-by-side');
-  await advanceToPhase(testStore, 'reading');
-  await eventually(() => expect(state()).toMatchObject({ comparedBranch: 1, branch: 2 }));
-  expect(
-    state()
-      .servers.slice(1)
-      .map(({ currentTerm }) => currentTerm),
-  ).toEqual([1, 1, 1, 1, 1]);
+  const { lesson, position, runs } = state().lesson!;
+  const scene = await actions.fetchScene(liveSceneQuery(slideAt(lesson, position), runs));
+  expect(scene).toMatchObject({ disabledRules: ['switchesDirectly'], comparison: { scene: { disabledRules: [] } } });
+  expect(state().branches).toHaveLength(1);
 });
 
 describe('quiz questions', () => {

@@ -11,6 +11,7 @@ test('replays a run with an option turned on, and stops at the same reply', asyn
     since: 'cut-off',
   });
   expect(describePicture(scene)).toMatch(/Without PreVote: No leader.*With PreVote: S1 is still leader/);
+  expect(scene.comparison!.scene.servers.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 1, 1, 1]);
   expect(scene.messages).toMatchObject([{ term: 17, status: 'delivered' }]);
   expect(scene.comparison!.scene.messages).toMatchObject([{ term: 1, status: 'delivered' }]);
 });
