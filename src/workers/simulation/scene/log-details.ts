@@ -1,10 +1,17 @@
 /** What the logs view needs besides the servers' current state: recent changes, and the data in snapshots. */
 import { entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
-import type { Index } from '../../../raft/core/types.ts';
+import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 import { isLogMatch, isLogMismatch } from '../../../raft/replication/follower.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
-import { entryAtEvenIfCompacted, restoreStateMachine, type SimNode, type World } from '../../../sim/index.ts';
+import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';
+import {
+  entryAtEvenIfCompacted,
+  entryText,
+  restoreStateMachine,
+  type SimNode,
+  type World,
+} from '../../../sim/index.ts';
 import { firstKeys } from '../frame/key-value-stores.ts';
 import { persistentStateOf } from '../frame/server-state.ts';
 import type { KeyValues, LogWindow } from '../frame/types.ts';
@@ -14,6 +21,8 @@ export interface LogDetails {
   readonly deletedEntries: readonly LogCell[];
   /** The consistency checks (AE-2) of AppendEntries RPCs since then, oldest first. */
   readonly consistencyChecks: readonly ConsistencyCheck[];
+  /** The entry that this server applied in the first violation of State Machine Safety, if it took part in that. */
+  readonly conflictingApplication: Application | null;
   /** The first keys in the server's snapshot. */
   readonly snapshotStore: KeyValues;
 }
@@ -21,6 +30,13 @@ export interface LogDetails {
 export interface ConsistencyCheck {
   readonly prevLogIndex: Index;
   readonly hasPassed: boolean;
+}
+
+export interface Application {
+  readonly index: Index;
+  readonly term: Term;
+  /** '' for a no-op, and if the server no longer has the entry. */
+  readonly command: string;
 }
 
 const MAX_SNAPSHOT_KEYS = 8;
@@ -41,6 +57,7 @@ export function logDetails(
         .filter(({ server }) => server === node.id)
         .flatMap(consistencyCheckIn)
         .reverse(),
+      conflictingApplication: conflictingApplication(world, node.id, log),
       snapshotStore: snapshot === null ? [] : firstKeys(restoreStateMachine(snapshot), MAX_SNAPSHOT_KEYS),
     };
   });
@@ -51,6 +68,24 @@ function consistencyCheckIn({ envelope, firedRules }: SimEvent): ConsistencyChec
   const { prevLogIndex } = envelope.body;
   if (firedRules.some(isLogMismatch)) return [{ prevLogIndex, hasPassed: false }];
   return firedRules.some(isLogMatch) ? [{ prevLogIndex, hasPassed: true }] : [];
+}
+
+function conflictingApplication({ violations, ghostState }: World, id: ServerId, log: Log): Application | null {
+  const violation = toArray(violations).find(({ check }) => check === 'stateMachineSafety');
+  if (violation === undefined || ghostState === null) return null;
+  const {
+    index,
+    term,
+    servers: [laterServer, firstServer],
+  } = violation;
+  // One server can take both parts if it restarted in between. A view can't show that in two rows.
+  if (laterServer === firstServer) return null;
+  if (id === firstServer) {
+    const { entry } = itemAt(ghostState.firstApplications, index - 1)!;
+    return { index, term: entry.term, command: entryText(entry) };
+  }
+  const entry = entryAt(log, index);
+  return id === laterServer ? { index, term, command: entry?.term === term ? entryText(entry) : '' } : null;
 }
 
 /** Limits the work if a long log was deleted. */

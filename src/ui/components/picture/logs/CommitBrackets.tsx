@@ -1,6 +1,8 @@
+import { range } from 'd3';
 import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { entryAt } from '../../../geometry/logs/cells.ts';
 import { columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -12,10 +14,12 @@ interface CommitBracketsProps {
   readonly servers: readonly ServerState[];
   readonly columns: LogColumns;
   readonly y: number;
+  /** The width of the view. */
+  readonly width: number;
 }
 
 /** Says below the logs which indexes are committed, like Figure 6 of the paper. */
-export function CommitBrackets({ scene: { logs }, servers, columns, y }: CommitBracketsProps) {
+export function CommitBrackets({ scene: { logs, violations }, servers, columns, y, width }: CommitBracketsProps) {
   const lastIndex = Math.min(columns.last, Math.max(...servers.map((server) => server.lastIndex)));
   const lastCommitted = Math.max(
     columns.first - 1,
@@ -26,34 +30,42 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y }: CommitB
     lastCommitted,
     ...logs.entries.filter(({ isCommitStatusUnknown }) => isCommitStatusUnknown).map(({ index }) => index),
   );
+  // Where a log has a different entry than the committed one, a bracket would seem to include that entry.
+  const firstConflict = range(columns.first, lastCommitted + 1).find((index) =>
+    servers.some(({ id }) => entryAt(logs, id, index)?.committed === false),
+  );
   const bracket = (first: Index, last: Index, text: string, overflowSide: 'left' | 'right') =>
     first <= last && (
-      <Bracket left={columnLeft(columns, first)} right={columnRight(columns, last)} {...{ y, text, overflowSide }} />
+      <Bracket
+        left={columnLeft(columns, first)}
+        right={columnRight(columns, last)}
+        {...{ y, width, text, overflowSide }}
+      />
     );
   return (
     <>
-      {bracket(columns.first, Math.min(lastIndex, lastCommitted), 'committed', 'left')}
-      {bracket(lastUnknown + 1, lastIndex, 'not committed', 'right')}
+      {bracket(columns.first, Math.min(lastIndex, (firstConflict ?? lastCommitted + 1) - 1), 'committed', 'left')}
+      {/* After a safety violation, a leader may have committed a second entry at the same index. */}
+      {violations.length === 0 && bracket(lastUnknown + 1, lastIndex, 'not committed', 'right')}
     </>
   );
 }
 
-interface BracketProps {
+interface BracketProps extends Pick<CommitBracketsProps, 'y' | 'width'> {
   readonly left: number;
   readonly right: number;
-  readonly y: number;
   readonly text: string;
   /** Where the label goes if it is wider than the bracket. */
   readonly overflowSide: 'left' | 'right';
 }
 
-function Bracket({ left, right, y, text, overflowSide }: BracketProps) {
+function Bracket({ left, right, y, width, text, overflowSide }: BracketProps) {
   const textWidth = lineWidth(text, 22, true);
   const arm = (right - left - textWidth) / 2 - 4;
   const fits = arm >= 0;
   const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
   // A label that fits in neither place is left out, because the cells show the same by their fill.
-  if (!fits && outsideX < textWidth / 2) return null;
+  if (!fits && (outsideX < textWidth / 2 || outsideX + textWidth / 2 > width)) return null;
   return (
     <>
       <path

@@ -8,6 +8,7 @@ import type { PictureViewProps } from '../types.ts';
 import { CommitBrackets } from './CommitBrackets.tsx';
 import { describeLogs } from './description.ts';
 import { FOOTER_LINE_HEIGHT, layOutLogs, type LogsLayout } from './layout.ts';
+import styles from './logs.module.css';
 import { MessageArrows } from './MessageArrows.tsx';
 import { PartitionLines } from './PartitionLines.tsx';
 import { PictureLogRow } from './PictureLogRow.tsx';
@@ -20,13 +21,13 @@ export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureView
   return (
     <>
       <Description text={describeLogs(scene, servers, columns, hidesVerdicts)} width={width} height={height} />
-      <Titles layout={layout} />
+      <Titles layout={layout} pointedIndexes={(scene.focus.entries ?? []).map(({ index }) => index)} />
       <PartitionLines layout={layout} />
       {servers.map(({ id }, row) => (
         <PictureLogRow key={id} {...{ scene, layout, row, hidesVerdicts }} />
       ))}
       <MessageArrows messages={scene.messages} left={layout.logsRight + 4} rowYs={rowYs} />
-      {bracketY !== null && !hidesVerdicts && <CommitBrackets {...{ scene, servers, columns }} y={bracketY} />}
+      {bracketY !== null && !hidesVerdicts && <CommitBrackets {...{ scene, servers, columns, width }} y={bracketY} />}
       {footer.lines.map((line, i) => (
         <PictureText key={i} x={margin} y={footer.top + (i + 0.5) * FOOTER_LINE_HEIGHT} size={22} isBold {...line} />
       ))}
@@ -34,16 +35,35 @@ export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureView
   );
 }
 
+interface TitlesProps {
+  readonly layout: LogsLayout;
+  readonly pointedIndexes: readonly number[];
+}
+
 /** The indexes above the logs, and the titles of the columns beside them. Long indexes are shown only at intervals. */
-function Titles({ layout: { rows, columns, fieldColumns, margin } }: { readonly layout: LogsLayout }) {
+function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexes }: TitlesProps) {
   const y = Math.max(INDEX_ROW_HEIGHT / 2, rows.firstY - rows.cellHeight / 2 - 26);
-  const interval = Math.ceil((lineWidth(String(columns.last), 24, true) + 8) / columns.pitch);
+  const labelWidth = Math.max(30, lineWidth(String(columns.last), 24, true) + 8);
+  const interval = Math.ceil(labelWidth / columns.pitch);
   const indexes = range(columns.first, columns.last + 1).filter(
     (index) => (columns.last - index) % interval === interval - 1,
   );
   return (
     <>
       <PictureText x={margin + 4} y={y - 3} text="Index" size={22} tone="muted" />
+      {indexes
+        .filter((index) => pointedIndexes.includes(index))
+        .map((index) => (
+          <rect
+            key={index}
+            className={styles.pointedOutIndex}
+            x={columnCenter(columns, index) - labelWidth / 2}
+            y={y - 15}
+            width={labelWidth}
+            height={30}
+            rx={8}
+          />
+        ))}
       {indexes.map((index) => (
         <PictureText
           key={index}

@@ -11,6 +11,7 @@ import { describeServer } from '../parts/server-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { fieldValue } from '../state/field-values.ts';
 import { FieldCell } from '../state/FieldCell.tsx';
+import { ConflictTag } from './ConflictTag.tsx';
 import { DeletedEntries } from './DeletedEntries.tsx';
 import { deletionLabel } from './description.ts';
 import { entryRangeText } from './entry-text.ts';
@@ -63,12 +64,20 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
           height={below.deletedHeight}
         />
       )}
+      {!hidesVerdicts && details.conflictingApplication && (
+        <ConflictTag
+          application={details.conflictingApplication}
+          lastIndex={server.lastIndex}
+          {...{ columns, y }}
+          height={rows.cellHeight}
+        />
+      )}
       {lane && <MessageLane {...lane} checks={details.consistencyChecks} columns={columns} />}
       {notes && (
         <RowNote
           lines={[
-            ...deletionNote(deletedInCells, deletionLabel(server, details)),
             ...rowNote(scene, server.id, shownIds),
+            ...deletionNote(deletedInCells, deletionLabel(server, details)),
           ]}
           x={notes.left}
           y={y}

@@ -38,6 +38,7 @@ export function RowCells(props: RowCellsProps) {
   const boxAt = (index: Index): Box => cellBox(columns, index, y, height);
   const indexes = range(columns.first, columns.last + 1);
   const isPointedOut = (index: Index): boolean =>
+    index > snapshotIndex &&
     index <= server.lastIndex &&
     (focus.entries ?? []).some((entry) => entry.index === index && (entry.server ?? id) === id);
   const drawEntry = (entry: LogEntryData, look: EntryLook, box: Box) => {

@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import { formatList, serversText } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
-import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
+import type { Application, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
@@ -25,6 +25,18 @@ export const partitionText = ({ network }: Scene): string =>
     network.sides.map((side) => `{${serversText(side)}}`),
     'and',
   )}`;
+
+export const applicationText = ({ term, command }: Application): string =>
+  `applied ${command || `an entry of term ${term}`}`;
+
+/** Describes a violation of State Machine Safety, or returns '' if there is none. */
+export function conflictText({ logDetails }: Scene): string {
+  const applications = logDetails.flatMap(({ conflictingApplication: application }, i) =>
+    application ? [{ index: application.index, text: `S${i + 1} ${applicationText(application)}` }] : [],
+  );
+  const [first, second] = applications;
+  return first && second ? `At index ${first.index}, ${first.text}, but ${second.text}` : '';
+}
 
 /** A follower deletes entries only to replace them. Otherwise, the cause may be a crash or a faulty disk. */
 export function deletionLabel({ lastIndex }: ServerState, { deletedEntries: [first] }: LogDetails): string {
@@ -52,11 +64,13 @@ export function describeLogs(
     ];
   });
   const messages = scene.messages.map((message) => `${messageSummary(scene, message)}.`);
+  const conflict = hidesVerdicts ? '' : conflictText(scene);
   const partition = scene.network.sides.length > 0 ? [`${partitionText(scene)}.`] : [];
   return [
     'Logs.',
     ...rows,
     ...partition,
+    ...(conflict ? [`${conflict}.`] : []),
     ...messages,
     ...clientLines(scene, hidesVerdicts).map(({ text }) => `${text}.`),
   ].join(' ');

@@ -13,12 +13,14 @@ import {
   MIN_WIDTH_FOR_TWO_ENTRIES,
   placeLogColumns,
   placeLogRows,
+  rowY,
 } from '../../../geometry/picture/logs/grid.ts';
 import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import type { Tone } from '../parts/tones.ts';
 import { FIELD_TITLES, fieldValue, type PrintedField, printedFields } from '../state/field-values.ts';
 import { chooseServers, omittedServersText } from '../state/shown-servers.ts';
-import { clientLines, partitionText } from './description.ts';
+import { clientLines, conflictText, partitionText } from './description.ts';
 import { commandTexts } from './entry-text.ts';
 import { messageSummary } from './message-notes.ts';
 import { ARROWS_WIDTH } from './MessageArrows.tsx';
@@ -47,6 +49,7 @@ export interface LogsLayout {
 
 export interface FooterLine {
   readonly text: string;
+  readonly tone?: Tone;
   readonly draws?: string;
 }
 
@@ -59,6 +62,8 @@ const MIN_WIDTH_FOR_COMMANDS = 100;
 const MIN_LOGS_SHARE = 0.22;
 const MAX_FIELD_WIDTH = 250;
 const FIELD_GAP = 12;
+/** The last row's labels and deleted entries take at most this height. */
+const MAX_HEIGHT_BELOW_ROWS = 80;
 const MAX_FOOTER_LINES = 4;
 export const FOOTER_LINE_HEIGHT = lineHeightOf(MIN_TEXT_SIZE) + 3;
 
@@ -71,7 +76,9 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
   // The focus decides whether there are notes, so that nothing moves when the first message is sent.
   const hasMessages = (scene.focus.messages ?? []).length > 0;
   const partitionRows = findPartitionRows(scene, servers);
+  const conflict = hidesVerdicts ? '' : conflictText(scene);
   const footerTexts: readonly FooterLine[] = [
+    ...(conflict ? [{ text: conflict, tone: 'danger' } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
     ...clientLines(scene, hidesVerdicts),
@@ -80,7 +87,8 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
   const freeHeight = height - INDEX_ROW_HEIGHT - servers.length * MIN_ROW_PITCH;
   const footerLines = wrapFooter(footerTexts, width - 2 * margin, Math.floor(freeHeight / FOOTER_LINE_HEIGHT));
   const footerTop = height - footerLines.length * FOOTER_LINE_HEIGHT - (footerLines.length > 0 ? 4 : 10);
-  const hasBrackets = footerTop - INDEX_ROW_HEIGHT - LABEL_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
+  const hasBrackets =
+    !conflict && footerTop - INDEX_ROW_HEIGHT - LABEL_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
   const rowsHeight = footerTop - INDEX_ROW_HEIGHT - (hasBrackets ? LABEL_HEIGHT : 0);
 
   const rows = placeLogRows(rowsHeight, servers.length);
@@ -115,7 +123,8 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
     servers.some(({ id }) => scene.logDetails[id - 1]!.deletedEntries.length > 0);
   const division = needsNoteForDeletions && !isNarrow ? divideWidth(true) : usualDivision;
   const { columns } = division;
-  const rowsBottom = INDEX_ROW_HEIGHT + rows.pitch * servers.length;
+  const lastRowBottom = rowY(rows, servers.length - 1) + rows.cellHeight / 2;
+  const rowsBottom = Math.min(INDEX_ROW_HEIGHT + rowsHeight, lastRowBottom + MAX_HEIGHT_BELOW_ROWS);
   return {
     margin,
     servers,

@@ -83,7 +83,7 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   const logLines = [
     ...lineFor(['deniesVote', 'deniesPreVote', 'rejectsEntries', 'ignoresCandidate', 'ignores'], 'danger'),
     ...lineFor(['votes', 'grantsPreVote', 'storesEntries', 'appendsCommand', 'installsSnapshot'], 'safe'),
-    ...lineFor(['alreadyHasEntries'], 'ink'),
+    ...lineFor(['alreadyHasEntries', 'needsNoSnapshot', 'receivesChunk'], 'ink'),
   ];
   const lines = logLines.length > 0 ? logLines : lineFor(['learnsCommit', 'commits'], 'safe');
   const isEmptyAppend = message.type === 'AppendEntries' && message.entryCount === 0;

@@ -28,6 +28,8 @@ export function outcomeLabel(outcome: EventOutcome): string {
       return `Granted S${outcome.candidate} a pre-vote`;
     case 'deniesVote':
     case 'deniesPreVote':
+      // Next to the voter's log, "Rejected S1: outdated log" would seem to describe that log.
+      if ('lastLogTerm' in outcome.facts) return `Rejected S${outcome.candidate}’s outdated log`;
       return `Rejected S${outcome.candidate}: ${denialReason(outcome.facts)}`;
     case 'ignoresCandidate':
       return `Ignored S${outcome.candidate}`;
@@ -45,6 +47,10 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'commits':
     case 'learnsCommit':
       return `Advanced commitIndex to ${outcome.lastIndex}`;
+    case 'receivesChunk':
+      return `Received chunk ${outcome.chunkNumber}`;
+    case 'needsNoSnapshot':
+      return 'Did not need the snapshot';
     case 'installsSnapshot':
       return 'Installed the snapshot';
     case 'ignores':
@@ -55,8 +61,7 @@ export function outcomeLabel(outcome: EventOutcome): string {
 }
 
 /** A rule reports the values that it looked at, so they tell which condition failed. */
-function denialReason({ votedFor, lastLogTerm, leaderId, currentTerm }: Facts): string {
-  if (lastLogTerm !== undefined) return 'outdated log';
+function denialReason({ votedFor, leaderId, currentTerm }: Facts): string {
   if (leaderId) return 'knows a leader';
   if (votedFor !== undefined) return 'already voted';
   return currentTerm === undefined ? 'a leader may be active' : 'stale term';

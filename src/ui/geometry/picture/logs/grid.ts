@@ -42,7 +42,7 @@ export function placeLogRows(height: number, rowCount: number): LogRows {
   const cellHeight = Math.min(MAX_CELL_HEIGHT, pitch - minGap, 34 + 0.36 * pitch);
   // Spare height goes partly above the first row, and partly below the last one, where its labels are.
   const spareHeight = height - (rowCount - 1) * pitch - cellHeight - LABEL_HEIGHT;
-  const firstY = INDEX_ROW_HEIGHT + cellHeight / 2 + 4 + Math.max(0, 0.3 * spareHeight);
+  const firstY = INDEX_ROW_HEIGHT + cellHeight / 2 + 4 + Math.max(0, 0.35 * spareHeight);
   return { pitch, cellHeight, gap: pitch - cellHeight, firstY };
 }
 
