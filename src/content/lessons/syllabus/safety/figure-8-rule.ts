@@ -128,7 +128,7 @@ export const figure8Rule: Lesson = {
         caption: 'S1 applied x=A at index 2, and S5 applied x=B there.',
         focus: { views: ['logs'] },
         since: 's5-leads-again',
-        comparison: { caption: 'S1 never applied x=A, so overwriting it is harmless.', enabled: 'rule' },
+        comparison: { caption: 'S1 did not apply x=A, so overwriting it is harmless.', enabled: 'rule' },
       },
     },
     {
