@@ -28,7 +28,7 @@ export const replicatedLog: Lesson = {
         headline: 'Each server keeps a log of writes',
         caption:
           'A log is a numbered list of entries, and an entry’s position is called its index. All three logs are still empty.',
-        focus: { views: ['cluster', 'logs'] },
+        focus: { views: ['logs'] },
         since: 'ready',
       },
     },
@@ -39,7 +39,7 @@ export const replicatedLog: Lesson = {
       slide: {
         headline: 'Two writes are on their way to the leader',
         caption: 'The write x=1 was sent first, but x=2 will reach S1 first.',
-        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        focus: { views: ['timeline', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
       },
       question: {
         text: 'In what order will the two writes appear in the logs?',
@@ -76,11 +76,12 @@ export const replicatedLog: Lesson = {
           headline: 'The leader’s log decides the order',
           caption: 'S1 received x=2 first and gave it index 1. The followers store each entry at the same index.',
           focus: {
-            views: ['cluster', 'logs'],
+            views: ['timeline', 'logs'],
             clients: [1],
-            messages: [{ type: 'AppendEntries', only: 'entries' }],
+            messages: [{ type: 'ClientRequest' }],
             entries: [{ index: 1 }],
           },
+          since: 'ready',
         },
       },
       speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
@@ -139,7 +140,7 @@ export const replicatedLog: Lesson = {
         focus: {
           views: ['logs'],
           servers: [1, 3],
-          messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight' }],
+          messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight', fields: ['entries'] }],
         },
         since: 'quiet',
       },
@@ -186,7 +187,7 @@ export const replicatedLog: Lesson = {
           focus: {
             views: ['logs'],
             servers: [1, 3],
-            messages: [{ type: 'AppendEntries', from: 1, to: 3 }],
+            messages: [{ type: 'AppendEntries', from: 1, to: 3, fields: ['entries'] }],
             entries: [{ server: 3, index: 1 }],
           },
         },

@@ -101,7 +101,7 @@ export const catchingUpLesson: Lesson = {
           focus: {
             views: ['logs'],
             servers: [1, 5],
-            messages: [{ type: 'AppendEntries', from: 1, to: 5 }],
+            messages: [{ type: 'AppendEntries', from: 1, to: 5, fields: ['entries'] }],
             fields: ['nextIndex'],
             entries: [
               { server: 5, index: 2 },
@@ -133,7 +133,7 @@ export const catchingUpLesson: Lesson = {
         focus: {
           views: ['logs'],
           servers: [2, 5],
-          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm'] }],
+          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm', 'entries'] }],
         },
       },
       question: {
@@ -190,7 +190,7 @@ export const catchingUpLesson: Lesson = {
         focus: {
           views: ['logs'],
           servers: [2, 5],
-          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm'] }],
+          messages: [{ type: 'AppendEntries', from: 2, to: 5, fields: ['prevLogIndex', 'prevLogTerm', 'entries'] }],
           entries: [
             { server: 5, index: 4 },
             { server: 5, index: 5 },

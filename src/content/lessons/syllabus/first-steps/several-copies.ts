@@ -227,7 +227,7 @@ export const whyReplicate: Lesson = {
       slide: {
         headline: 'Replicas must agree, even when servers fail',
         caption: 'Getting servers to agree despite failures is called consensus, and Raft is a consensus algorithm.',
-        focus: { views: ['logs'] },
+        focus: { views: ['logs'], entries: [{ index: 1 }, { index: 2 }] },
       },
       claims: ['committed-entries-never-conflict'],
     },

@@ -225,11 +225,13 @@ export const electionRestriction: Lesson = {
     },
     {
       id: 'two-majorities',
-      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
+      text: 'Look again at S2’s election. The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
       slide: {
-        headline: 'Every majority of voters includes a replica of x=1',
+        headline: 'The replicas and the voters always overlap',
         caption:
-          'That voter denies its vote to a candidate without x=1, so later leaders have every committed entry. This is Leader Completeness.',
+          'A server in the overlap denies its vote to a less up-to-date candidate, so later leaders have every committed entry. This is Leader Completeness.',
         focus: { views: ['replicas', 'votes'], entries: [{ index: 1 }] },
       },
       speakerNotes:

@@ -76,9 +76,9 @@ export const figure8Rule: Lesson = {
               because:
                 'S1 created entry 2 in term 2, but its current term is 4, so the commit rule does not let S1 count the replicas.',
             },
-            { text: 'Leave commitIndex unchanged', detail: 'Entry 2 is not from term 4.', right: true },
+            { text: 'Leave commitIndex at 0', detail: 'Entry 2 is not from term 4.', right: true },
             {
-              text: 'Delete entry 2 and append it again',
+              text: 'Delete and recreate entry 2',
               detail: 'It would be from term 4.',
               misconception: 'A leader rewrites old entries with its current term.',
               because:
@@ -96,7 +96,8 @@ export const figure8Rule: Lesson = {
           'Entry 2 is from term 2 and S1’s current term is 4, so S1 cannot commit entry 2 by counting its replicas.',
         answerSlide: {
           headline: 'S1 does not count replicas of an older entry',
-          caption: 'Entry 2 is from term 2, and S1’s current term is 4.',
+          caption: 'Entry 2 is from term 2, and S1’s current term is 4, so commitIndex stays at 0.',
+          focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 2 }], fields: ['commitIndex'] },
         },
       },
       claims: ['commits-need-current-term-entry', 'leaders-only-append'],
@@ -143,6 +144,7 @@ export const figure8Rule: Lesson = {
         headline: '(e) S1 appends an entry from its own term',
         caption: 'This is another way to continue from (c). Entry 3, y=C, is from term 4.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
+        since: 'c-appended',
       },
     },
     {

@@ -174,10 +174,17 @@ export const figure8WithThreeServers: Lesson = {
         'In this run, a three-server cluster lost an applied entry after four successful elections. The first of those elections chose the leader that created x=A. The model checker found no ' +
         'run that does it with fewer elections.',
       slide: {
-        headline: 'Losing the entry takes four elections',
-        caption:
-          'The leaders of terms 2 to 5 were S1, S2, S1 and S2. The model checker found no run that needs fewer elections.',
-        focus: { views: ['timeline'] },
+        headline: 'Losing the entry takes four successful elections',
+        caption: 'The leaders of terms 2 to 5 were S1, S2, S1 and S2. The model checker found no run that needs fewer.',
+        focus: {
+          views: ['votes'],
+          elections: [
+            { candidate: 1, term: 2 },
+            { candidate: 2, term: 3 },
+            { candidate: 1, term: 4 },
+            { candidate: 2, term: 5 },
+          ],
+        },
         since: 'entry-1',
       },
       claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
@@ -193,7 +200,15 @@ export const figure8WithThreeServers: Lesson = {
       slide: {
         headline: 'Four replicas, and x=A is still not committed',
         caption: 'Every rule is on in this run. S1 is the leader of term 3, but x=A is from term 1.',
-        focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 1 }] },
+        focus: {
+          views: ['logs'],
+          entries: [
+            { server: 1, index: 1 },
+            { server: 2, index: 1 },
+            { server: 3, index: 1 },
+            { server: 4, index: 1 },
+          ],
+        },
       },
     },
     {
@@ -263,6 +278,8 @@ export const figure8WithThreeServers: Lesson = {
     },
     {
       id: 'summary',
+      startMarker: 'four-copies',
+      jumpsToMarker: true,
       text:
         'An entry from an earlier term can be overwritten even when four of the five servers store it. The ' +
         'commit rule prevents a leader from reporting such an entry as committed just because it has enough ' +
@@ -271,8 +288,8 @@ export const figure8WithThreeServers: Lesson = {
         headline: 'Counting replicas cannot commit an older entry',
         caption:
           'An entry from an earlier term can be overwritten even if four of five servers store it, so the commit rule doesn’t count its replicas.',
-        focus: { views: ['logs'] },
-        since: 's5-leads-again',
+        focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
+        since: 'four-copies',
       },
       claims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },
