@@ -182,8 +182,8 @@ export const majorities: Lesson = {
       id: 'third-copy',
       text: 'S3 restarts and stores x=3. Three of the five servers now have x=3, so the entry is committed.',
       slide: {
-        headline: 'S3 restarts, and its copy commits x=3',
-        caption: 'Three of the five servers have now stored x=3, which is a majority.',
+        headline: 'S3 restarts and stores the third copy of x=3',
+        caption: 'Three of the five servers have now stored x=3. That is a majority, so the entry is committed.',
         focus: { views: ['replicas'], entries: [{ server: 1, index: 3 }] },
       },
       startMarker: 'committed-3',

@@ -34,7 +34,7 @@ export const failureRecovery: Lesson = {
       text: 'S1, the leader, has crashed.',
       slide: {
         headline: 'S1, the leader, has crashed',
-        caption: 'The other four servers are still followers in term 1.',
+        caption: '',
         focus: { views: ['cluster'] },
         since: 'leader-crashes',
       },
@@ -46,7 +46,7 @@ export const failureRecovery: Lesson = {
           kind: 'choice',
           answers: [
             {
-              text: 'A follower’s election timer expires',
+              text: 'A follower times out',
               right: true,
             },
             {
@@ -83,7 +83,7 @@ export const failureRecovery: Lesson = {
         answerSlide: {
           headline: 'A follower times out and wins an election',
           caption: 'No more heartbeats arrived, so S4’s election timer expired. S4 then won the election for term 2.',
-          focus: { views: ['timeline'], messages: [{ type: 'RequestVote', from: 4 }] },
+          focus: { views: ['timeline'], servers: [1, 4], fields: ['electionTimer'] },
           since: 'all-well',
         },
       },
@@ -96,7 +96,7 @@ export const failureRecovery: Lesson = {
       slide: {
         headline: 'The client finds the new leader by retrying',
         caption: 'The client sends x=2 to S1 and gets no response. It then retries with S4, and the write succeeds.',
-        focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }] },
+        focus: { views: ['cluster'], servers: [1, 4], clients: [1], messages: [{ type: 'ClientRequest' }] },
         since: 'next-leader',
       },
       startMarker: 'writes-again',
@@ -204,9 +204,8 @@ export const failureRecovery: Lesson = {
           headline: 'The leader resends lost messages',
           caption: 'Three of the first four AppendEntries were lost. S4 retries until each follower replies.',
           focus: {
-            views: ['timeline', 'logs'],
-            messages: [{ type: 'AppendEntries', from: 4, only: 'entries' }],
-            entries: [{ index: 3 }],
+            views: ['timeline'],
+            messages: [{ type: 'AppendEntries', from: 4, only: 'entries', fields: ['entries'] }],
           },
         },
       },
@@ -245,7 +244,7 @@ export const failureRecovery: Lesson = {
       slide: {
         headline: 'The cluster recovers without an operator',
         caption:
-          'Timeouts, votes and retries handled every failure. An operator must step in only if a majority stays down or a server loses its disk.',
+          'Timeouts, votes and retries handled every failure. An operator has to step in if a majority stays down or a server loses its disk.',
         focus: { views: ['timeline'] },
         since: 'all-well',
       },

@@ -124,27 +124,21 @@ export const unreachableLeader: Lesson = {
     },
     {
       id: 'a-write-to-s1',
-      text: 'S4 is about to win the election for term 4, while S1 is still the leader of term 3.',
+      text: 'S4 is about to win the election for term 4, while S1 is still the leader of term 3. After S4 wins, a client will send the write x=8 to S1.',
       slide: {
         headline: 'S4 is about to win, while S1 is still a leader',
-        caption: 'S1 is in term 3, and S4 is in term 4.',
-        focus: {
-          views: ['cluster'],
-          messages: [
-            { type: 'RequestVote', from: 4, to: 5 },
-            { type: 'RequestVoteResponse', from: 3, to: 4 },
-          ],
-        },
+        caption: 'After S4 wins term 4, a client will send the write x=8 to S1.',
+        focus: { views: ['cluster', 'logs'] },
       },
       startMarker: 'one-vote',
       question: {
-        text: 'After S4 wins, a client sends the write x=8 to S1. What happens to x=8?',
+        text: 'What happens to x=8?',
         hint: 'Count the servers that S1 can reach, including S1 itself.',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'It is committed',
+              text: 'It is committed, because S1 is a leader',
               misconception: 'Every write that a leader accepts is committed.',
               because:
                 'A write has to be stored on a majority to be committed. S1 can reach only S2, so x=8 is stored on just two of the five servers.',
@@ -154,13 +148,13 @@ export const unreachableLeader: Lesson = {
               right: true,
             },
             {
-              text: 'S1 rejects it',
+              text: 'S1 rejects it as an old leader',
               misconception: 'A leader knows immediately when it has been replaced.',
               because:
                 'No message from term 4 can reach S1, so S1 appends x=8 to its log and tries to replicate it as usual.',
             },
             {
-              text: 'Both leaders commit it',
+              text: 'It is committed by both leaders',
               misconception: 'Each side of a partition keeps working as a separate cluster.',
               because:
                 'A majority is three of the five servers, so only one side of a partition can have a majority. S1’s side has just two servers.',
@@ -193,10 +187,16 @@ export const unreachableLeader: Lesson = {
       id: 'the-other-side',
       text: 'A client sends x=9 to S4, which replicates the entry to S3 and S5. Three of the five servers have stored x=9, so it is committed.',
       slide: {
-        headline: 'The new leader commits x=9 with its majority',
+        headline: 'The new leader’s write reaches a majority',
         caption:
-          'S3, S4 and S5 have stored x=9, which makes three of the five servers. On the other side, x=8 is still not committed.',
-        focus: { views: ['logs'], entries: [{ server: 4, index: 2 }] },
+          'S3, S4 and S5 have stored x=9, so it is committed. On the other side of the partition, x=8 still has just two copies.',
+        focus: {
+          views: ['replicas'],
+          entries: [
+            { server: 1, index: 2 },
+            { server: 4, index: 2 },
+          ],
+        },
       },
       startMarker: 'committed-9',
     },
