@@ -64,7 +64,7 @@ describe('messages', () => {
 
   test('names each client request in flight, and the result of a write', () => {
     const requests = sceneAfter([write('1'), write('2')], { messages: [{ type: 'ClientRequest' }] });
-    expect(labelsOf(requests)).toEqual(expect.arrayContaining(['Write x=1 in flight', 'Write x=2 in flight']));
+    expect(labelsOf(requests)).toContain('Write x=1 Write x=2 in flight');
     const response = sceneAfter([write('5'), DELIVER_ALL], { messages: [{ type: 'ClientResponse' }] });
     expect(labelsOf(response)).toContain('Response: x=5 succeeded');
   });

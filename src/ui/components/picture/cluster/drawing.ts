@@ -9,7 +9,7 @@ import { boxAround, type Point, pointBetween } from '../../../geometry/plane.ts'
 import type { PartitionBand } from '../../../geometry/stage/partition.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { isServerInFocus } from '../parts/focus.ts';
-import { MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
+import { endpointNames, MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import { networkFaults, plainLinks } from './faults.ts';
 import { clientLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
@@ -65,7 +65,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     ...[...clients].map(([id, { y }]) =>
       symbolRequest(`C${id}`, clientLines(scene, id, hidesVerdicts), { x: 0, y: y < layout.center.y ? 1 : -1 }),
     ),
-    ...messageRequests(messages),
+    ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group)),
     ...faultRequests(bands, linkFaults),
     ...serverRequests.filter((request) => !hasDetails(request)),
   ];
@@ -100,31 +100,36 @@ function outwardDirection({ positions, center, shape }: ClusterLayout, id: Serve
   return { x: positions[id - 1]!.x < center.x - 1 ? -1 : 1, y: id === 1 ? -0.2 : 0 };
 }
 
-/** Identical messages from one server, such as a broadcast, share a label. So do identical replies to one server. */
-function messageRequests(messages: readonly DrawnMessage[]): readonly Request[] {
-  const hubOf = ({ id, type, from, to, client }: SceneMessage): string =>
-    client === undefined ? `S${type.endsWith('Response') ? to : from}` : `message ${id}`;
-  return groups(messages, ({ message }) => String([hubOf(message), message.term, ...messageLines(message)])).map(
-    ([, group]) => {
-      const { message } = group[0]!;
-      const [name, ...fields] = messageLines(message);
-      const tone = message.client === undefined ? 'term' : 'ink';
-      const statusLines = groups(group, (drawn) => drawn.message.status).flatMap(([status, { length }]) => {
-        if (status === 'delivered' || (status === 'inFlight' && length < group.length)) return [];
-        const text = `${length < group.length ? `${length} ` : ''}${MESSAGE_STATUS_LABELS[status]}`;
-        return { text, tone: status === 'lost' ? ('danger' as const) : ('muted' as const) };
-      });
-      return {
-        subject: { kind: 'routes', routes: group.map(({ route }) => route) },
-        lines: [
-          { text: group.length > 1 ? `${name} ×${group.length}` : name!, isBold: true, tone },
-          ...fields.map((text) => ({ text, isBold: true, tone }) as const),
-          ...statusLines,
-        ],
-        term: colorTermOfMessage(message.kind, message.term),
-      };
-    },
-  );
+/**
+ * Messages with the same key share a label: identical messages from one server, such as a broadcast, identical replies
+ * to one server, and a client's requests that travel together.
+ */
+function labelKey(message: SceneMessage): string {
+  const { type, from, to, term, client, status } = message;
+  if (client !== undefined) return [...endpointNames(message), status].join();
+  return [type.endsWith('Response') ? to : from, term, ...messageLines(message)].join();
+}
+
+function messageRequest(group: readonly DrawnMessage[]): Request {
+  const messages = group.map(({ message }) => message);
+  const { kind, term, client } = messages[0]!;
+  const [name, ...fields] = messageLines(messages[0]!);
+  const texts =
+    client === undefined
+      ? [group.length > 1 ? `${name} ×${group.length}` : name!, ...fields]
+      : messages.flatMap(messageLines);
+  const statusLines = groups(messages, ({ status }) => status).flatMap(([status, { length }]): ClusterLabelLine[] => {
+    const isShared = length === group.length;
+    if (status === 'delivered' || (status === 'inFlight' && !isShared)) return [];
+    const text = `${isShared ? '' : `${length} `}${MESSAGE_STATUS_LABELS[status]}`;
+    return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
+  });
+  const tone = client === undefined ? 'term' : 'ink';
+  return {
+    subject: { kind: 'routes', routes: group.map(({ route }) => route) },
+    lines: [...texts.map((text) => ({ text, isBold: true, tone }) as const), ...statusLines],
+    term: colorTermOfMessage(kind, term),
+  };
 }
 
 const faultLine = (text: string): ClusterLabelLine => ({ text, isBold: true, tone: 'danger' });

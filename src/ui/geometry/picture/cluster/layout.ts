@@ -91,7 +91,7 @@ function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangeme
 
 /** Clients sit in the corners: C1 at the top left, C2 at the top right, and the next two at the bottom. */
 export function clientPosition({ frame }: ClusterLayout, corner: number): Point {
-  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 10];
+  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 0.05 * frame.bottom];
   return {
     x: corner % 2 === 0 ? frame.left + insetX : frame.right - insetX,
     y: corner < 2 ? frame.top + insetY : frame.bottom - insetY,
