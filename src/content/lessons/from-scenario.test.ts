@@ -47,3 +47,12 @@ test('the question in Figure 8 comes before S1 advances commitIndex by counting 
   // 'counted' labels the event in which S1 advances commitIndex.
   expect(isBefore(momentAt(startMarker!), momentAt('counted'))).toBe(true);
 });
+
+test('an answer is revealed with the picture of the step that decides the question, which can be the same step', () => {
+  const answerTo = (name: string) => loadAsLesson(name).lesson.steps.find(({ question }) => question)!.question!;
+  expect(answerTo('three-servers').answerSlide!.headline).toMatch(/^S2 times out and wins/);
+  expect(answerTo('figure-11')).toMatchObject({
+    decidingMarker: 'three-of-five',
+    answerSlide: { focus: { views: ['replicas'] } },
+  });
+});

@@ -28,11 +28,11 @@ test('playback pauses at a question and shows it, and an answer explains every o
 test('nothing explains the run until the question is answered', async () => {
   await playToQuestion();
   const supportingSentence = () => screen.getByRole('heading', { level: 1 }).nextElementSibling;
-  expect(supportingSentence()).toBeEmptyDOMElement();
+  expect(supportingSentence()).toHaveTextContent('The summary is hidden');
   expect(screen.queryByRole('group', { name: 'Why?' })).toBeNull();
   expect(screen.queryByText('Messages in flight')).toBeNull();
   await user.click(button('Show answer'));
-  expect(supportingSentence()).not.toBeEmptyDOMElement();
+  expect(supportingSentence()).not.toHaveTextContent('The summary is hidden');
   expect(await screen.findByRole('group', { name: 'Why?' })).toBeVisible();
   expect(screen.getByText('Messages in flight')).toBeVisible();
 });

@@ -25,29 +25,45 @@ export const preVoteRejoin: Lesson = {
       startMarker: 's5-misses',
       jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'A partition isolates S5',
+        caption:
+          'S1 is still the leader of term 1. The write x=1 is committed on the majority side, but S5 does not have it.',
+        focus: { views: ['cluster', 'logs'] },
+      },
     },
     {
       id: 'first-try',
       startMarker: 'first-try',
       text: 'S5 receives no heartbeats, so its election timer expires. S5 increments currentTerm to 2, becomes a candidate and sends RequestVote, but the partition drops every request.',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'S5 times out and starts an election',
+        caption:
+          'No heartbeat reaches S5, so it increments its term and sends RequestVote. The partition drops every request.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 5, fields: ['term'] }] },
+      },
     },
     {
       id: 'term-17',
       startMarker: 'term-17',
       jumpsToMarker: true,
       text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'Every timeout increments S5’s term',
+        caption: 'After 16 failed elections, S5 is in term 17. S1 and the other servers are still in term 1.',
+        focus: { views: ['timeline'], servers: [1, 5] },
+        since: 's1-leads',
+      },
     },
     {
       id: 'comes-back',
       startMarker: 'healed',
       text: 'The partition has healed, so S1’s next heartbeat will reach S5.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 5 },
-      ],
+      slide: {
+        headline: 'The partition heals, and S5 is in term 17',
+        caption: 'S1 is still the leader of term 1.',
+        focus: { views: ['cluster'] },
+      },
       question: {
         text: 'What will happen after S5 receives S1’s heartbeat?',
         prompt: {
@@ -55,22 +71,19 @@ export const preVoteRejoin: Lesson = {
           answers: [
             {
               text: 'S5 follows S1 again',
-              detail: 'S1 has the support of a majority.',
               misconception: 'A server that rejoins the cluster adopts the current leader’s term.',
               because:
                 'A server’s currentTerm never decreases. S5 rejects the heartbeat, because term 1 is stale (§5.1, AE-1).',
             },
-            { text: 'S1 steps down', detail: 'S5’s term is higher than S1’s.', right: true },
+            { text: 'S1 steps down', right: true },
             {
               text: 'S5 becomes the leader',
-              detail: 'S5 has the highest term.',
               misconception: 'The server with the highest term becomes the leader.',
               because:
                 'A candidate needs votes from a majority, and S5 did not receive a vote from another server in any of its 16 elections.',
             },
             {
               text: 'Nothing changes',
-              detail: 'S5 is just one of five servers.',
               misconception: 'A leader that has the support of a majority cannot be deposed.',
               because:
                 'A majority lets S1 commit entries, but a higher term in a single reply still forces S1 to step down (§5.1, TM-1).',
@@ -89,15 +102,33 @@ export const preVoteRejoin: Lesson = {
         },
         because:
           'S5 rejected the heartbeat, and its reply carried term 17. A leader that sees a higher term adopts that term and steps down (§5.1, TM-1).',
+        answerSlide: {
+          headline: 'S5’s higher term deposes the leader',
+          caption:
+            'S5 rejects the heartbeat, and its reply carries term 17. A leader that sees a higher term steps down.',
+          focus: {
+            views: ['cluster'],
+            servers: [1, 5],
+            messages: [
+              { type: 'AppendEntries', from: 1, to: 5, fields: ['term'] },
+              { type: 'AppendEntriesResponse', from: 5, to: 1, fields: ['term'] },
+            ],
+          },
+        },
       },
       claims: ['terms-only-grow'],
     },
     {
       id: 'who-can-win',
       text: 'The cluster now has no leader. S1, S2, S3 and S4 have x=1 in their logs, and S5’s log is empty.',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'The cluster has no leader',
+        caption: 'S5’s log is empty, and the other four servers have x=1.',
+        focus: { views: ['logs'] },
+        since: 's1-steps-down',
+      },
       question: {
-        text: 'Click every server that could win the next election.',
+        text: 'Which servers could win the next election? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [1, 2, 3, 4],
@@ -133,6 +164,18 @@ export const preVoteRejoin: Lesson = {
         },
         because:
           'S5 timed out first and started an election for term 18, but it lost because of the election restriction (§5.4.1). S2 then won term 19.',
+        answerSlide: {
+          headline: 'S5 disrupts the cluster but gets no votes',
+          caption:
+            'S5’s log is out of date, so the other four servers deny their votes in term 18. S2 then wins term 19.',
+          focus: {
+            views: ['votes'],
+            elections: [
+              { candidate: 5, term: 18 },
+              { candidate: 2, term: 19 },
+            ],
+          },
+        },
       },
       speakerNotes:
         'S5 cannot win an election, but it still deposed a healthy leader. Ask a student to explain why in one sentence.',
@@ -144,7 +187,13 @@ export const preVoteRejoin: Lesson = {
       startMarker: 's5-misses',
       jumpsToMarker: true,
       text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own. In this run, PreVote is turned on, and S5 is isolated again.',
-      highlight: [{ kind: 'server', server: 5 }],
+      slide: {
+        headline: 'With PreVote, S5 is isolated again',
+        caption:
+          'After a timeout, a server first requests pre-votes. It starts an election once a majority grants them.',
+        focus: { views: ['cluster', 'timeline'], servers: [1, 5] },
+        since: 's1-leads',
+      },
       question: {
         text: 'What will S5’s term be after its third election timeout?',
         prompt: {
@@ -183,20 +232,52 @@ export const preVoteRejoin: Lesson = {
         },
         because:
           'S5 had only one pre-vote, its own. Without a majority, S5 stays in term 1 and tries again after the next timeout.',
+        answerSlide: {
+          headline: 'Without pre-votes, S5 stays in term 1',
+          caption: 'The partition drops every PreVote request, so S5 gets no majority and does not increment its term.',
+          focus: {
+            views: ['cluster', 'timeline'],
+            servers: [1, 5],
+            messages: [{ type: 'PreVote', from: 5, to: 1, only: 'lost' }],
+          },
+          since: 's1-leads',
+        },
       },
       claims: [],
     },
     {
       id: 'side-by-side',
       run: 'withoutPreVote',
-      startMarker: 'next-leader',
+      startMarker: 's1-steps-down',
       jumpsToMarker: true,
-      compareWithEnabled: 'preVote',
-      text: 'Compare the two runs just after S5 rejoins, with the same partition and the same timing. Without PreVote, the cluster lost its leader, and the new leader is in term 19. With PreVote, every server is still in term 1, and S1 is still the leader.',
+      text: 'Compare the two runs just after S5 rejoins, with the same partition and the same timing. Without PreVote, S5’s reply carries term 17, so S1 steps down. With PreVote, every server is still in term 1, and S1 is still the leader.',
+      slide: {
+        headline: 'PreVote keeps S5 from deposing the leader',
+        caption: 'S5 increments its term at every timeout. S1 sees term 17 in S5’s reply and steps down.',
+        focus: {
+          views: ['cluster', 'timeline'],
+          servers: [1, 5],
+          messages: [{ type: 'AppendEntriesResponse', from: 5, to: 1, only: 'delivered', fields: ['term'] }],
+        },
+        since: 's1-leads',
+        comparison: {
+          caption: 'S5 gets no majority of pre-votes, so it stays in term 1 and follows S1 again.',
+          enabled: 'preVote',
+        },
+      },
     },
     {
       id: 'summary',
+      startMarker: 'caught-up',
+      jumpsToMarker: true,
       text: 'In basic Raft, a higher term forces a leader to step down, even if that term comes from a server with an out-of-date log. With PreVote, a partitioned server does not get a majority of pre-votes, so its term does not grow. PreVote does not prevent every unnecessary election: a delayed pre-vote can still let a server start an election that it then loses.',
+      slide: {
+        headline: 'PreVote stops an isolated server’s term from growing',
+        caption: 'A higher term forces an election, even if it comes from a server with an outdated log.',
+        focus: { views: ['timeline'], servers: [1, 2, 5] },
+        since: 's1-leads',
+        comparison: { caption: 'S5’s term does not grow, so S5 rejoins without an election.', enabled: 'preVote' },
+      },
     },
   ],
   quizItemIds: ['q17'],

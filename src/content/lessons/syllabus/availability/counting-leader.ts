@@ -23,38 +23,41 @@ export const checkQuorumLesson: Lesson = {
       startMarker: 'taken',
       jumpsToMarker: true,
       text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended one client’s write, x=1, to its log.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'An isolated leader still accepts writes',
+        caption:
+          'A partition has just isolated S1. S1 has not noticed, so it appends the client’s write x=1, which no follower will receive.',
+        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest', from: 0, to: 1 }] },
+      },
     },
     {
       id: 'two-leaders',
       startMarker: 's4-leads',
       text: 'The other servers stop receiving heartbeats, and S4 wins term 2 without S1’s knowledge. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'S4 wins term 2 without S1’s knowledge',
+        caption: 'With CheckQuorum, a leader checks once per election timeout whether a majority has replied.',
+        focus: { views: ['cluster'], clients: [1] },
+      },
       question: {
-        text: 'S1 stays isolated. What will S1 do next?',
+        text: 'What will S1 do if it stays isolated?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Remain the leader',
-              detail: 'S1 has not heard about term 2.',
               misconception: 'A leader steps down only when it sees a higher term.',
               because:
                 'In basic Raft (Figure 2), a leader stays in place until it sees a higher term. With CheckQuorum, a leader also steps down when a majority stops replying.',
             },
-            { text: 'Step down', detail: 'S1 becomes a follower in term 1.', right: true },
+            { text: 'Step down in term 1', right: true },
             {
               text: 'Start an election',
-              detail: 'S1 tests which servers it can reach.',
               misconception: 'A leader that stops receiving replies starts a new election.',
               because: 'A leader does not start elections. S1 first steps down and becomes an ordinary follower.',
             },
             {
               text: 'Commit x=1 by itself',
-              detail: 'S1 is still the leader.',
               misconception: 'A leader can commit an entry as long as no server objects.',
               because:
                 'The write x=1 is stored on one of the five servers, and it needs three replicas to be committed.',
@@ -69,15 +72,25 @@ export const checkQuorumLesson: Lesson = {
         },
         because:
           'No follower had replied since the previous check, so S1 counted only itself. With CheckQuorum, a leader that does not hear from a majority steps down (dissertation §6.2, CQ-1).',
+        answerSlide: {
+          headline: 'CheckQuorum makes the isolated leader step down',
+          caption:
+            'No follower has replied since the previous check, so S1 counts just itself. S1 becomes a follower, still in term 1.',
+          focus: { views: ['cluster', 'acknowledgments'] },
+        },
       },
       claims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'next-write',
       text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. Another client is about to write y=2 and will try S1 first.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'A client is about to send y=2 to S1',
+        caption: 'S1 has stepped down and has reported that the outcome of x=1 is unknown.',
+        focus: { views: ['cluster'], clients: [1] },
+      },
       question: {
-        text: 'Which server will accept the write y=2? Click that server.',
+        text: 'Which server will accept the write y=2?',
         prompt: {
           kind: 'server',
           correctAnswer: [4],
@@ -105,6 +118,19 @@ export const checkQuorumLesson: Lesson = {
         },
         because:
           'S1 rejected the request immediately, so the client retried and found S4. Without CheckQuorum, S1 would have accepted the write and left the client waiting.',
+        answerSlide: {
+          headline: 'S1 rejects the write, so the client finds S4',
+          caption:
+            'S1 is a follower, so it rejects y=2 immediately. Without CheckQuorum, S1 would leave the client waiting.',
+          focus: {
+            views: ['cluster'],
+            clients: [1],
+            messages: [
+              { type: 'ClientResponse', from: 1, to: 0 },
+              { type: 'ClientResponse', from: 4, to: 0 },
+            ],
+          },
+        },
       },
     },
     {
@@ -112,6 +138,13 @@ export const checkQuorumLesson: Lesson = {
       startMarker: 'follows',
       jumpsToMarker: true,
       text: 'When a leader is completely isolated, the other servers replace it just as quickly without CheckQuorum. The benefit of CheckQuorum is that it makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
+      slide: {
+        headline: 'CheckQuorum frees the clients of an isolated leader',
+        caption:
+          'The majority elects S4 with or without CheckQuorum. The benefit is that S1 steps down, so its clients can retry with another server.',
+        focus: { views: ['timeline'], servers: [1, 4], clients: [1] },
+        since: 's1-leads',
+      },
     },
   ],
   quizItemIds: ['q18'],

@@ -26,7 +26,19 @@ export const oneWayPartitions: Lesson = {
       startMarker: 'stored',
       jumpsToMarker: true,
       text: 'In a one-way partition, messages get through in one direction but not in the other. S1 is the leader of term 1, and its messages still reach the followers, but no message from a follower reaches S1. A client has sent the write x=1 to S1, and all four followers have stored it.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'S1’s messages arrive, but no reply reaches S1',
+        caption: 'All four followers have stored x=1, but their replies to S1 are lost.',
+        focus: {
+          views: ['cluster', 'logs'],
+          fields: ['commitIndex'],
+          messages: [
+            { type: 'AppendEntries', from: 1, to: 2 },
+            { type: 'AppendEntriesResponse', from: 2, to: 1 },
+          ],
+        },
+        since: 'deaf',
+      },
       question: {
         text: 'What value will S1’s commitIndex reach during the one-way partition?',
         prompt: {
@@ -54,6 +66,10 @@ export const oneWayPartitions: Lesson = {
         },
         because:
           'The write x=1 is committed, but no AppendEntries reply reaches S1, so S1’s commitIndex stays at 0. The followers keep receiving S1’s heartbeats, so they do not start an election.',
+        answerSlide: {
+          headline: 'S1 does not learn that x=1 is committed',
+          caption: 'No reply reaches S1, so its commitIndex stays at 0. Its heartbeats still prevent an election.',
+        },
       },
     },
     {
@@ -61,6 +77,18 @@ export const oneWayPartitions: Lesson = {
       startMarker: 'still-deaf',
       jumpsToMarker: true,
       text: 'Three seconds into the partition, the cluster is still unavailable. The followers do not time out, because they keep receiving heartbeats, and S1 does not step down, because it has not seen a higher term.',
+      slide: {
+        headline: 'The cluster stays unavailable',
+        caption:
+          'Heartbeats keep the followers from timing out, and S1 sees no higher term. Three seconds later, S1’s commitIndex is still 0.',
+        focus: {
+          views: ['cluster'],
+          clients: [1],
+          messages: [{ type: 'AppendEntries', from: 1, only: 'delivered' }],
+          fields: ['commitIndex'],
+        },
+        since: 'no-election',
+      },
     },
     {
       id: 'check-quorum',
@@ -68,12 +96,14 @@ export const oneWayPartitions: Lesson = {
       startMarker: 's3-leads',
       jumpsToMarker: true,
       text: 'This run has CheckQuorum turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S1 has stepped down, and S3 has won term 2. S1 is now a follower, but it still receives no messages from the other servers.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      slide: {
+        headline: 'With CheckQuorum, S1 steps down and S3 takes over',
+        caption: 'S1 heard from no majority and stepped down. It still receives no messages.',
+        focus: { views: ['cluster'] },
+        since: 'deaf',
+      },
       question: {
-        text: 'Which server will cause S3 to step down? Click that server.',
+        text: 'Which server will cause S3 to step down?',
         prompt: {
           kind: 'server',
           correctAnswer: [1],
@@ -102,6 +132,17 @@ export const oneWayPartitions: Lesson = {
         },
         because:
           'S1 received no heartbeats, so it kept timing out and started an election for term 3. When S1’s RequestVote reached S3, S3 saw the higher term and stepped down (§5.1, TM-1).',
+        answerSlide: {
+          headline: 'S1’s RequestVote deposes the new leader',
+          caption: 'S1 receives no heartbeats, so it keeps timing out. Its RequestVote for term 3 makes S3 step down.',
+          focus: {
+            views: ['cluster'],
+            messages: [
+              { type: 'RequestVote', from: 1, to: 3, fields: ['term'] },
+              { type: 'RequestVoteResponse', from: 3, to: 1 },
+            ],
+          },
+        },
       },
     },
     {
@@ -110,33 +151,43 @@ export const oneWayPartitions: Lesson = {
       startMarker: 'more-leaders',
       jumpsToMarker: true,
       text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
+      slide: {
+        headline: 'With CheckQuorum by itself, S1 deposes every leader',
+        caption:
+          'Each of S1’s elections has a higher term, which forces the current leader to step down. S1 loses each time, because no vote reaches it.',
+        focus: { views: ['timeline'] },
+        since: 's3-leads',
+      },
     },
     {
       id: 'loyal-voters',
       run: 'withStickiness',
       startMarker: 'ignored',
       jumpsToMarker: true,
-      text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
+      text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2. The one-way partition is about to heal.',
+      slide: {
+        headline: 'With leader stickiness, the others ignore S1',
+        caption: 'S1 has reached term 11, but S3 still leads term 2. The partition is about to heal.',
+        focus: {
+          views: ['cluster'],
+          messages: [{ type: 'RequestVote', from: 1, only: 'delivered', fields: ['term'] }],
+        },
+        since: 's3-leads',
+      },
       question: {
-        text: 'The one-way partition is about to heal. How many more times will S1 depose a leader?',
+        text: 'How many more times will S1 depose a leader?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Not at all',
-              detail: 'S1 simply starts following S3.',
               misconception: 'A server whose RequestVote RPCs are ignored can do no harm.',
               because:
                 'S1’s term is higher than S3’s, so S1 rejects S3’s next heartbeat, and that reply forces S3 to step down.',
             },
-            { text: 'Once', detail: 'S1’s term is higher than S3’s.', right: true },
+            { text: 'Once more', right: true },
             {
               text: 'Again and again',
-              detail: 'S1 keeps starting elections.',
               misconception: 'A disruptive server stays disruptive after the partition heals.',
               because:
                 'S1 kept starting elections because it received no messages. After the partition heals, messages reach S1 again, so it behaves like any other server.',
@@ -155,6 +206,16 @@ export const oneWayPartitions: Lesson = {
         },
         because:
           'Leader stickiness applies to RequestVote, not to AppendEntries replies. A reply that carries a higher term still forces the leader to step down (§5.1, TM-1).',
+        answerSlide: {
+          headline: 'S1’s high term forces one more election',
+          caption:
+            'Leader stickiness does not apply to replies. S1 rejects S3’s heartbeat, and its higher term makes S3 step down.',
+          focus: {
+            views: ['cluster', 'timeline'],
+            servers: [1, 3],
+            messages: [{ type: 'AppendEntriesResponse', from: 1, to: 3, only: 'rejected', fields: ['term'] }],
+          },
+        },
       },
     },
     {
@@ -163,7 +224,13 @@ export const oneWayPartitions: Lesson = {
       startMarker: 'quiet',
       jumpsToMarker: true,
       text: 'A second fix is to combine CheckQuorum with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S1 keeps sending PreVote requests but receives no pre-votes, so it is still in term 1.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'With PreVote, S1’s term does not grow',
+        caption:
+          'S1 keeps sending PreVote requests but receives no pre-votes. It stays in term 1, and S3 remains the leader of term 2.',
+        focus: { views: ['cluster', 'timeline'], servers: [1, 3] },
+        since: 'deaf',
+      },
     },
     {
       // The partition has healed without a new election.
@@ -171,10 +238,35 @@ export const oneWayPartitions: Lesson = {
       startMarker: 'peace',
       jumpsToMarker: true,
       text: 'When the partition heals, S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
+      slide: {
+        headline: 'After the partition heals, S1 simply follows S3',
+        caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',
+        focus: {
+          views: ['cluster', 'timeline'],
+          servers: [1, 3],
+          messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }],
+        },
+        since: 'quiet',
+      },
     },
     {
       id: 'summary',
+      run: 'checkQuorumOnly',
+      startMarker: 'more-leaders',
+      jumpsToMarker: true,
       text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. With leader stickiness added, there is just one extra election, when the partition heals. PreVote avoids even that election.',
+      slide: {
+        headline: 'CheckQuorum needs PreVote to restore availability',
+        caption: 'S1 steps down, but then deposes one leader after another.',
+        focus: { views: ['timeline'], servers: [1, 3, 4] },
+        since: 'deaf',
+        comparison: {
+          caption: 'S1 steps down and stays in term 1, so the next leader remains in place.',
+          run: 'withPreVote',
+          marker: 'quiet',
+          since: 'deaf',
+        },
+      },
     },
   ],
   quizItemIds: ['q18', 'q26'],

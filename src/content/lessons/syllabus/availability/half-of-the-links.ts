@@ -26,19 +26,25 @@ export const partialConnectivity: Lesson = {
       startMarker: 'commits',
       jumpsToMarker: true,
       text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. In this cluster, five of the ten links are down. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'Five of the ten links are down',
+        caption:
+          'The leader, S3, can still reach a majority, so x=1 is committed. S4 can reach only S2, and S5 can reach only S3.',
+        focus: { views: ['cluster', 'logs'] },
+      },
       claims: [],
     },
     {
       id: 'term-2',
       startMarker: 's4-asks',
       text: 'S4 receives no heartbeats, so it times out and starts an election for term 2. S4’s RequestVote cannot reach the leader, S3.',
-      highlight: [
-        { kind: 'server', server: 3 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'S4 times out and starts an election for term 2',
+        caption: 'S4 receives no heartbeats, and its link to the leader, S3, is down.',
+        focus: { views: ['cluster'] },
+      },
       question: {
-        text: 'Which server will send S3 its first message from term 2? Click that server.',
+        text: 'Which server will send S3 its first message from term 2?',
         prompt: {
           kind: 'server',
           correctAnswer: [2],
@@ -66,6 +72,18 @@ export const partialConnectivity: Lesson = {
         },
         because:
           'S2 denied its vote but adopted term 2 from S4’s RequestVote. S2 then rejected S3’s next heartbeat, and the higher term in that reply forced S3 to step down (§5.1, TM-1).',
+        answerSlide: {
+          headline: 'Term 2 reaches the leader through S2',
+          caption: 'S2 denies its vote but adopts term 2. Its next reply to S3 carries that term, so S3 steps down.',
+          focus: {
+            views: ['cluster'],
+            servers: [2, 3, 4],
+            messages: [
+              { type: 'RequestVote', from: 4, to: 2, fields: ['term'] },
+              { type: 'AppendEntriesResponse', from: 2, to: 3, only: 'rejected', fields: ['term'] },
+            ],
+          },
+        },
       },
       claims: [],
     },
@@ -73,9 +91,13 @@ export const partialConnectivity: Lesson = {
       id: 'next-leader',
       startMarker: 's2-leads',
       text: 'S2 wins the election for term 3. S2 has working links to S1, S3 and S4.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'S2 wins term 3',
+        caption: 'S2 has working links to S1, S3 and S4.',
+        focus: { views: ['cluster'] },
+      },
       question: {
-        text: 'Which server will start the election that deposes S2? Click that server.',
+        text: 'Which server will start the election that deposes S2?',
         prompt: {
           kind: 'server',
           correctAnswer: [5],
@@ -100,6 +122,18 @@ export const partialConnectivity: Lesson = {
         },
         because:
           'S5’s one working link is to S3, which is no longer the leader. S5 therefore times out and starts elections, and its higher term reaches S2 through S3.',
+        answerSlide: {
+          headline: 'Now S5 misses the heartbeats and deposes S2',
+          caption: 'S5 has no link to S2, so it times out. Its higher term reaches S2 through S3.',
+          focus: {
+            views: ['cluster'],
+            servers: [2, 3, 5],
+            messages: [
+              { type: 'RequestVote', from: 5, to: 3, only: 'delivered', fields: ['term'] },
+              { type: 'AppendEntriesResponse', from: 3, to: 2, only: 'rejected', fields: ['term'] },
+            ],
+          },
+        },
       },
     },
     {
@@ -107,12 +141,28 @@ export const partialConnectivity: Lesson = {
       startMarker: 'more-leaders',
       jumpsToMarker: true,
       text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so elections keep occurring. Three seconds into the run, every server is in term 12 or term 13.',
+      slide: {
+        headline: 'No leader lasts, so elections keep occurring',
+        caption:
+          'Whichever server leads, S4 or S5 misses its heartbeats and starts an election. After three seconds, the cluster has reached term 13.',
+        focus: { views: ['timeline'] },
+        since: 'five-links',
+      },
     },
     {
       id: 'with-prevote',
       startMarker: 'more-leaders',
-      compareWithEnabled: 'preVote',
       text: 'Compare the same three seconds with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S2 has recently heard from S3, so it denies S4’s PreVote requests. No server increments its term, and S3 is still the leader of term 1.',
+      slide: {
+        headline: 'PreVote keeps S3 in place despite the broken links',
+        caption: 'Each timeout of S4 or S5 increments the term and deposes the leader.',
+        focus: { views: ['timeline'], servers: [2, 3, 4, 5] },
+        since: 'five-links',
+        comparison: {
+          caption: 'S2 still hears from S3, so it denies S4’s PreVote requests. No term grows.',
+          enabled: 'preVote',
+        },
+      },
     },
     {
       id: 'another-fault',
@@ -120,12 +170,14 @@ export const partialConnectivity: Lesson = {
       startMarker: 's2-alone',
       jumpsToMarker: true,
       text: 'Now consider a different failure, with PreVote turned on. S5 is down, and the leader, S4, can reach only S2, so no new entry can be committed. S1, S2 and S3 can all reach each other. S1 is about to time out and send PreVote requests.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 4 },
-      ],
+      slide: {
+        headline: 'With PreVote on, the leader can reach only S2',
+        caption: 'S5 is down. S1, S2 and S3 can reach each other, and S1 is about to request pre-votes.',
+        focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 4, to: 2, only: 'delivered' }] },
+        since: 's5-down',
+      },
       question: {
-        text: 'Click every other server that will grant S1 a pre-vote.',
+        text: 'Which other servers will grant S1 a pre-vote? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [3],
@@ -157,6 +209,15 @@ export const partialConnectivity: Lesson = {
         },
         because:
           'S3 grants the pre-vote, and S2 denies it. S1 has two of five pre-votes, including its own, so it does not start an election.',
+        answerSlide: {
+          headline: 'S2 still hears from S4, so it denies the pre-vote',
+          caption: 'S3 grants its pre-vote. Two of five are not a majority, so S1 starts no election.',
+          focus: {
+            views: ['cluster', 'votes'],
+            elections: [{ candidate: 1 }],
+            messages: [{ type: 'AppendEntries', from: 4, to: 2, only: 'delivered' }],
+          },
+        },
       },
       claims: ['commits-with-a-majority'],
     },
@@ -165,17 +226,42 @@ export const partialConnectivity: Lesson = {
       startMarker: 'no-progress',
       jumpsToMarker: true,
       text: 'More than three seconds later, S4 is still the leader, and no entry has been committed. As long as S5 is down and S2 keeps hearing from S4, no server can collect three pre-votes.',
-      highlight: [{ kind: 'server', server: 4 }],
+      slide: {
+        headline: 'S4 makes no progress, but it is not replaced',
+        caption:
+          'S4 reaches no majority, so x=1 stays uncommitted. As long as S2 hears from S4, no server can collect three pre-votes.',
+        focus: { views: ['cluster', 'timeline'], servers: [1, 2, 3, 4], clients: [1] },
+        since: 's2-alone',
+      },
     },
     {
       id: 'with-check-quorum',
       startMarker: 'no-progress',
-      compareWithEnabled: 'checkQuorum',
       text: 'Compare the same run with CheckQuorum also turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S4 stepped down and stopped sending heartbeats. S2 then timed out and won term 2.',
+      slide: {
+        headline: 'CheckQuorum removes the leader that has no majority',
+        caption: 'S4’s heartbeats keep reaching S2, so S2 denies every pre-vote.',
+        focus: { views: ['cluster', 'timeline'], servers: [2, 4] },
+        since: 's5-down',
+        comparison: {
+          caption: 'S4 steps down and stops sending heartbeats. S2 then wins term 2.',
+          enabled: 'checkQuorum',
+        },
+      },
     },
     {
       id: 'summary',
       text: 'PreVote keeps a leader in place as long as a majority still hears from that leader. If the leader is completely isolated, the other servers can still replace it. But while S5 was down, every election was blocked because one follower still received S4’s heartbeats. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
+      slide: {
+        headline: 'Use PreVote and CheckQuorum together',
+        caption: 'PreVote protects a leader, even one that has lost its majority.',
+        focus: { views: ['timeline'], servers: [1, 2, 3, 4], clients: [1] },
+        since: 's5-down',
+        comparison: {
+          caption: 'CheckQuorum makes that leader step down, so that it can be replaced.',
+          enabled: 'checkQuorum',
+        },
+      },
     },
   ],
   quizItemIds: ['q26', 'q17'],

@@ -29,12 +29,13 @@ export const leadershipTransfer: Lesson = {
       run: 'main',
       startMarker: 'asked',
       jumpsToMarker: true,
-      view: 'logs',
       text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 2 },
-      ],
+      slide: {
+        headline: 'S1 is asked to transfer leadership to S2',
+        caption: 'S2, the target, is missing two entries. A client is about to send z=3 to S1.',
+        focus: { views: ['cluster', 'logs'], servers: [1, 2], clients: [1] },
+        since: 's2-lags',
+      },
       question: {
         text: 'What will S2’s log be when S2 starts its election? Enter the term of each entry.',
         prompt: {
@@ -68,22 +69,53 @@ export const leadershipTransfer: Lesson = {
         },
         because:
           'S1 stopped accepting writes and sent S2 the missing entries with AppendEntries. S1 then sent TimeoutNow, an RPC that tells the target to start an election without waiting for its election timer.',
+        answerSlide: {
+          headline: 'S1 brings S2 up to date, then sends TimeoutNow',
+          caption:
+            'S1 rejects z=3 and sends the missing entries. TimeoutNow then makes S2 start an election immediately.',
+          focus: {
+            views: ['cluster', 'logs'],
+            servers: [1, 2],
+            clients: [1],
+            messages: [
+              { type: 'TimeoutNow', from: 1, to: 2 },
+              { type: 'ClientResponse', from: 1, to: 0 },
+            ],
+          },
+        },
       },
       claims: [],
     },
     {
       id: 'short-gap',
       startMarker: 's2-leads',
-      view: 'timeline',
       text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2. The cluster had no leader for about 10 ms, the time that it took for the votes to reach S2.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'The transfer takes about 10 ms without a leader',
+        caption:
+          'S1 remains the leader until S2’s RequestVote arrives with term 2. S2 wins as soon as the votes reach it.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2],
+          messages: [
+            { type: 'TimeoutNow', from: 1, to: 2 },
+            { type: 'RequestVote', from: 2, to: 1 },
+          ],
+        },
+        since: 'asked',
+      },
     },
     {
       id: 'long-gap',
       startMarker: 's2-crashes',
       jumpsToMarker: true,
       text: 'For comparison, the new leader, S2, now crashes. This time, no server receives TimeoutNow.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'For comparison, the new leader crashes',
+        caption: 'This time, no server receives TimeoutNow.',
+        focus: { views: ['timeline'], servers: [1, 2] },
+        since: 'asked',
+      },
       question: {
         text: 'How long will the cluster be without a leader after the crash, compared with the transfer?',
         prompt: {
@@ -91,15 +123,13 @@ export const leadershipTransfer: Lesson = {
           answers: [
             {
               text: 'About the same time',
-              detail: 'Either way, it takes one election.',
               misconception: 'Most of the time without a leader is spent on the election itself.',
               because:
                 'The election took about 15 ms. Before the election could start, a follower had to wait for its election timer to expire.',
             },
-            { text: 'Over ten times as long', detail: 'A follower has to time out first.', right: true },
+            { text: 'Over ten times as long', right: true },
             {
               text: 'Until S2 restarts',
-              detail: 'The cluster waits for its leader.',
               misconception: 'A cluster waits for its crashed leader to restart.',
               because: 'The other four servers are a majority, and they elected S1.',
             },
@@ -117,6 +147,11 @@ export const leadershipTransfer: Lesson = {
         },
         because:
           'The cluster had no leader for about 155 ms. Most of that time was spent waiting for a follower’s election timer to expire.',
+        answerSlide: {
+          headline: 'A crash leaves no leader for about 155 ms',
+          caption: 'Most of that time passes before a follower’s election timer expires.',
+          since: 'asked',
+        },
       },
     },
     {
@@ -125,8 +160,14 @@ export const leadershipTransfer: Lesson = {
       startMarker: 's2-crashes',
       jumpsToMarker: true,
       text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes. This time, S2 crashes before TimeoutNow arrives.',
+      slide: {
+        headline: 'The target crashes before TimeoutNow arrives',
+        caption: 'S1 was asked to transfer leadership to S2, so it has stopped accepting writes.',
+        focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow', from: 1, to: 2 }] },
+        since: 's1-leads',
+      },
       question: {
-        text: 'Which server will be the leader half a second from now? Click that server.',
+        text: 'Which server will be the leader half a second from now?',
         prompt: {
           kind: 'server',
           correctAnswer: [1],
@@ -150,6 +191,13 @@ export const leadershipTransfer: Lesson = {
         },
         because:
           'S1 remained the leader the whole time. After an election timeout, S1 aborted the transfer and started accepting writes again (dissertation §3.10, LT-4).',
+        answerSlide: {
+          headline: 'S1 aborts the transfer and remains the leader',
+          caption:
+            'S1 keeps sending heartbeats. After an election timeout, it gives up the transfer and accepts writes again.',
+          focus: { views: ['cluster', 'timeline'], servers: [1, 2], clients: [1] },
+          since: 's1-leads',
+        },
       },
     },
     {
@@ -158,12 +206,32 @@ export const leadershipTransfer: Lesson = {
       startMarker: 'ignored',
       jumpsToMarker: true,
       text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, there is no such exemption. The other servers ignore S2’s RequestVote, even though S1 chose S2 as the next leader.',
-      highlight: [{ kind: 'server', server: 2 }],
+      slide: {
+        headline: 'Leader stickiness can block the chosen target',
+        caption:
+          'In this run, the target’s RequestVote is not exempt from leader stickiness. The other servers have just heard from S1, so they ignore S2.',
+        focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 2, fields: ['term'] }] },
+        since: 'asked',
+      },
     },
     {
       id: 'cost',
       startMarker: 'next-leader',
       text: 'S2 received no votes, but it rejected S1’s next heartbeat, and the higher term forced S1 to step down. The cluster then had to wait for an election timeout, just as it would after a crash. The transfer failed: S1 won the next election, not S2.',
+      slide: {
+        headline: 'The failed transfer costs an election timeout',
+        caption:
+          'S2’s higher term forces S1 to step down, as if S1 had crashed. After an election timeout, S1 is elected again, not S2.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2],
+          messages: [
+            { type: 'TimeoutNow', from: 1, to: 2 },
+            { type: 'AppendEntriesResponse', from: 2, to: 1, only: 'rejected' },
+          ],
+        },
+        since: 'asked',
+      },
     },
     {
       id: 'your-turn',
@@ -171,7 +239,12 @@ export const leadershipTransfer: Lesson = {
       startMarker: 'end',
       jumpsToMarker: true,
       text: 'Now try it yourself, with all rules turned on. S1 is the leader of term 3, and S2 is down.',
-      highlight: [{ kind: 'server', server: 1 }],
+      slide: {
+        headline: 'Transfer leadership yourself',
+        caption: 'S1 is the leader of term 3, and S2 is down. Choose a running server as the target.',
+        focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow' }] },
+        since: 'end',
+      },
       task: {
         instruction: 'Select S1 and choose More. Choose “Transfer leadership”, and then choose the target server.',
         completedWhen: { condition: 'leaderElected', args: { server: 0 } },
@@ -181,7 +254,24 @@ export const leadershipTransfer: Lesson = {
     },
     {
       id: 'summary',
+      startMarker: 's2-leads',
+      jumpsToMarker: true,
       text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3). A transfer therefore takes a few messages instead of an election timeout.',
+      slide: {
+        headline: 'A transfer takes a few messages, not a timeout',
+        caption:
+          'The leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow. The target then starts an election immediately.',
+        focus: {
+          views: ['timeline'],
+          servers: [1, 2],
+          messages: [
+            { type: 'AppendEntries', from: 1, to: 2, only: 'entries' },
+            { type: 'TimeoutNow', from: 1, to: 2 },
+            { type: 'RequestVote', from: 2, to: 1 },
+          ],
+        },
+        since: 'asked',
+      },
     },
   ],
   quizItemIds: ['q27'],

@@ -1,0 +1,67 @@
+import { describe, expect, test } from 'vitest';
+import { defaultRun, type Run } from '../../sim/index.ts';
+import { type NarratedStep, slidesOfStory } from './scenario-slides.ts';
+
+const runWith = (name: string): Run => ({ ...defaultRun(1), commands: [{ name, args: {}, at: 0, after: 0 }] }) as Run;
+
+function slideOf(step: string | Partial<NarratedStep>, shows: 'timeline' | 'logs' = 'timeline', run = defaultRun(1)) {
+  const fields = typeof step === 'string' ? { note: step } : step;
+  const story = [{ moment: { events: 5, now: 0 }, note: '', question: null, ...fields }];
+  return slidesOfStory(story, run, { title: 'The title', shows })[0]!;
+}
+
+describe('the default headline', () => {
+  const LONG_CLAUSE = 'each of the other four servers has stored the entry and has replied to it';
+
+  test.each([
+    ['S1 crashes.', 'S1 crashes', ''],
+    ['S1 wins (§5.4.1). x=1 is safe.', 'S1 wins (§5.4.1)', 'x=1 is safe.'],
+    [`S1 waits, because ${LONG_CLAUSE}.`, 'S1 waits', `S1 waits, because ${LONG_CLAUSE}.`],
+    [`S1 wins, unless ${LONG_CLAUSE}.`, 'The title', `S1 wins, unless ${LONG_CLAUSE}.`],
+    ['', 'The title', ''],
+  ])('of “%s” is “%s”', (note, headline, caption) => {
+    expect(slideOf(note)).toMatchObject({ headline, caption });
+  });
+});
+
+describe('the default focus', () => {
+  test.each([
+    ['S1 crashes.', ['cluster']],
+    ['S1 wins with three of the five votes.', ['votes']],
+    ['S2 stores entry 2.', ['logs']],
+    ['The link between S1 and S2 fails, so S2 lacks entry 2.', ['cluster', 'logs']],
+    ['Three seconds later, nothing has changed.', ['timeline']],
+  ])('of “%s” has the views %j', (note, views) => {
+    expect(slideOf(note).focus.views).toEqual(views);
+  });
+
+  test('follows the subject of the scenario if the text has no cue', () => {
+    expect(slideOf('Das passiert jetzt.', 'logs').focus).toEqual({ views: ['logs'] });
+    expect(slideOf('C2 asks S3.', 'timeline', runWith('read')).focus).toEqual({
+      views: ['timeline'],
+      servers: [3],
+      clients: [2],
+    });
+    expect(slideOf('Two of three servers store entry 2.', 'logs', runWith('addServer')).focus.views).toEqual([
+      'replicas',
+    ]);
+  });
+
+  test('has the messages, entries and fields that the note names', () => {
+    expect(slideOf('S2 rejects the AppendEntries for entry 4, so S1 lowers nextIndex.').focus).toMatchObject({
+      messages: [{ type: 'AppendEntries' }, { type: 'AppendEntriesResponse' }],
+      entries: [{ index: 4 }],
+      fields: ['nextIndex'],
+    });
+  });
+
+  test('leaves out the field that a question asks for', () => {
+    const question = { text: 'Which servers have applied x=1?', answers: [], until: '' };
+    expect(slideOf({ question }).focus).toEqual({ views: ['logs'] });
+  });
+});
+
+test('the headline and the focus of the author are used as they are', () => {
+  const fields = { headline: 'The point', focus: { views: ['state'] } } as const;
+  expect(slideOf({ note: 'S2 stores entry 2.', ...fields })).toEqual({ ...fields, caption: 'S2 stores entry 2.' });
+});

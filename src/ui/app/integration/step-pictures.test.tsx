@@ -1,0 +1,59 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { focusedElement, press } from '../../testing/input.ts';
+import { button, region } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const picture = () => screen.getByRole('group', { name: 'Picture' });
+const headline = () => screen.getByRole('heading', { level: 1 });
+const lessonPanel = () => screen.getByRole('complementary', { name: 'Lesson' });
+const pictureIsComplete = () => waitUntil(() => expect(picture()).toHaveAttribute('aria-busy', 'false'));
+
+test('a question is answered in the picture, which then shows the answer slide', async () => {
+  await renderApp('#lesson/counting-leader/next-write');
+  await pictureIsComplete();
+  expect(headline()).toHaveTextContent('A client is about to send y=2 to S1');
+  await user.click(button(/^S4/, picture()));
+  expect(button(/^S4/, picture())).toHaveAttribute('aria-pressed', 'true');
+  expect(button('S4', lessonPanel())).toHaveAttribute('aria-pressed', 'true');
+  await user.click(button('Submit answer'));
+  await waitUntil(() => expect(headline()).toHaveTextContent('S1 rejects the write, so the client finds S4'));
+  await pictureIsComplete();
+  expect(picture().querySelector('[data-draws~="message:ClientResponse:1:0"]')).not.toBeNull();
+});
+
+test('the picture is one tab stop, in which the arrow keys reach a server to inspect', async () => {
+  await renderApp('#lesson/back-with-term-17/first-try');
+  await pictureIsComplete();
+  picture().focus();
+  await press('ArrowDown');
+  expect(picture()).toContainElement(focusedElement() as HTMLElement);
+  await press('Enter');
+  expect(region('Details')).toBeVisible();
+  expect(lessonPanel()).toHaveTextContent('Step 2 of 8');
+});
+
+test('the full cluster replaces the picture until the next step, and a task always has it', async () => {
+  await renderApp('#lesson/handing-over/ignored');
+  await user.click(button('Full cluster'));
+  expect(region('Cluster')).toBeVisible();
+  await user.click(button('Continue'));
+  await waitUntil(() => expect(headline()).toHaveTextContent('The failed transfer costs an election timeout'));
+  expect(screen.queryByRole('region', { name: 'Cluster' })).toBeNull();
+  await user.click(button('Continue'));
+  await waitUntil(() => expect(lessonPanel()).toHaveTextContent('Your turn'));
+  expect(region('Cluster')).toBeVisible();
+  expect(screen.queryByRole('button', { name: 'Step picture' })).toBeNull();
+});
+
+test('the Playground offers the picture of a step, and neither it nor the headline answers the open question', async () => {
+  await renderApp('#figure-11');
+  for (let step = 1; step <= 3; step++) await user.click(button('Next step'));
+  await user.click(within(region('Scenario')).getByRole('checkbox', { name: /^Show only/ }));
+  await pictureIsComplete();
+  expect(headline()).toHaveTextContent('Make a prediction');
+  expect(picture()).not.toHaveTextContent('no majority');
+  await user.click(button('Show answer'));
+  expect(picture()).toHaveTextContent('no majority');
+});
