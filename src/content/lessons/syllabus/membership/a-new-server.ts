@@ -200,7 +200,7 @@ export const addingAServer: Lesson = {
       text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       slide: {
         headline: 'Add a fifth server to tolerate two crashes',
-        caption: 'Four servers need a majority of three, so they tolerate only one crash, the same as three servers.',
+        caption: 'Four servers need a majority of three, so they tolerate one crash, the same as three servers.',
         focus: { views: ['replicas'] },
       },
       task: {
@@ -218,7 +218,7 @@ export const addingAServer: Lesson = {
       jumpsToMarker: true,
       text: 'A new server first catches up with the leader’s log, and then a configuration entry makes it a voter. A learner receives the log too, but it does not count toward majorities unless it is promoted to voter.',
       slide: {
-        headline: 'A server counts only after it becomes a voter',
+        headline: 'A new server counts once it becomes a voter',
         caption:
           'S4 received x=1 as a learner, so its replica did not count. The configuration entry that promoted S4 needed three of four voters.',
         focus: { views: ['replicas'], entries: [{ index: 3 }, { index: 4 }] },

@@ -135,7 +135,7 @@ export const jointConsensus: Lesson = {
         focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
       },
       question: {
-        text: 'S4 and S5 will vote for S2, giving it three of five votes. Will those votes make S2 the leader?',
+        text: 'If S4 and S5 vote for S2, will its three of five votes make S2 the leader?',
         prompt: {
           kind: 'choice',
           answers: [

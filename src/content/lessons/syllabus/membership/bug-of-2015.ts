@@ -37,10 +37,11 @@ export const bugOf2015: Lesson = {
     {
       id: 'second-change',
       startMarker: 'x-committed',
-      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1.',
+      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. S2 and S4 have each stored that configuration entry and the write x=1, so both entries are committed. The client has received a success response for x=1. S1 still uses {S1, S3, S4} and is about to start an election.',
       slide: {
         headline: 'S2 wins term 2 and removes S1',
-        caption: 'The write x=1 is committed under {S2, S3, S4}.',
+        caption:
+          'The write x=1 is committed under {S2, S3, S4}. S1 still uses {S1, S3, S4} and is about to start an election.',
         focus: {
           views: ['logs'],
           entries: [
@@ -51,7 +52,7 @@ export const bugOf2015: Lesson = {
         },
       },
       question: {
-        text: 'S1 still uses {S1, S3, S4} and is about to start an election. Which other server will vote for S1? Click that server.',
+        text: 'Which other server will vote for S1? Click that server.',
         prompt: {
           kind: 'server',
           correctAnswer: [3],
@@ -116,7 +117,7 @@ export const bugOf2015: Lesson = {
         },
       },
       question: {
-        text: 'S4’s log has two entries, both from term 2. What will S4’s log be after S1 replicates x=3? Enter the term of each entry.',
+        text: 'What will S4’s log be after S1 replicates x=3? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 4,

@@ -59,7 +59,7 @@ export const membershipOverview: Lesson = {
       startMarker: 'new',
       text: 'Once C_old,new was committed, S1 appended the new configuration, C_new, as entry 3. From then on, S1 needed a majority of just the new configuration: any three of the five servers.',
       slide: {
-        headline: 'After joint consensus, only C_new counts',
+        headline: 'After joint consensus, C_new decides by itself',
         caption:
           'Once C_old,new was committed, S1 appended C_new as entry 3. Any three of the five servers are now enough.',
         focus: { views: ['replicas'], entries: [{ index: 3 }] },
@@ -101,7 +101,8 @@ export const membershipOverview: Lesson = {
       text: 'In this run, S1 crashed even later, after it had replicated C_new to S4. A server uses the latest configuration in its log, so S4 won the next election with votes from three of the five servers in C_new.',
       slide: {
         headline: 'A candidate uses its own latest configuration',
-        caption: 'S1 crashed after it had replicated C_new to S4. S4 therefore needed only a majority of C_new to win.',
+        caption:
+          'S1 crashed after it had replicated C_new to S4. A majority of C_new was therefore enough to elect S4.',
         focus: { views: ['votes'] },
       },
     },
@@ -125,7 +126,7 @@ export const membershipOverview: Lesson = {
       jumpsToMarker: true,
       text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
       slide: {
-        headline: 'Without joint consensus, S4 also tries for term 2',
+        headline: 'Without joint consensus, S4 runs for term 2 as well',
         caption: 'S1 added S4 and S5 in a single step. S4 is about to ask S1 and S5 for their votes.',
         focus: {
           views: ['votes'],
@@ -165,7 +166,7 @@ export const membershipOverview: Lesson = {
           '{S2, S3} is a majority of the old configuration, and {S1, S4, S5} is a majority of the new configuration. These two majorities are disjoint, so each can elect its own leader (Figure 10 in the paper).',
         answerSlide: {
           headline: 'Two leaders in term 2: the majorities are disjoint',
-          caption: 'Each configuration elected its own leader, although no server voted twice (Figure 10).',
+          caption: 'Each configuration elected its own leader (Figure 10).',
         },
       },
     },

@@ -79,7 +79,7 @@ export const removingTheLeader: Lesson = {
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
       },
       question: {
-        text: 'S1 is about to time out and send RequestVote to S2 and S3. What will happen?',
+        text: 'What will happen when S1 times out and starts an election?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -111,7 +111,7 @@ export const removingTheLeader: Lesson = {
           'S1 wins one election after another, but it steps down each time before it has replicated C_new. To avoid this delay, a removed leader remains the leader until C_new is committed.',
         answerSlide: {
           headline: 'S1 keeps winning and stepping down',
-          caption: 'S1 has the most up-to-date log, but never leads long enough to replicate C_new.',
+          caption: 'S1 has the most up-to-date log, but it steps down before it has replicated C_new.',
           focus: { views: ['timeline'] },
         },
       },

@@ -199,7 +199,7 @@ export const replacingAServer: Lesson = {
       text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
       slide: {
         headline: 'Add the new server before removing a healthy one',
-        caption: 'Two voters cannot survive a crash. If the old server has failed, either order works.',
+        caption: 'With two voters, one crash stops the cluster. If the old server has failed, either order works.',
         focus: { views: ['votes'] },
         since: 's1-down',
         comparison: {
@@ -207,7 +207,7 @@ export const replacingAServer: Lesson = {
           marker: 's2-leads',
           since: 's1-down',
           names: ['Remove S3 first', 'Add S4 first'],
-          caption: 'Four voters survive the same crash. The new server always needs a new ID.',
+          caption: 'Four voters survive the same crash. Give the new server a new ID.',
         },
       },
     },

@@ -36,7 +36,7 @@ export const disjointMajorities: Lesson = {
         focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
       },
       question: {
-        text: 'S2 is about to time out and become a candidate. How many votes does S2 need, including its own?',
+        text: 'How many votes does S2 need to win an election, including its own?',
         prompt: {
           kind: 'number',
           correctAnswer: 2,
@@ -96,6 +96,11 @@ export const disjointMajorities: Lesson = {
               misconception: 'A server can vote for every candidate that sends it RequestVote.',
               because: 'A server votes for at most one candidate per term, and S3 has already voted for S2 in term 2.',
             },
+            {
+              answer: [1, 3, 5],
+              misconception: 'A follower can change its vote when a second candidate asks for it.',
+              because: 'S1 and S5 can vote for S4, but S3 has already voted for S2 in term 2.',
+            },
           ],
           defaultFeedback: {
             misconception: 'Once a term has a leader, no server will vote for another candidate in that term.',
@@ -124,7 +129,7 @@ export const disjointMajorities: Lesson = {
       slide: {
         headline: 'Two leaders in term 2: the majorities are disjoint',
         caption:
-          'Each server voted only once. But the cluster switched directly from C_old to C_new, so each configuration could elect its own leader.',
+          'No server voted twice. But the cluster switched directly from C_old to C_new, so each configuration could elect its own leader.',
         focus: { views: ['votes'] },
       },
       speakerNotes:
@@ -168,11 +173,11 @@ export const disjointMajorities: Lesson = {
       run: 'singleServerChange',
       startMarker: 's2-leads',
       jumpsToMarker: true,
-      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1), as in this run, which added only S4. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
+      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1), as in this run, which added one server. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
       slide: {
         headline: 'Old and new majorities must overlap',
         caption:
-          'Here, only S4 was added, so any two majorities share a server. Joint consensus gets the same guarantee by requiring a majority of each configuration.',
+          'Here, one server was added, so any two majorities share a server. Joint consensus gets the same guarantee by requiring a majority of each configuration.',
         focus: { views: ['replicas', 'votes'], entries: [{ index: 1 }] },
       },
     },
