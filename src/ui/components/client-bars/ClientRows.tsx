@@ -2,7 +2,7 @@ import { range, sum } from 'd3';
 import { memo, useCallback, useMemo } from 'react';
 import { BAR_FONT_SIZE, placeClientBars } from '../../geometry/timeline/client-bars.ts';
 import { textWidth } from '../../geometry/text-width.ts';
-import { barLabels, barAccessibleName, conflictMarker } from '../../../narration/linearizability/operation-text.ts';
+import { barLabels, barAccessibleName, CONFLICT_BADGE } from '../../../narration/linearizability/operation-text.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
@@ -133,7 +133,7 @@ export const ClientRows = memo(function ClientRows({
                     key={placedBar.bar.id}
                     placedBar={placedBar}
                     tooltip={barAccessibleName(placedBar.bar, conflictingOperations)}
-                    badgeText={conflictMarker(placedBar.conflictNumber, conflictingOperations.length)}
+                    badgeText={CONFLICT_BADGE}
                     onClick={() => actions.seekEvent(placedBar.bar.event)}
                     hasRing={
                       hasFocus
@@ -208,7 +208,7 @@ function EarlierConflictChips({ client, windowStart }: { readonly client: number
   const conflictingOperations = useStore(selectConflictingOperations);
   return earlierConflictsOf(conflictingOperations, client, windowStart).map((bar) => (
     <span key={bar.id}>
-      <b>{conflictingOperations.indexOf(bar) + 1}</b> {earlierLabel(bar)}
+      <b>{CONFLICT_BADGE}</b> {earlierLabel(bar)}
     </span>
   ));
 }

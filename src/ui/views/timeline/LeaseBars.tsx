@@ -7,7 +7,7 @@ import { textWidth } from '../../geometry/text-width.ts';
 import { leaseOverlaps } from '../../geometry/timeline/lease-overlaps.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { useStore } from '../../store/index.ts';
-import styles from './LeaseBars.module.css';
+import styles from '../../components/timeline/leases.module.css';
 import type { TimelineLayerProps } from './overlays.tsx';
 
 interface Props extends TimelineLayerProps {
@@ -46,15 +46,22 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
           .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + 280 && fits(leaseName(server), x(from)))
           .map(({ from }) => x(from));
         return (
-          <g key={event} data-term={termColorSlot(term)} className={styles.lease} transform={`translate(0 ${y})`}>
-            <rect x={x(at)} y={-barHeight / 2} width={x(until) - x(at)} height={barHeight} rx={3} />
+          <g key={event} data-term={termColorSlot(term)} transform={`translate(0 ${y})`}>
+            <rect
+              className={styles.lease}
+              x={x(at)}
+              y={-barHeight / 2}
+              width={x(until) - x(at)}
+              height={barHeight}
+              rx={3}
+            />
             {text !== undefined && at >= first && (
-              <text x={x(at) + LABEL_INSET} y={4.5}>
+              <text className={styles.name} x={x(at) + LABEL_INSET} y={4.5}>
                 {text}
               </text>
             )}
             {repeatXs.map((left) => (
-              <text key={left} x={left + LABEL_INSET} y={4.5}>
+              <text key={left} className={styles.name} x={left + LABEL_INSET} y={4.5}>
                 {leaseName(server)}
               </text>
             ))}

@@ -1,4 +1,5 @@
 /** The part of a scene that the timeline picture draws. */
+import type { FocusField } from '../../../formats/focus.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { EventOutcome, LeasePeriod, TrackSegment } from '../../../history/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
@@ -33,7 +34,7 @@ export interface ServerHistory {
   /** Each segment lasts until the next one. The first may begin before the timeline does. */
   readonly segments: readonly (TrackSegment & Instant)[];
   /** The server's elections, and the other outcomes that concern the focus's fields. */
-  readonly outcomes: readonly (Instant & { readonly outcome: EventOutcome })[];
+  readonly outcomes: readonly (Instant & { readonly outcome: EventOutcome; readonly field: FocusField | null })[];
   /** The events that paused the server but not its clock. */
   readonly stalls: readonly EventId[];
   readonly timer: TimerPeriod | null;

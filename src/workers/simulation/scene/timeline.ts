@@ -150,7 +150,9 @@ function outcomesOf(
     .slice(-MAX_DESCRIBED_EVENTS)
     .flatMap((event) => {
       const outcome = describeRecordedEvent(history, event).outcomes.find(({ what }) => wanted.includes(what));
-      return outcome === undefined ? [] : [{ ...instantOf(event), outcome }];
+      if (outcome === undefined) return [];
+      const field = fields.find((name) => OUTCOMES_BY_FIELD[name]?.includes(outcome.what)) ?? null;
+      return [{ ...instantOf(event), outcome, field }];
     })
     .slice(-MAX_OUTCOMES);
 }

@@ -39,21 +39,21 @@ export const leases: Lesson = {
         'acknowledges a heartbeat, the leader therefore holds a lease: a period in which it expects no other ' +
         'leader to be elected (dissertation §6.4.1). To allow for clock drift, the lease lasts 136 ms from when ' +
         'the heartbeat was sent (LL-1). S1 has just renewed its lease, and a partition now separates it from the ' +
-        'majority.',
+        'majority. All clocks are accurate.',
       slide: {
         headline: 'S1 is partitioned just after renewing its lease',
-        caption: '',
+        caption: 'All clocks are accurate.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
         since: 'parted',
       },
       question: {
-        text: 'All clocks are accurate, and C1 immediately reads x from S1. What happens?',
+        text: 'What happens when C1 immediately reads x from S1?',
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'S1 responds, and the read is safe', right: true },
+            { text: 'S1 responds safely', right: true },
             {
-              text: 'S1 responds, but the value may be stale',
+              text: 'S1 may return a stale value',
               misconception: 'A partitioned leader can be replaced at any time.',
               because:
                 'A new leader needs at least one vote from the majority that acknowledged S1’s heartbeat. If the clocks ' +
@@ -165,7 +165,7 @@ export const leases: Lesson = {
         headline: 'Fast follower clocks also cause a stale read',
         caption:
           'The followers’ clocks end leader stickiness too early, so S2 is elected while S1’s lease is still valid.',
-        focus: { views: ['timeline'], servers: [1, 2, 3], clients: [2, 1] },
+        focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1] },
         since: 'parted',
       },
     },

@@ -43,7 +43,7 @@ export const readIndexOnNewLeader: Lesson = {
       slide: {
         headline: 'New leader S2 has every committed entry',
         caption: 'In this run, S2 does not wait for a commit in its own term. C1 now reads x from S2.',
-        focus: { views: ['logs'], fields: ['commitIndex'] },
+        focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
       },
       claims: ['latest-leader-has-committed-entries'],
       question: {
@@ -74,8 +74,12 @@ export const readIndexOnNewLeader: Lesson = {
         answerSlide: {
           headline: 'S2’s commitIndex is too low, so the read is stale',
           caption: 'The readIndex is 2, which does not cover the completed write x=2.',
-          focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1], fields: ['pendingReads'], spacing: 'events' },
-          since: 'cut',
+          focus: {
+            views: ['logs'],
+            clients: [1],
+            entries: [{ index: 2, server: 2 }],
+            fields: ['commitIndex', 'stateMachine'],
+          },
         },
       },
     },
@@ -88,7 +92,7 @@ export const readIndexOnNewLeader: Lesson = {
       slide: {
         headline: 'With the rule on, S2 delays the read',
         caption: 'C1’s read has reached the new leader, S2.',
-        focus: { views: ['logs'], fields: ['commitIndex', 'pendingReads'] },
+        focus: { views: ['logs'], clients: [1], fields: ['commitIndex', 'pendingReads'] },
         since: 'held',
       },
       claims: ['earlier-entries-commit-indirectly'],

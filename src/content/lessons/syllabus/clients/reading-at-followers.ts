@@ -33,7 +33,7 @@ export const followerReads: Lesson = {
       slide: {
         headline: 'Any server may serve reads in this run',
         caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',
-        focus: { views: ['logs'], fields: ['commitIndex'] },
+        focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
         since: 'reads-2',
       },
       claims: ['followers-learn-of-commits'],
@@ -86,7 +86,7 @@ export const followerReads: Lesson = {
         '(RI-6). C1 has seen index 3, and C3 is a new client.',
       slide: {
         headline: 'With monotonic reads, clients send an index',
-        caption: 'C1 has seen index 3, and C3 is a new client. S3 has applied only entry 2.',
+        caption: 'C1’s request will include the index from its last response. C3 is a new client.',
         focus: {
           views: ['timeline'],
           servers: [1, 3],

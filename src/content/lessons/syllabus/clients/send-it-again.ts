@@ -92,7 +92,13 @@ export const retriesAndSessions: Lesson = {
         answerSlide: {
           headline: 'The retry executes x+1 a second time',
           caption: 'The retry becomes a second log entry, and nothing links it to the first.',
-          focus: { views: ['logs'], servers: [2, 3], entries: [{ index: 3 }, { index: 5 }], fields: ['stateMachine'] },
+          focus: {
+            views: ['logs'],
+            servers: [2, 3],
+            entries: [{ index: 3 }, { index: 5 }],
+            clients: [1],
+            fields: ['stateMachine'],
+          },
           since: 's2-leads',
         },
       },
@@ -108,9 +114,9 @@ export const retriesAndSessions: Lesson = {
         'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
         '4 and 6, both with the same sequence number. S2 is about to respond to C1.',
       slide: {
-        headline: 'With a session, the retry has the same number',
-        caption: 'Entries 4 and 6 have the same sequence number, and S2 is about to respond to C1.',
-        focus: { views: ['logs'], servers: [2, 3], entries: [{ index: 4 }, { index: 6 }] },
+        headline: 'The retry has the same sequence number',
+        caption: 'Both entries hold the same command from C1, and S2 is about to respond.',
+        focus: { views: ['logs'], servers: [2, 3], clients: [1], entries: [{ index: 4 }, { index: 6 }] },
         since: 'again',
       },
       question: {
@@ -140,6 +146,7 @@ export const retriesAndSessions: Lesson = {
             views: ['logs'],
             servers: [2, 3],
             entries: [{ index: 4 }, { index: 6 }],
+            clients: [1],
             fields: ['stateMachine', 'sessions'],
           },
         },

@@ -26,15 +26,15 @@ export const staleRead: Lesson = {
       text:
         'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
         'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
-        'read of x before C1 receives its response.',
+        'read of x before C1 receives its response. The key x had no value before this write.',
       slide: {
         headline: 'A read overlaps a write',
-        caption: 'Each bar runs from a request to its response.',
+        caption: 'Each bar runs from a request to its response. The key x had no value before this write.',
         focus: { views: ['timeline'], servers: [], clients: [1, 2], spacing: 'events' },
         since: 'overlap',
       },
       question: {
-        text: 'The key x had no value before this write. Which result would be correct for C2’s read?',
+        text: 'Which result would be correct for C2’s read?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -125,12 +125,12 @@ export const staleRead: Lesson = {
         'the leader. In this run, a leader serves reads directly from its own state machine.',
       slide: {
         headline: 'S1 does not know that S3 has replaced it',
-        caption: 'The write x=2 has completed on S3. Leaders serve reads from their own state machines.',
+        caption: 'The write x=2 has completed on S3. Leaders serve reads without contacting other servers.',
         focus: { views: ['logs'], servers: [1, 3], clients: [1], fields: ['commitIndex'] },
       },
       claims: ['two-leaders-in-different-terms'],
       question: {
-        text: 'C1 now reads x from S1. Which value will the read return?',
+        text: 'Which value will C1 get if it now reads x from S1?',
         prompt: {
           kind: 'number',
           correctAnswer: 1,

@@ -75,6 +75,7 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
       ...operations
         .filter((operation) => hasServers && operation.outcome === 'done' && operation.retries === undefined)
         .map((operation) => ({
+          barStart: operation.requested,
           after: operationEnd(operation, timeline.now),
           width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, labelSize, operation.isWrong) + 16,
         })),
@@ -109,7 +110,7 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     rows.every(({ history, leases }) => leases.length === 0 && history.timer === null) &&
     operations.length === 0;
   const bandLayers = [
-    ...overlaps.map((overlap) => overlapLayer(plot, overlap)),
+    ...overlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
     ...(showsLeaderless ? timeline.leaderlessPeriods : []).map((period) => leaderlessLayer(plot, period)),
   ];
   const verdictLayers = hasServers
@@ -121,7 +122,9 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
     ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, detailsOf(server))),
     ...plot.clientIds.map((client, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
-    ...timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults)),
+    ...timeline.linkFaults.flatMap((faults) =>
+      linkFaultLayers(plot, faults, showsStateMachines ? plot.x(timeline.now) + 12 : plot.right),
+    ),
     ...(showsStateMachines ? rows.map(({ server, y }) => stateMachineLayer(plot, server, y)) : []),
     ...verdictLayers,
     ...barLayers,

@@ -2,6 +2,7 @@
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { SceneLease, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { fittingTextSize, lineWidth } from '../../../geometry/picture/text.ts';
 import { type LabelSpot, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
 import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
@@ -22,6 +23,8 @@ interface BarRow {
 }
 
 const THIN_BAR_HEIGHT = 34;
+/** A shorter timer may have its label above it. */
+const MIN_LABELED_TIMER = 260;
 /** Rounding in the clocks can make a lease this much longer than its duration. */
 const TOLERANCE = 1000;
 
@@ -143,15 +146,16 @@ export function leaseLayer(
 }
 
 /** The band extends through the client rows, so that it shows which operations fall into the overlap. */
-export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap): Layer {
+export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, isLabeled: boolean): Layer {
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
   const { bottom, clientsTop } = plot;
-  const spots = spotsInBand(left, right, top, clientsTop);
+  const size = fittingTextSize(LEASE_OVERLAP_LABEL, right - left - 8, plot.serverPitch >= 100 ? 28 : 22, true);
+  const spotBefore: LabelSpot = { x: left - 8, y: top + 3, anchor: 'end', verticalAnchor: 'top' };
+  const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, true) > right - left + 16;
+  const spots = [...(isNarrow ? [spotBefore] : []), ...spotsInBand(left, right, top, clientsTop)];
   return {
-    labels: [
-      { texts: [[LEASE_OVERLAP_LABEL]], spots, size: plot.serverPitch >= 100 ? 28 : 22, isBold: true, tone: 'danger' },
-    ],
+    labels: isLabeled ? [{ texts: [[LEASE_OVERLAP_LABEL]], spots, size, isBold: true, tone: 'danger' }] : [],
     shapes: (
       <>
         <rect className={styles.overlap} x={left} y={top} width={right - left} height={bottom - top} />
@@ -172,7 +176,7 @@ export function timerLayer(plot: TimelinePlot, { history: { server, timer }, y, 
     labels: [
       {
         texts: singleLines(timerLabels(timer)),
-        spots: [...spotsOn(box, symbols), spotAbove(box)],
+        spots: [...spotsOn(box, symbols), ...(box.right - box.left < MIN_LABELED_TIMER ? [spotAbove(box)] : [])],
         size: 22,
         isBold: false,
         tone: 'ink',

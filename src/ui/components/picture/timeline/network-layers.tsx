@@ -17,24 +17,23 @@ import { linkFaultLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 const BAND_HEIGHT = 14;
-/** A fault that has only just begun extends past the current time, to have room for its label. */
-const MIN_ONGOING_WIDTH = 260;
 const SIZE = 22;
 
 /** The band is closer to the row above it, because the row below has its labels on that side. */
 const bandY = ({ serverYs, serverPitch }: TimelinePlot, row: number): number =>
   serverYs[row]! + Math.min(serverPitch / 2, Math.max(44, 0.4 * serverPitch));
 
-/** A hatched band lies between the rows that a partition separates. Other faults get a band above all rows. */
-export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
+/**
+ * A hatched band lies between the rows that a partition separates. Other faults get a band above all rows.
+ * A fault that has not ended extends to `ongoingEnd`.
+ */
+export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults, ongoingEnd: number): readonly Layer[] {
   if (plot.serverIds.length === 0) return [];
   const borders = partitionBorders(faults, plot.serverIds);
   const ys = borders.length > 0 ? borders.map((row) => bandY(plot, row)) : [plot.linkLaneY];
   const left = plot.x(faults.from);
   const isOngoing = faults.until.event === plot.timeline.now.event;
-  const right = isOngoing
-    ? Math.min(plot.right, Math.max(plot.x(faults.until) + 12, left + MIN_ONGOING_WIDTH))
-    : plot.x(faults.until);
+  const right = isOngoing ? ongoingEnd : plot.x(faults.until);
   const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
   const text = texts.find((candidate) => lineWidth(candidate, SIZE, true) + 44 <= right - left);
   const gap = { left: left + 22, right: left + 22 + (text ? lineWidth(text, SIZE, true) + 12 : 0) };

@@ -144,7 +144,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       side,
     );
     return {
-      texts: texts.flatMap((text) => [[text], wrapText(text, Math.max(150, 0.6 * lineWidth(text, 22)), 22)]),
+      texts: texts.flatMap(lineBreaksOf),
       spots,
       size: 22,
       isBold: false,
@@ -174,7 +174,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     .map((note) => ({ ...note, texts: outcomeLabels(note.outcome) }))
     .filter(({ texts }, i, all) => all.findIndex((other) => other.texts[0] === texts[0]) === i);
   const dots = notes.filter(({ event }) => allSymbols.every((symbol) => symbol.event !== event));
-  const fieldTokens = outcomes.flatMap(({ outcome }) => FIELDS_BY_OUTCOME[outcome.what] ?? []);
+  const fieldTokens = outcomes.flatMap(({ field }) => field ?? []);
   return {
     boxes: symbols.map((symbol) =>
       boxAround({ x: symbol.x, y }, { width: 1.6 * symbol.radius, height: 2 * symbol.radius }),
@@ -232,13 +232,12 @@ export function leaderlessLayer(
   };
 }
 
-const FIELDS_BY_OUTCOME: Readonly<Partial<Record<string, string>>> = {
-  votes: 'votedFor',
-  commits: 'commitIndex',
-  learnsCommit: 'commitIndex',
-  applies: 'lastApplied',
-  queuesRead: 'pendingReads',
-};
+/** A long label is better on two lines, where it is clearer which point it belongs to. */
+function lineBreaksOf(text: string): readonly (readonly string[])[] {
+  const width = lineWidth(text, 22);
+  const wrapped = wrapText(text, Math.max(150, 0.62 * width), 22);
+  return width > 320 ? [wrapped, [text]] : [[text], wrapped];
+}
 
 function SymbolShape({ kind, term, radius }: RowSymbol & { readonly radius: number }) {
   switch (kind) {

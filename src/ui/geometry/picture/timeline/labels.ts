@@ -1,6 +1,14 @@
 /** Finds a free place for each label of a timeline picture. A label that fits nowhere is left out. */
 import { range } from 'd3';
-import { type Box, boxContains, boxesOverlap, insetBox, type Point, segmentIntersectsBox } from '../../plane.ts';
+import {
+  type Box,
+  boxContains,
+  boxesOverlap,
+  insetBox,
+  type Point,
+  pointBetween,
+  segmentIntersectsBox,
+} from '../../plane.ts';
 import { lineHeightOf, lineWidth } from '../text.ts';
 
 /** A place for a label. The point is on the label's edge or in its middle, as the two anchors say. */
@@ -105,14 +113,17 @@ export function spotsAlong(from: Point, to: Point, rowDistance: number): readonl
   const shares = [0.5, 0.36, 0.64, 0.25, 0.75].flatMap((share) =>
     Array.from({ length: rowCount }, (_, row) => (row + share) / rowCount),
   );
-  // A slanted arrow passes the corner of a label, so the label keeps more distance from it.
-  const gap = 12 + Math.min(60, (16 * Math.abs(to.x - from.x)) / Math.max(1, Math.abs(to.y - from.y)));
-  return shares.flatMap((share): LabelSpot[] => {
-    const [x, y] = [from.x + share * (to.x - from.x), from.y + share * (to.y - from.y)];
-    return [
-      { x: x - gap, y, anchor: 'end', verticalAnchor: 'middle' },
-      { x: x + gap, y, anchor: 'start', verticalAnchor: 'middle' },
-    ];
+  const isSteep = Math.abs(to.x - from.x) < 0.4 * Math.abs(to.y - from.y);
+  const isFalling = (to.x - from.x) * (to.y - from.y) > 0;
+  return shares.flatMap((share) => {
+    const { x, y } = pointBetween(from, to, share);
+    return ([-1, 1] as const).map((side): LabelSpot => {
+      const anchor = side < 0 ? 'end' : 'start';
+      if (isSteep) return { x: x + 16 * side, y, anchor, verticalAnchor: 'middle' };
+      // A corner of the label touches a slanted arrow.
+      const isBelow = isFalling === side < 0;
+      return { x: x + 6 * side, y: y + (isBelow ? 3 : -3), anchor, verticalAnchor: isBelow ? 'top' : 'bottom' };
+    });
   });
 }
 

@@ -31,8 +31,8 @@ export interface PlotOptions {
   readonly detailsWidth: number;
   /** The latest time to show, which is after the current time if a lease or a timer is still running. */
   readonly lastTime: Micros;
-  /** The labels that need room to the right of an instant. */
-  readonly trailingLabels: readonly { readonly after: Instant; readonly width: number }[];
+  /** The labels that need room to the right of an instant, unless they fit into a bar that ends there. */
+  readonly trailingLabels: readonly { readonly barStart?: Instant; readonly after: Instant; readonly width: number }[];
 }
 
 export const MIN_WIDE_PLOT = 900;
@@ -66,7 +66,12 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const endTime = showsTime(scene, timeline) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
   const scale: InstantScale = endTime === null ? eventScale(stopsOf(timeline)) : timeScale(timeline.start.at, endTime);
   const fullWidth = right - left - LEAD_IN;
-  const widths = trailingLabels.map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
+  const widths = trailingLabels
+    .filter(
+      ({ after, barStart = after, width: labelWidth }) =>
+        (scale(after) - scale(barStart)) * (fullWidth - LEAD_OUT) < labelWidth + 40,
+    )
+    .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
   const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - LEAD_OUT, ...widths));
   return {
     ...rows,
@@ -101,7 +106,7 @@ function stopsOf({ start, now, servers, linkFaults, messages, operations }: Scen
     ...stops(servers.flatMap(rowSymbols), 1),
     ...stops(
       servers.flatMap(({ outcomes }) => outcomes.filter((outcome) => !isElection(outcome))),
-      1,
+      1.4,
     ),
     ...stops(
       linkFaults.flatMap(({ from, until }) => [from, until]),

@@ -1,3 +1,4 @@
+import leaseStyles from '../../../components/timeline/leases.module.css';
 import { TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { Drawing, PlacedFault, RowSegment, SAMPLE_TERM } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
@@ -110,6 +111,18 @@ export const timelineMarks: LegendGroup = {
       ),
       definition: 'The server is paused or stalled between these two marks.',
       example: 'lease-paused',
+    },
+    {
+      name: 'Lease',
+      drawing: (
+        <Drawing>
+          <RowSegment barStyle="leader" />
+          <rect className={leaseStyles.lease} x="-26" y="-10" width="52" height="20" rx="3" />
+        </Drawing>
+      ),
+      definition:
+        'The leader’s own clock says that its lease is valid. A red band marks a time in which two leases overlap, so that a lease read can be stale (dissertation §6.4.1).',
+      example: 'lease-slow-clock',
     },
     {
       name: 'Your action',

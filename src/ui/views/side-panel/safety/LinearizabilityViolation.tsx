@@ -2,7 +2,7 @@ import { Button } from '../../../kit/controls/index.ts';
 import {
   operationSentence,
   operationTimesText,
-  conflictMarker,
+  CONFLICT_BADGE,
 } from '../../../../narration/linearizability/operation-text.ts';
 import {
   conflictCauseText,
@@ -39,9 +39,9 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
     <section className={styles.notLinearizable}>
       <SelectionTitle title={conflictTitle(conflict)} />
       <ol className={styles.pair} aria-label={labels.operations}>
-        {operations.map((bar, i) => (
+        {operations.map((bar) => (
           <li key={bar.id}>
-            <OperationCard bar={bar} badgeText={conflictMarker(i + 1, operations.length)} />
+            <OperationCard bar={bar} />
           </li>
         ))}
       </ol>
@@ -54,7 +54,7 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
 
 export const explainOperation = ({ id }: OperationBar): void => actions.askWhy({ about: 'operation', operation: id });
 
-function OperationCard({ bar, badgeText }: { readonly bar: OperationBar; readonly badgeText: string }) {
+function OperationCard({ bar }: { readonly bar: OperationBar }) {
   return (
     <button
       type="button"
@@ -62,7 +62,7 @@ function OperationCard({ bar, badgeText }: { readonly bar: OperationBar; readonl
       title={labels.why(operationTimesText(bar))}
       onClick={() => explainOperation(bar)}
     >
-      <span className={styles.number}>{badgeText}</span>
+      <span className={styles.number}>{CONFLICT_BADGE}</span>
       <span className={styles.text}>
         <b>{operationSentence(bar)}</b>
       </span>
