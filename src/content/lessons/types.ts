@@ -90,8 +90,6 @@ export interface LessonStep {
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */
   readonly task?: LessonTask;
-  /** Shows the run side by side with a replay that has the disabled rule, or this option, turned on. */
-  readonly compareWithEnabled?: 'rule' | OptionId;
   /** Whether to show the Why? explanation of the latest event once the task is done. */
   readonly showsWhyPanel?: boolean;
   /** A related page, which the step links to with a button. */

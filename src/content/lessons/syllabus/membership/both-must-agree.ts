@@ -131,7 +131,7 @@ export const jointConsensus: Lesson = {
       text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       slide: {
         headline: 'The leader crashes during joint consensus',
-        caption: 'S2’s log ends with C_old,new, and S2 is about to start an election.',
+        caption: 'S2 uses C_old,new and is about to start an election.',
         focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
       },
       question: {
@@ -187,7 +187,7 @@ export const jointConsensus: Lesson = {
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
       },
       question: {
-        text: 'What will S1’s log be after S1 accepts AppendEntries from S2? Enter the term of each entry.',
+        text: 'What will S1’s log be after S2 replicates its entries to S1? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,

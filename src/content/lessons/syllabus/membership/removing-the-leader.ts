@@ -112,7 +112,13 @@ export const removingTheLeader: Lesson = {
         answerSlide: {
           headline: 'S1 keeps winning and stepping down',
           caption: 'S1 has the most up-to-date log, but it steps down before it has replicated C_new.',
-          focus: { views: ['timeline'] },
+          focus: {
+            views: ['votes'],
+            elections: [
+              { candidate: 1, term: 3 },
+              { candidate: 1, term: 4 },
+            ],
+          },
         },
       },
     },
@@ -162,7 +168,7 @@ export const removingTheLeader: Lesson = {
         headline: 'The removed server deposes one leader after another',
         caption:
           'S1 cannot win, because its log is missing a committed entry. But each of its higher terms forces the current leader to step down.',
-        focus: { views: ['timeline'] },
+        focus: { views: ['timeline'], servers: [1, 2] },
       },
       claims: [],
     },
@@ -176,7 +182,7 @@ export const removingTheLeader: Lesson = {
         headline: 'With leader stickiness, the others ignore S1',
         caption:
           'A server ignores RequestVote if it has heard from a leader within the minimum election timeout. S2 is still the leader of term 1.',
-        focus: { views: ['timeline'] },
+        focus: { views: ['timeline'], servers: [1, 2] },
         since: 'removed',
       },
     },
@@ -189,12 +195,10 @@ export const removingTheLeader: Lesson = {
       slide: {
         headline: 'Leader stickiness stops a disruptive server',
         caption: 'A removed follower is not notified, so it keeps starting elections.',
-        focus: { views: ['timeline'] },
+        focus: { views: ['timeline'], servers: [1, 2] },
         since: 'removed',
         comparison: {
-          run: 'ignored',
-          marker: 'quiet',
-          since: 'removed',
+          enabled: 'stickiness',
           caption: 'Servers that hear from their leader ignore those elections.',
         },
       },

@@ -65,7 +65,7 @@ export const replacingAServer: Lesson = {
         hint: 'Which servers are in the configuration once S2 appends the entry?',
         decidingMarker: 'added',
         observationQuestion: {
-          text: 'Is S3 still in the configuration?',
+          text: 'Was S3 part of the configuration that has just been committed?',
           answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
         },
         because:
@@ -95,7 +95,7 @@ export const replacingAServer: Lesson = {
       text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
       slide: {
         headline: 'S1 removes the healthy S3 first, and then crashes',
-        caption: 'S4 has not been added yet. S2 and S3 are still running.',
+        caption: 'The new server has not been added yet. S2 and S3 are still running.',
         focus: { views: ['cluster'], fields: ['configuration'] },
       },
       question: {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
-import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 
 const focus: Focus = { views: ['votes'] };
 

@@ -8,7 +8,7 @@ import type { PictureViewProps } from '../types.ts';
 import { type Conclusion, conclusionOf } from './conclusion.ts';
 import { describeRow, describeServers } from './description.ts';
 import { RowLabels } from './RowLabels.tsx';
-import { type TallyRow, tallyRows } from './rows.ts';
+import { hasSeveralConfigurations, type TallyRow, tallyRows } from './rows.ts';
 import styles from './tally.module.css';
 import { TallyHeader } from './TallyHeader.tsx';
 import { TallyRowShape } from './TallyRowShape.tsx';
@@ -17,10 +17,9 @@ const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry yet', acknowl
 
 /** A quorum tally: a column for each server, and a row for each decision and configuration. */
 export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
-  const { focus, servers, tally, membership } = scene;
+  const { focus, servers } = scene;
   const rows = tallyRows(scene);
-  const showsConfigurations =
-    focus.fields?.includes('configuration') || tally.change !== null || membership.configurationsInUse.length > 1;
+  const showsConfigurations = focus.fields?.includes('configuration') || hasSeveralConfigurations(scene);
   const layout = layOutTally({
     width,
     height,

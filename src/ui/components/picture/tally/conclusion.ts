@@ -1,5 +1,5 @@
 /** States what follows from the rows of a tally. */
-import { isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
+import { formatList, isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { ElectionTally, ReplicaTally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -22,23 +22,22 @@ export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusio
   const { decisions } = scene.tally;
   const rowsOf = (decision: TallyDecision) => rows.filter((row) => row.decision === decision);
   const decided = decisions.filter((decision) => rowsOf(decision).every(({ hasMajority }) => hasMajority));
+  const elections = decisions.filter((decision) => 'candidate' in decision);
+  const entries = decisions.filter((decision) => decision.kind === 'replicas');
+  const formerLeader = decided.length === decisions.length && entries.length === 0 && formerLeaderOf(elections, scene);
+  if (formerLeader) return formerLeader;
   const [first, second] = decided;
   if (first && second && decided.length === 2 && mustOverlap(first, second))
     return overlapOf(first, second, scene.violations.length > 0);
-  const elections = decisions.filter((decision) => 'candidate' in decision);
-  const [only] = decisions;
-  if (decisions.length > 1 && decisions.every(({ kind }) => kind === 'replicas')) {
-    // A majority looks like a commit, so the conclusion is about an entry for which that is wrong.
-    const misleading = decided
-      .filter((entry) => entry.kind === 'replicas')
-      .find(({ status }) => status === 'uncommitted');
-    return misleading ? commitResult(misleading, rowsOf(misleading)) : null;
-  }
-  if (decisions.length > 1)
-    return elections.length === decisions.length ? contestOf(elections, rowsOf) : incompleteLeaderOf(scene);
-  if (only === undefined) return null;
-  if ('candidate' in only) return electionResult(only, rowsOf(only));
-  return only.kind === 'replicas' ? commitResult(only, rowsOf(only)) : null;
+  const [election] = elections;
+  if (election && entries.length > 0) return incompleteLeaderOf(scene, election, entries[0]!);
+  if (election) return elections.length > 1 ? contestOf(elections, rowsOf) : electionResult(election, rowsOf(election));
+  // A majority looks like a commit, so among several entries the conclusion is about one for which that is wrong.
+  const entry =
+    entries.length > 1
+      ? entries.find((other) => other.status === 'uncommitted' && decided.includes(other))
+      : entries[0];
+  return entry ? commitResult(entry, rowsOf(entry)) : null;
 }
 
 /** Safety depends on the overlap of two elections, of an election and a commit, or of two commits at one index. */
@@ -66,6 +65,19 @@ const undecidedVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlo
 
 const canGetMajority = (row: TallyRow): boolean =>
   row.agreeingServers.length + pendingVoters(row).length >= row.quorumSize;
+
+/** Reports a server that won all of the elections, and has since stepped down or crashed. */
+function formerLeaderOf(elections: readonly ElectionTally[], { servers }: Scene): Conclusion | null {
+  const { candidate } = elections[0] ?? {};
+  if (candidate === undefined || servers[candidate - 1]!.role === 'leader') return null;
+  if (elections.some((other) => other.candidate !== candidate || other.kind !== 'votes' || other.status !== 'won'))
+    return null;
+  const terms = `${plural(elections.length, 'term', 'terms')} ${formatList(
+    elections.map(({ term }) => String(term)),
+    'and',
+  )}`;
+  return { text: `S${candidate} won ${terms}, but is no longer the leader`, tone: 'ink' };
+}
 
 function contestOf(
   elections: readonly ElectionTally[],
@@ -101,7 +113,9 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
     return { text: `${name} can’t get ${isJoint(configuration) ? 'both majorities' : 'a majority'}`, tone: 'ink' };
   const noun = kind === 'preVotes' ? 'pre-vote' : 'vote';
   const count = row.quorumSize - row.agreeingServers.length;
-  const remainingVoters = canGetMajority(row) ? pendingVoters(row) : undecidedVoters(row);
+  // A voter that can't be reached might deny its vote, so the text doesn't suggest that it would decide the election.
+  if (!isJoint(configuration) && !canGetMajority(row)) return { text: `${name} has no majority`, tone: 'ink' };
+  const remainingVoters = pendingVoters(row);
   const [lastVoter] = remainingVoters;
   const dependsOnOne = lacking.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
   const need = `${name} needs ${dependsOnOne ? `S${lastVoter}’s ${noun}` : `${count} more ${plural(count, noun, `${noun}s`)}`}`;
@@ -110,10 +124,8 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
 }
 
 /** Reports a leader that was elected without a committed entry, which violates Leader Completeness. */
-function incompleteLeaderOf({ tally: { decisions }, violations }: Scene): Conclusion | null {
-  const entry = decisions.find((decision) => decision.kind === 'replicas');
-  const election = decisions.find((decision) => 'candidate' in decision);
-  if (!entry || election?.status !== 'won' || entry.cells[election.candidate - 1]!.hasAgreed) return null;
+function incompleteLeaderOf({ violations }: Scene, election: ElectionTally, entry: ReplicaTally): Conclusion | null {
+  if (election.status !== 'won' || entry.cells[election.candidate - 1]!.hasAgreed) return null;
   const isViolated = violations.some(
     ({ check, index, servers }) =>
       check === 'leaderCompleteness' && index === entry.index && servers.includes(election.candidate),

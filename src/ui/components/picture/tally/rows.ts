@@ -19,7 +19,7 @@ export function tallyRows(scene: Scene): readonly TallyRow[] {
   const { decisions, change } = scene.tally;
   return decisions.flatMap((decision) =>
     quorumRows(decision.configuration, agreeingServersOf(decision)).map((row) => {
-      const isEveryone = change === null && row.members.length === scene.servers.length;
+      const isEveryone = !hasSeveralConfigurations(scene) && row.members.length === scene.servers.length;
       return {
         ...row,
         decision,
@@ -31,6 +31,9 @@ export function tallyRows(scene: Scene): readonly TallyRow[] {
     }),
   );
 }
+
+export const hasSeveralConfigurations = ({ tally, membership }: Scene): boolean =>
+  tally.change !== null || membership.configurationsInUse.length > 1;
 
 export const agreeingServersOf = ({ cells }: TallyDecision): readonly ServerId[] =>
   cells.flatMap(({ hasAgreed }, i) => (hasAgreed ? [i + 1] : []));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
-import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 
 const VOTES: Focus = { views: ['votes'] };
 const replicasOf = (index: number, server = 1): Focus => ({ views: ['replicas'], entries: [{ server, index }] });
@@ -33,6 +33,12 @@ describe('a tally of votes', () => {
   test('reports a split vote only when no vote can still arrive', async () => {
     expect(await tallyAt('split-vote', 'second-candidate', VOTES)).toContain('No candidate has a majority yet');
     expect(await tallyAt('split-vote', 'nobody-wins', VOTES)).toContain('Split vote');
+  });
+
+  test('counts an election as won even if the winner stepped down in the same event', async () => {
+    expect(await tallyAt('remove-leader-too-early', 'again', VOTES)).toContain(
+      'S1 won term 3, but is no longer the leader',
+    );
   });
 
   test('gives the reason why a vote or a pre-vote was denied', async () => {

@@ -139,7 +139,10 @@ function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTa
   if (isPreVote && role === 'preCandidate') return 'open';
   if (persistent.currentTerm !== term) return 'abandoned';
   if (role === 'candidate') return isPreVote ? 'won' : 'open';
-  return role === 'leader' ? 'won' : 'abandoned';
+  // With a disabled rule, a removed server can win and step down in one event, so only the vote count reports the win.
+  const hasWon =
+    role === 'leader' || event.firedRules.some(({ verdict, facts }) => verdict === 'acted' && 'votes' in facts);
+  return hasWon ? 'won' : 'abandoned';
 }
 
 /** Returns the votes that the candidate itself counts, which include its own and, if a rule is disabled, stale ones. */
