@@ -66,10 +66,10 @@ export type {
   EventDetail,
   FiringsQuery,
   MessageDetail,
-  MessageField,
   MessageRecord,
   ScenarioPreview,
 } from '../../workers/simulation/protocol.ts';
+export type { MessageField } from '../../workers/simulation/frame/message-fields.ts';
 export type { LogCell } from '../../sim/analysis/log-cell.ts';
 export type {
   BranchId,

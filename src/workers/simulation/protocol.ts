@@ -35,6 +35,7 @@ import type { RunCommand, CommandArgs } from '../../sim/index.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, LossReason, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
+import type { MessageField } from './frame/message-fields.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
 import type { Scene, SceneQuery } from './scene/types.ts';
 
@@ -302,9 +303,6 @@ export interface EventDetail {
   readonly logBefore: readonly Term[];
   readonly logAfter: readonly Term[];
 }
-
-/** One field of a message, with its name from Figure 2. The entries of AppendEntries are given as short strings. */
-export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];
 
 /** A message, and what has become of it by the current moment. */
 export interface MessageRecord extends MessageSummary {

@@ -4,12 +4,8 @@ import { plainText } from '../../../narration/core/parts.ts';
 import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { EventId } from '../../../sim/state/types.ts';
-import type {
-  EventSequence,
-  MessageField,
-  SequenceEvent,
-  SequenceMessage,
-} from '../../../workers/simulation/protocol.ts';
+import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
+import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 
 import { fillLines } from '../../components/image-export/text.ts';
 

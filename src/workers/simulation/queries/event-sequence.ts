@@ -8,7 +8,7 @@ import { messagesInFlight } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage, TimeRange } from '../protocol.ts';
-import { messageFields } from './message-fields.ts';
+import { messageFields } from '../frame/message-fields.ts';
 
 /** About 25 seconds of an idle cluster with five servers. */
 const MAX_EVENTS = 5000;

@@ -12,7 +12,7 @@ import { messageTerm, summarizeMessage } from '../../../sim/network/message-kind
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import { type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
 import type { MessageDetail, MessageRecord } from '../protocol.ts';
-import { messageFields } from './message-fields.ts';
+import { messageFields } from '../frame/message-fields.ts';
 
 /** Returns null if the message has not been sent by the present moment. */
 export function messageDetail(history: History, id: MessageId): MessageDetail | null {

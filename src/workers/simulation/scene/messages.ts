@@ -23,8 +23,7 @@ import {
   type MessageSummary,
   type SimEvent,
 } from '../../../sim/state/types.ts';
-import type { MessageField } from '../protocol.ts';
-import { messageFields } from '../queries/message-fields.ts';
+import { type MessageField, messageFields } from '../frame/message-fields.ts';
 import { recentEvents } from './recent-events.ts';
 
 export interface SceneMessage extends MessageSummary {

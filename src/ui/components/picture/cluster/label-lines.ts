@@ -1,6 +1,7 @@
 /** Chooses the text next to the servers and clients of the cluster picture. */
 import type { EventOutcome } from '../../../../history/index.ts';
-import { configurationKnownTo, formatDuration, quorumRows, serverNames } from '../../../../narration/index.ts';
+import { formatDue } from '../../../../narration/core/numbers.ts';
+import { configurationKnownTo, quorumRows, serverNames } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { LabelLine } from '../../../geometry/picture/cluster/labels.ts';
@@ -56,12 +57,11 @@ function fieldLines(scene: Scene, server: ServerState): readonly ClusterLabelLin
   });
 }
 
-function timerLines({ focus, activity }: Scene, { id, status }: ServerState): readonly ClusterLabelLine[] {
+function timerLines({ focus, activity }: Scene, { id, role, status }: ServerState): readonly ClusterLabelLine[] {
   const { electionTimer } = activity[id - 1]!;
   if (!focus.fields?.includes('electionTimer') || electionTimer === null) return [];
-  const { timeLeft } = electionTimer;
-  const text =
-    status === 'paused' ? 'Timer paused' : timeLeft < 50 ? 'Timeout is due' : `Timeout in ${formatDuration(timeLeft)}`;
+  const timeout = role === 'follower' ? 'Timeout' : 'Next timeout';
+  const text = status === 'paused' ? 'Timer paused' : `${timeout} ${formatDue(electionTimer.timeLeft)}`;
   return [{ text, draws: `field:electionTimer:${id}` }];
 }
 
@@ -89,7 +89,9 @@ function actionLines(
     .map((outcomes) => outcomes.filter(isWorthSaying));
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
-  return outcomes.slice(0, 2).map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
+  // Outcomes are listed by importance, but a commit comes last in time.
+  const inOrder = outcomes.slice(0, 2).sort((a, b) => Number(a.what === 'commits') - Number(b.what === 'commits'));
+  return inOrder.map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
 }
 
 /** Counts the votes that a candidate has received, if the picture is about votes. */
@@ -114,7 +116,7 @@ export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean
   const status = latestMessage?.type === 'ClientResponse' && latestMessage.status === 'delivered' ? '' : fullStatus;
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
-    { text: 'Client', tone: 'muted', isOptional: status !== '' },
+    { text: 'Client', tone: 'muted' },
     { text: status, isBold: true },
     { text: verdict, isBold: true, tone: 'danger' },
     { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },

@@ -1,7 +1,7 @@
 /** The labels of messages in pictures. */
 import { formatEntryRange } from '../../../../narration/index.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
-import type { MessageField } from '../../../../workers/simulation/protocol.ts';
+import type { MessageField } from '../../../../workers/simulation/frame/message-fields.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 
 export const MESSAGE_STATUS_LABELS = {

@@ -36,8 +36,9 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'receivesHeartbeat':
       return outcome.hasNoElectionTimer ? '' : 'Reset its timer';
     case 'storesEntries':
+      return `Appended ${entries(outcome.firstIndex, outcome.lastIndex)}`;
     case 'appendsCommand':
-      return `Appended ${'index' in outcome ? entries(outcome.index, outcome.index) : entries(outcome.firstIndex, outcome.lastIndex)}`;
+      return `Appended entry ${outcome.index}`;
     case 'deletesEntries':
       return `Deleted ${entries(outcome.firstIndex, outcome.lastIndex)}`;
     case 'alreadyHasEntries':

@@ -234,5 +234,6 @@ function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes }: Lab
 function anchorOf(box: Box, subject: LabelSubject): 'start' | 'middle' | 'end' {
   if (subject.kind !== 'symbol') return 'middle';
   const { x } = boxCenter(subject.box);
-  return box.left >= x ? 'start' : box.right <= x ? 'end' : 'middle';
+  const offset = boxCenter(box).x - x;
+  return offset > 12 ? 'start' : offset < -12 ? 'end' : 'middle';
 }

@@ -19,7 +19,7 @@ interface RouteQuery {
   readonly to: Point;
   /** The number of routes, which run side by side. */
   readonly laneCount: number;
-  /** The areas of the two symbols, which are cut off the route's ends. */
+  /** The areas of the two symbols, at whose edges the route starts and ends. */
   readonly ends: readonly Disc[];
   readonly obstacles: readonly Disc[];
   readonly frame: Box;

@@ -1,11 +1,13 @@
 /**
- * Lists the fields of a message. They are requested when the user selects the message, to keep frames small.
+ * Lists the fields of a message. To keep frames small, only scenes and the details of a message include them.
  */
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
 import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
-import type { MessageField } from '../protocol.ts';
+
+/** One field of a message, with its name from Figure 2. The entries of AppendEntries are given as short strings. */
+export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];
 
 /** The number of entries to list from an AppendEntries request. The rest are only counted. */
 const MAX_ENTRIES = 12;
