@@ -26,7 +26,7 @@ export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureView
       {servers.map(({ id }, row) => (
         <PictureLogRow key={id} {...{ scene, layout, row, hidesVerdicts }} />
       ))}
-      <MessageArrows messages={scene.messages} left={layout.logsRight + 4} rowYs={rowYs} />
+      {layout.hasArrows && <MessageArrows messages={scene.messages} left={layout.logsRight + 4} rowYs={rowYs} />}
       {bracketY !== null && !hidesVerdicts && <CommitBrackets {...{ scene, servers, columns, width }} y={bracketY} />}
       {footer.lines.map((line, i) => (
         <PictureText key={i} x={margin} y={footer.top + (i + 0.5) * FOOTER_LINE_HEIGHT} size={22} isBold {...line} />
@@ -42,8 +42,9 @@ interface TitlesProps {
 
 /** The indexes above the logs, and the titles of the columns beside them. Long indexes are shown only at intervals. */
 function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexes }: TitlesProps) {
-  const y = Math.max(INDEX_ROW_HEIGHT / 2, rows.firstY - rows.cellHeight / 2 - 26);
-  const labelWidth = Math.max(30, lineWidth(String(columns.last), 24, true) + 8);
+  const y = Math.max(INDEX_ROW_HEIGHT / 2 + 3, rows.firstY - rows.cellHeight / 2 - 26);
+  const size = columns.pitch < 44 ? 22 : 24;
+  const labelWidth = Math.max(30, lineWidth(String(columns.last), size, true) + 6);
   const interval = Math.ceil(labelWidth / columns.pitch);
   const indexes = range(columns.first, columns.last + 1).filter(
     (index) => (columns.last - index) % interval === interval - 1,
@@ -70,6 +71,7 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexe
           x={columnCenter(columns, index)}
           y={y}
           text={String(index)}
+          size={size}
           anchor="middle"
           tone="muted"
           isBold

@@ -1,6 +1,6 @@
 import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { hasColumn, LABEL_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
-import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
+
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { Dimmed } from '../parts/Dimmed.tsx';
@@ -13,8 +13,8 @@ import { fieldValue } from '../state/field-values.ts';
 import { FieldCell } from '../state/FieldCell.tsx';
 import { ConflictTag } from './ConflictTag.tsx';
 import { DeletedEntries } from './DeletedEntries.tsx';
-import { deletionLabel } from './description.ts';
-import { entryRangeText } from './entry-text.ts';
+import { deletionLabel, deletionText } from './description.ts';
+
 import type { LogsLayout } from './layout.ts';
 import { type NoteLine, rowNote } from './message-notes.ts';
 import { MessageLane, MIN_LANE_HEIGHT } from './MessageLane.tsx';
@@ -44,6 +44,8 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
   const [top, bottom] = [y - rows.cellHeight / 2, y + rows.cellHeight / 2];
   const below = planSpaceBelow(scene, layout, row);
   const deletedInCells = below.deletedHeight > 0 ? [] : below.deleted;
+  const deletionNote: readonly NoteLine[] =
+    deletedInCells.length > 0 ? [{ text: deletionText(server, details), tone: 'danger', isBold: true }] : [];
   const lane = planLane(scene, layout, row);
   const shownIds = servers.map(({ id }) => id);
   return (
@@ -75,10 +77,7 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
       {lane && <MessageLane {...lane} checks={details.consistencyChecks} columns={columns} />}
       {notes && (
         <RowNote
-          lines={[
-            ...rowNote(scene, server.id, shownIds),
-            ...deletionNote(deletedInCells, deletionLabel(server, details)),
-          ]}
+          lines={[...rowNote(scene, server.id, shownIds), ...deletionNote]}
           x={notes.left}
           y={y}
           width={notes.right - notes.left}
@@ -110,12 +109,6 @@ function planSpaceBelow(scene: Scene, { servers, rows, columns, pointers }: Logs
   const freeHeight = Math.min(MAX_DELETED_HEIGHT, rows.gap - pointersHeight - 10);
   const deletedHeight = deleted.length > 0 && freeHeight >= MIN_DELETED_HEIGHT ? freeHeight : 0;
   return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + 3) };
-}
-
-function deletionNote(deleted: readonly LogCell[], label: string): readonly NoteLine[] {
-  if (deleted.length === 0) return [];
-  const range = entryRangeText(deleted[0]!.index, deleted.at(-1)!.index);
-  return [{ text: `Old ${range} ${label}`, tone: 'danger', isBold: true }];
 }
 
 /** The lane is on the side of the row that faces the sender, if there is room for it. */

@@ -1,4 +1,4 @@
-/** The logs view as text: the lines about clients, and the description for screen readers. */
+/** The logs view as text: the lines of its footer, and the description for screen readers. */
 import { range } from 'd3';
 import { formatList, serversText } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
@@ -8,11 +8,18 @@ import { entryAt } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
+import type { Tone } from '../parts/tones.ts';
 import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
 import { describeEntry, entryRangeText } from './entry-text.ts';
-import { messageSummary } from './message-notes.ts';
+import { messageSummaries } from './message-notes.ts';
 
-export function clientLines(scene: Scene, hidesVerdicts: boolean): readonly { text: string; draws: string }[] {
+export interface FooterLine {
+  readonly text: string;
+  readonly tone?: Tone;
+  readonly draws?: string;
+}
+
+export function clientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
     const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
     const text = `Client C${client} · ${status || 'No request yet'}${verdict && ` · ${verdict}`}`;
@@ -43,6 +50,18 @@ export function deletionLabel({ lastIndex }: ServerState, { deletedEntries: [fir
   return first !== undefined && first.index <= lastIndex ? 'deleted' : 'gone from the log';
 }
 
+/** Names the deleted entries, such as "Old entries 4–6 deleted". Returns '' if there are none. */
+export function deletionText(server: ServerState, details: LogDetails): string {
+  const [first, last] = [details.deletedEntries[0], details.deletedEntries.at(-1)];
+  return first && last ? `Old ${entryRangeText(first.index, last.index)} ${deletionLabel(server, details)}` : '';
+}
+
+export const deletionLines = ({ logDetails }: Scene, servers: readonly ServerState[]): readonly FooterLine[] =>
+  servers.flatMap((server) => {
+    const text = deletionText(server, logDetails[server.id - 1]!);
+    return text === '' ? [] : [{ text: `S${server.id}: ${text}`, tone: 'danger' }];
+  });
+
 export function describeLogs(
   scene: Scene,
   servers: readonly ServerState[],
@@ -63,7 +82,7 @@ export function describeLogs(
       ...printedFields(scene).map((field) => describeValue(FIELD_TITLES[field], fieldValue(scene, server, field))),
     ];
   });
-  const messages = scene.messages.map((message) => `${messageSummary(scene, message)}.`);
+  const messages = messageSummaries(scene).map(({ text }) => `${text}.`);
   const conflict = hidesVerdicts ? '' : conflictText(scene);
   const partition = scene.network.sides.length > 0 ? [`${partitionText(scene)}.`] : [];
   return [

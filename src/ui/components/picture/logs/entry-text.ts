@@ -4,12 +4,16 @@ import type { Index } from '../../../../raft/core/types.ts';
 import { fullEntryText, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import type { EntryLook } from './EntryShape.tsx';
 
+const MAX_SHORT_VALUE_LENGTH = 3;
+
 /** Returns an entry's command, followed by its shorter forms. */
 export function commandTexts(entry: Pick<LogEntryData, 'command' | 'kind' | 'jointPhase'>): readonly string[] {
   const { command, kind } = entry;
   if (kind === 'configuration') return [fullEntryText(entry), 'config'];
   if (command === '') return ['no-op'];
-  return command === 'register' ? ['new session', command, 'session'] : [command];
+  if (command === 'register') return ['new session', command, 'session'];
+  const [key, value = ''] = command.split('=');
+  return value.length > MAX_SHORT_VALUE_LENGTH ? [command, `set ${key}`] : [command];
 }
 
 export const entryLook = ({ committed, isCommitStatusUnknown }: LogEntryData): EntryLook =>

@@ -4,6 +4,7 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import {
   cellBox,
   columnRight,
+  extendColumns,
   INDEX_ROW_HEIGHT,
   LABEL_HEIGHT,
   type LogColumns,
@@ -17,12 +18,12 @@ import {
 } from '../../../geometry/picture/logs/grid.ts';
 import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
-import type { Tone } from '../parts/tones.ts';
+
 import { FIELD_TITLES, fieldValue, type PrintedField, printedFields } from '../state/field-values.ts';
 import { chooseServers, omittedServersText } from '../state/shown-servers.ts';
-import { clientLines, conflictText, partitionText } from './description.ts';
+import { clientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
 import { commandTexts } from './entry-text.ts';
-import { messageSummary } from './message-notes.ts';
+import { messageSummaries } from './message-notes.ts';
 import { ARROWS_WIDTH } from './MessageArrows.tsx';
 import { POINTER_FIELDS, rowPointers, type RowPointer } from './row-pointers.ts';
 
@@ -37,6 +38,8 @@ export interface LogsLayout {
   readonly logsRight: number;
   /** The labeled pointers of each row. */
   readonly pointers: readonly (readonly RowPointer[])[];
+  /** In a narrow picture, columns of fields take the place of the arrows. */
+  readonly hasArrows: boolean;
   /** The extent of the notes about messages, or null if the footer describes the messages instead. */
   readonly notes: { readonly left: number; readonly right: number } | null;
   readonly fieldColumns: readonly { readonly field: PrintedField; readonly left: number; readonly right: number }[];
@@ -45,12 +48,6 @@ export interface LogsLayout {
   /** Null if there is no room for the brackets that say which entries are committed. */
   readonly bracketY: number | null;
   readonly footer: { readonly top: number; readonly lines: readonly FooterLine[] };
-}
-
-export interface FooterLine {
-  readonly text: string;
-  readonly tone?: Tone;
-  readonly draws?: string;
 }
 
 /** Larger clusters show only the servers in the focus. */
@@ -64,12 +61,12 @@ const MAX_FIELD_WIDTH = 250;
 const FIELD_GAP = 12;
 /** The last row's labels and deleted entries take at most this height. */
 const MAX_HEIGHT_BELOW_ROWS = 80;
-const MAX_FOOTER_LINES = 4;
+const MAX_FOOTER_LINES = 5;
 export const FOOTER_LINE_HEIGHT = lineHeightOf(MIN_TEXT_SIZE) + 3;
 
 export function layOutLogs(scene: Scene, width: number, height: number, hidesVerdicts: boolean): LogsLayout {
   const isNarrow = width < 900;
-  const [margin, left] = isNarrow ? [12, 112] : [32, 140];
+  const [margin, left] = isNarrow ? [8, 104] : [32, 140];
   const maxRowCount = Math.max(1, Math.floor((height - INDEX_ROW_HEIGHT - FOOTER_LINE_HEIGHT) / MIN_ROW_PITCH));
   const { servers, omittedCount } = chooseServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
 
@@ -82,7 +79,7 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
     ...clientLines(scene, hidesVerdicts),
-    ...(isNarrow ? scene.messages.map((message) => ({ text: messageSummary(scene, message) })) : []),
+    ...(isNarrow ? [...(servers.length > 3 ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const freeHeight = height - INDEX_ROW_HEIGHT - servers.length * MIN_ROW_PITCH;
   const footerLines = wrapFooter(footerTexts, width - 2 * margin, Math.floor(freeHeight / FOOTER_LINE_HEIGHT));
@@ -94,13 +91,17 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
   const rows = placeLogRows(rowsHeight, servers.length);
   const hasLabels = rows.pitch >= MIN_PITCH_FOR_LABELS;
   const fields = printedFields(scene);
-  const pointerFields = hasLabels ? fields.filter((field) => POINTER_FIELDS.includes(field)).slice(0, 2) : [];
+  const pointerFields = hasLabels
+    ? fields.filter((field) => POINTER_FIELDS.includes(field)).slice(0, isNarrow ? 1 : 2)
+    : [];
   const pointers = servers.map((server) => (hasLabels ? rowPointers(scene, server, pointerFields, hidesVerdicts) : []));
 
   // The snapshot is drawn in the log itself.
   const columnFields = fields.filter((field) => !pointerFields.includes(field) && field !== 'snapshot');
+  const hasDeletions = servers.some(({ id }) => scene.logDetails[id - 1]!.deletedEntries.length > 0);
+  const hasArrows = hasMessages && !(isNarrow && columnFields.length > 1);
   const divideWidth = (hasNotes: boolean) => {
-    const arrowsWidth = hasMessages ? ARROWS_WIDTH : hasNotes ? FIELD_GAP : 0;
+    const arrowsWidth = hasArrows ? ARROWS_WIDTH : hasNotes ? FIELD_GAP : 0;
     const fieldColumns = placeFieldColumns(scene, servers, columnFields, {
       left: left + MIN_LOGS_SHARE * width + arrowsWidth + (hasNotes ? NOTES_WIDTH.min : 0),
       right: width - margin,
@@ -111,16 +112,16 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
         ? NOTES_WIDTH.min
         : NOTES_WIDTH.preferred
       : 0;
-    const columns = chooseColumns(scene, left, fieldsLeft - notesWidth - arrowsWidth);
+    const chosenColumns = chooseColumns(scene, left, fieldsLeft - notesWidth - arrowsWidth);
+    const isUnused = scene.messages.length === 0 && !hasDeletions && chosenColumns.last >= scene.logs.longestLogLength;
+    const columns = isUnused ? extendColumns(chosenColumns, fieldsLeft) : chosenColumns;
     const logsRight = columnRight(columns, columns.last);
     const notes = hasNotes ? { left: logsRight + arrowsWidth, right: fieldsLeft } : null;
     return { columns, logsRight, notes, fieldColumns };
   };
   const usualDivision = divideWidth(hasMessages && !isNarrow);
   const needsNoteForDeletions =
-    !hasLabels &&
-    usualDivision.columns.cellWidth < MIN_WIDTH_FOR_TWO_ENTRIES &&
-    servers.some(({ id }) => scene.logDetails[id - 1]!.deletedEntries.length > 0);
+    !hasLabels && usualDivision.columns.cellWidth < MIN_WIDTH_FOR_TWO_ENTRIES && hasDeletions;
   const division = needsNoteForDeletions && !isNarrow ? divideWidth(true) : usualDivision;
   const { columns } = division;
   const lastRowBottom = rowY(rows, servers.length - 1) + rows.cellHeight / 2;
@@ -131,6 +132,7 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
     rows,
     ...division,
     showsCommands: columns.cellWidth >= MIN_WIDTH_FOR_COMMANDS || allCommandsFit(scene, columns, rows),
+    hasArrows,
     pointers,
     partitionRows: partitionRows ?? [],
     bracketY: hasBrackets ? rowsBottom + LABEL_HEIGHT / 2 : null,

@@ -1,9 +1,10 @@
 /** The notes beside the logs that say what each message carries and what its recipient did with it. */
+import { groups } from 'd3';
 import { pluralize } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
+import { MESSAGE_STATUS_LABELS, messageLines, messageToken } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
 import type { Tone } from '../parts/tones.ts';
 
@@ -60,11 +61,22 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
   return [...sent, ...others];
 }
 
-/** Describes a message in one line, for a picture that is too narrow for notes beside the logs. */
-export function messageSummary(scene: Scene, message: SceneMessage): string {
-  const route = `${endName(message, message.from)} to ${endName(message, message.to)}`;
-  const results = resultLines(scene, message).map(({ text }) => text);
-  return `${route}: ${messageLines(message).join(', ')}. ${results.join(', ')}`;
+/**
+ * Describes the messages in sentences, for a picture that is too narrow for notes beside the logs. Messages with the same
+ * sender and label share one text.
+ */
+export function messageSummaries(scene: Scene): readonly { readonly text: string; readonly draws: string }[] {
+  const labelOf = (message: SceneMessage) => `${endName(message, message.from)}: ${messageLines(message).join(', ')}`;
+  const resultOf = (message: SceneMessage) =>
+    resultLines(scene, message)
+      .map(({ text }) => text)
+      .join(' ');
+  return groups(scene.messages, labelOf).map(([label, messages]) => {
+    const results = groups(messages, resultOf).map(
+      ([result, alike]) => `To ${alike.map((message) => endName(message, message.to)).join(', ')}: ${result}`,
+    );
+    return { text: [label, ...results].join('. '), draws: messages.map(messageToken).join(' ') };
+  });
 }
 
 const statusLine = ({ status }: SceneMessage): NoteLine => ({

@@ -12,21 +12,21 @@ import { chooseServers, omittedServersText } from './shown-servers.ts';
 import styles from './state.module.css';
 import { tableRows } from './table-rows.ts';
 
-const MIN_COLUMN_PITCH = 96;
+const MIN_COLUMN_PITCH = 90;
 const MAX_COLUMN_PITCH = 400;
 const MIN_ROW_PITCH = 36;
 const MAX_ROW_PITCH = 170;
 const CELL_GAP = 10;
 /** The width of the column that says "On disk" and "In memory". */
-const STORAGE_WIDTH = 122;
+const STORAGE_WIDTH = 114;
 
 /** A table of variables, with one column for each server. */
 export function StatePicture({ scene, width, height }: PictureViewProps) {
   const isNarrow = width < 900;
-  const [margin, titleSize] = isNarrow ? [14, 22] : [36, 30];
+  const [margin, titleSize] = isNarrow ? [8, 22] : [36, 30];
   const allRows = tableRows(scene);
   const radius = allRows.length > 3 ? 30 : 38;
-  const top = 2.6 * radius + 22;
+  const top = 2.6 * radius + 26;
   const rows = allRows.slice(0, Math.floor((height - top) / MIN_ROW_PITCH));
   const rowPitch = Math.min(MAX_ROW_PITCH, (height - top - 6) / rows.length);
   const storages = [...new Set(rows.flatMap(({ storage }) => storage ?? []))];
@@ -76,7 +76,7 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
         const sides = { left: left + column * columnPitch, right: left + (column + 1) * columnPitch - CELL_GAP };
         return (
           <Dimmed key={server.id} when={!isServerInFocus(scene.focus, server.id)}>
-            <PictureServer server={server} x={(sides.left + sides.right) / 2} y={1.3 * radius + 8} radius={radius} />
+            <PictureServer server={server} x={(sides.left + sides.right) / 2} y={1.3 * radius + 12} radius={radius} />
             {rows.map(({ title, field, valueOf }, row) => (
               <FieldCell
                 key={title}

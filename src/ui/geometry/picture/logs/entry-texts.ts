@@ -25,7 +25,8 @@ export function placeEntryTexts(term: Term, commands: readonly string[], box: Bo
   const termTexts = [`term ${term}`, String(term)];
   const widthOf = (text: string, isBold: boolean) => lineWidth(text, MIN_TEXT_SIZE, isBold);
   const command = commands.find((text) => widthOf(text, true) <= width);
-  if (command !== undefined && height >= MIN_HEIGHT_FOR_TWO_LINES) {
+  const subscriptHeight = command?.startsWith('C_') ? 10 : 0;
+  if (command !== undefined && height >= MIN_HEIGHT_FOR_TWO_LINES + subscriptHeight) {
     const termText = termTexts.find((text) => widthOf(text, false) <= width) ?? String(term);
     // Without the word "term", the number has to stand out by its size.
     const isBare = termText === String(term);

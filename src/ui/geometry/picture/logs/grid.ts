@@ -20,7 +20,7 @@ export interface LogColumns {
   readonly cellWidth: number;
 }
 
-export const INDEX_ROW_HEIGHT = 42;
+export const INDEX_ROW_HEIGHT = 44;
 /** The height of the labels below a row. */
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;
@@ -29,7 +29,7 @@ export const MIN_PITCH_FOR_LABELS = 92;
 /** A cell of this width has room for a deleted entry next to the one that replaced it. */
 export const MIN_WIDTH_FOR_TWO_ENTRIES = 150;
 
-const MIN_COLUMN_PITCH = 40;
+const MIN_COLUMN_PITCH = 33;
 const MAX_ROW_PITCH = 210;
 const MAX_CELL_HEIGHT = 90;
 const MAX_COLUMN_PITCH = 206;
@@ -67,8 +67,14 @@ export function placeLogColumns(
       : Math.min(maxCount, wantedCount <= 4 ? wantedCount : 2 * Math.ceil(wantedCount / 2));
   const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
   const first = Math.max(wanted.first, Math.min(keeps, wanted.last - count + 1));
-  return { first, last: first + count - 1, left, pitch, cellWidth: pitch - (pitch < 70 ? 6 : 10) };
+  return { first, last: first + count - 1, left, pitch, cellWidth: pitch - Math.min(10, Math.round(pitch / 10)) };
 }
+
+/** Adds empty columns up to the position `right`. */
+export const extendColumns = (columns: LogColumns, right: number): LogColumns => ({
+  ...columns,
+  last: Math.max(columns.last, columns.first - 1 + Math.floor((right - columns.left) / columns.pitch)),
+});
 
 export const columnLeft = ({ left, first, pitch }: LogColumns, index: Index): number => left + (index - first) * pitch;
 

@@ -19,6 +19,7 @@ const toTheLeft = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x
 /**
  * Takes each label with the position of its pointer, and returns labels with the positions of their left ends. A label
  * goes beside its pointer if possible. Otherwise, all labels are joined into one, in the order of their pointers.
+ * If that doesn't fit either, the last labels are left out.
  */
 export function placePointerLabels(
   pointers: readonly PointerLabel[],
@@ -40,5 +41,7 @@ export function placePointerLabels(
     [toTheRight({ ...joined, x: sorted.at(-1)!.x })],
     [toTheLeft({ ...joined, x: first.x })],
   ];
-  return arrangements.find((labels) => labels.every(isFree)) ?? [{ ...joined, x: left }];
+  return (
+    arrangements.find((labels) => labels.every(isFree)) ?? placePointerLabels(pointers.slice(0, -1), { left, right })
+  );
 }

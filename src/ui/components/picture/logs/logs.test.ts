@@ -1,0 +1,72 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import type { Focus } from '../../../../formats/focus.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { layOutLogs } from './layout.ts';
+import { LogsPicture } from './LogsPicture.tsx';
+
+function visibleTexts(scene: Scene, hidesVerdicts = false): readonly string[] {
+  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, width: 1280, height: 460, hidesVerdicts }));
+  return [...markup.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text!);
+}
+
+const REPAIR: Focus = { views: ['logs'], messages: [{ type: 'AppendEntries', fields: ['prevLogIndex'] }] };
+
+test('shows the failed consistency checks and the deleted entries of a repair', async () => {
+  const focus = { ...REPAIR, servers: [1, 7] };
+  const scene = await sceneOfScenario('figure-7', 'f-repaired', { focus, since: 'e-repaired' });
+  const { deletedEntries, consistencyChecks } = scene.logDetails[6]!;
+  expect(deletedEntries.map(({ term }) => term).join(' ')).toBe('2 2 2 3 3 3 3 3');
+  expect(consistencyChecks.map(({ prevLogIndex }) => prevLogIndex)).toEqual([10, 9, 8, 7, 6, 5, 4, 3]);
+  const texts = visibleTexts(scene);
+  expect(texts).toEqual(expect.arrayContaining(['Appended entries 4–10', 'after 7 rejections', 'deleted']));
+  expect(texts.filter((text) => /^S\d$/.test(text))).toEqual(['S1', 'S7']);
+  // Nobody knows whether the entries of the starting logs were committed.
+  expect(describePicture(scene)).not.toContain('committed');
+  expect(texts).not.toContain('not committed');
+});
+
+test('has room for all of Figure 7 on a phone', async () => {
+  const { servers, columns } = layOutLogs(
+    await sceneOfScenario('figure-7', 'elected', { focus: REPAIR }),
+    600,
+    440,
+    false,
+  );
+  expect([servers.length, columns.first, columns.last]).toEqual([7, 1, 12]);
+});
+
+test('says whether an entry is committed, except while a question is open', async () => {
+  const focus: Focus = { views: ['logs'] };
+  const scene = await sceneOfScenario('leader-crash-entry-survives', 'on-majority', { focus });
+  expect(visibleTexts(scene)).toContain('not committed');
+  expect(describePicture(scene)).toContain('entry 1, term 1, x=1, not committed');
+  expect(visibleTexts(scene, true).join() + describePicture(scene, true)).not.toContain('committed');
+});
+
+test('keeps entries in their places when fields and messages are added', async () => {
+  const layouts = await Promise.all(
+    [{ views: ['logs'] } as const, { ...REPAIR, fields: ['commitIndex'] } as const].map(async (focus) => {
+      const { rows, columns } = layOutLogs(
+        await sceneOfScenario('log-replication', 'committed', { focus }),
+        1280,
+        460,
+        false,
+      );
+      return { rows, left: columns.left, pitch: columns.pitch };
+    }),
+  );
+  expect(layouts[0]).toEqual(layouts[1]);
+});
+
+test('the state table tells what has changed, and what a crash has lost', async () => {
+  const focus: Focus = { views: ['state'], fields: ['disk', 'stateMachine'] };
+  const scene = await sceneOfScenario('leader-crash-entry-survives', 'both-committed', { focus, since: 'on-majority' });
+  const description = describePicture(scene);
+  expect(description).toContain(
+    'S1, crashed, term 1. currentTerm: 1. votedFor: S1. log: 1 entry. State machine: lost in crash.',
+  );
+  expect(description).toContain('log: 2 entries (was 1 entry). State machine: x=1, y=2 (was empty).');
+});
