@@ -1,4 +1,20 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const LOGS: Focus = { views: ['logs'], entries: [{ server: 1, index: 10 }] };
+const ELECTION: Focus = {
+  ...LOGS,
+  messages: [{ type: 'RequestVote', fields: ['lastLogIndex', 'lastLogTerm'] }],
+};
+const NEW_ENTRY: Focus = {
+  views: ['logs'],
+  messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
+};
+const repairOf = (...followers: number[]): Focus => ({
+  views: ['logs'],
+  servers: [1, ...followers],
+  messages: [{ type: 'AppendEntries', fields: ['prevLogIndex', 'prevLogTerm'] }],
+});
 
 /**
  * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. The
@@ -22,11 +38,15 @@ export const figure7: Lesson = {
     {
       id: 'six-logs',
       startMarker: 'six-logs',
-      view: 'logs',
       text:
         'These seven logs come from Figure 7 of the paper (§5.3), and a series of crashes can produce all of ' +
         'them. S1 is about to start an election for term 8. Its last entry is at index 10 and is from term 6.',
-      highlight: [{ kind: 'log', server: 1 }],
+      slide: {
+        headline: 'After a series of crashes, all seven logs differ',
+        caption:
+          'The number in each entry is its term. S1, whose log ends at index 10 in term 6, is about to start an election for term 8.',
+        focus: LOGS,
+      },
       claims: ['figure-7-can-happen'],
     },
     {
@@ -34,6 +54,11 @@ export const figure7: Lesson = {
       text:
         'S1 will send a RequestVote RPC to each of the other six servers, with lastLogIndex 10 and lastLogTerm ' +
         '6. No server has voted in term 8 yet.',
+      slide: {
+        headline: 'S1 will ask for votes in term 8',
+        caption: 'Its RequestVote has lastLogIndex 10 and lastLogTerm 6. No server has voted in term 8 yet.',
+        focus: LOGS,
+      },
       question: {
         text: 'Which of the six servers will vote for S1? Select all that apply.',
         prompt: {
@@ -79,6 +104,11 @@ export const figure7: Lesson = {
           'S4 and S5 deny their votes because their logs are more up-to-date than S1’s. This rule is called the ' +
           'election restriction (§5.4.1, RV-3). The other four servers grant their votes, so S1 wins with five of ' +
           'the seven votes.',
+        answerSlide: {
+          headline: 'S4 and S5 have more up-to-date logs than S1',
+          caption: 'A voter compares the last terms first, and then the lengths. S1 wins with five of the seven votes.',
+          focus: ELECTION,
+        },
       },
       speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up-to-date than S1’s.',
       claims: ['no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
@@ -91,7 +121,13 @@ export const figure7: Lesson = {
         'A follower that does not have that entry rejects the RPC. This test is called the consistency check (§5.3). ' +
         'S2 is missing entry 10, so it rejects S1’s first RPC. S1 decrements its nextIndex for S2, and the retry ' +
         'succeeds.',
-      highlight: [{ kind: 'log', server: 2 }],
+      slide: {
+        headline: 'The consistency check finds where the logs match',
+        caption:
+          'S2 had no entry 10, so it rejected prevLogIndex 10. S1 retried with prevLogIndex 9, which matched, and S2 appended the missing entry.',
+        focus: repairOf(2),
+        since: 'elected',
+      },
     },
     {
       id: 'refusals',
@@ -99,7 +135,12 @@ export const figure7: Lesson = {
         'Next, S1 repairs S3’s log, which ends at index 4. S1 again starts with prevLogIndex 10. In this run, a ' +
         'rejection carries no information about the follower’s log, so S1 moves back one entry after each ' +
         'rejection.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'S3’s log ends at index 4',
+        caption: 'S1 starts with prevLogIndex 10 and moves back one entry after each rejection.',
+        focus: repairOf(3),
+        since: 'a-repaired',
+      },
       question: {
         text: 'How many times will S3 reject AppendEntries?',
         prompt: {
@@ -141,6 +182,11 @@ export const figure7: Lesson = {
         because:
           'S3 rejected six RPCs, with prevLogIndex 10 down to 5. The consistency check succeeded at index 4, where ' +
           'both logs have an entry from term 4.',
+        answerSlide: {
+          headline: 'S3 rejects six RPCs before the logs match',
+          caption:
+            'The check fails for prevLogIndex 10 down to 5. It succeeds at index 4, where both logs have term 4.',
+        },
       },
       claims: [],
     },
@@ -149,7 +195,12 @@ export const figure7: Lesson = {
       text:
         'S4 has an extra entry at index 11, past the end of S1’s log. S1’s heartbeat, an AppendEntries RPC with ' +
         'no entries, is about to reach S4.',
-      highlight: [{ kind: 'entry', server: 4, index: 11 }],
+      slide: {
+        headline: 'S4 has an entry that the leader doesn’t have',
+        caption: 'S1’s heartbeat, an AppendEntries with no entries, is about to reach S4.',
+        focus: { ...repairOf(4), entries: [{ server: 4, index: 11 }] },
+        since: 'b-repaired',
+      },
       question: {
         text: 'What will S4’s log be after the heartbeat? Enter the term of each entry.',
         prompt: {
@@ -184,6 +235,10 @@ export const figure7: Lesson = {
         because:
           'S4’s entry 10 matches the leader’s, so S4 replies with success. S4 keeps its extra entry until the ' +
           'leader sends a different entry for index 11.',
+        answerSlide: {
+          headline: 'A heartbeat leaves the extra entry in place',
+          caption: 'Entry 10 matches, so the check succeeds. The heartbeat has no entry that conflicts with entry 11.',
+        },
       },
       claims: ['follower-can-have-extra-entries', 'removes-only-by-replacing'],
     },
@@ -193,7 +248,13 @@ export const figure7: Lesson = {
       text:
         'S5 keeps its two extra entries for the same reason as S4. S6’s entries 6 and 7 conflict with the ' +
         'leader’s. S6 rejects five RPCs, and then replaces those entries with the leader’s entries.',
-      highlight: [{ kind: 'log', server: 6 }],
+      slide: {
+        headline: 'S6 deletes its conflicting entries',
+        caption:
+          'S5 keeps its two extra entries. S6’s entries 6 and 7 conflicted with the leader’s, so S6 replaced them after five rejections.',
+        focus: repairOf(5, 6),
+        since: 'c-heartbeat',
+      },
     },
     {
       id: 'worst',
@@ -201,7 +262,13 @@ export const figure7: Lesson = {
       text:
         'S7’s log conflicts with the leader’s log starting at index 4. S7 rejects seven RPCs before the ' +
         'consistency check succeeds, and then its log matches S1’s.',
-      highlight: [{ kind: 'log', server: 7 }],
+      slide: {
+        headline: 'S7 replaces everything after index 3',
+        caption:
+          'The logs match up to index 3. After seven rejections, S7 deletes its eight conflicting entries and appends the leader’s.',
+        focus: repairOf(7),
+        since: 'e-repaired',
+      },
     },
     {
       id: 'all-equal',
@@ -209,6 +276,13 @@ export const figure7: Lesson = {
       text:
         'S1 appends its first entry of term 8 at index 11. That entry conflicts with the extra entries of S4 and ' +
         'S5, so both servers finally delete them. All seven logs are now identical.',
+      slide: {
+        headline: 'The first entry of term 8 makes all logs equal',
+        caption:
+          'S1’s new entry 11 conflicts with the extra entries of S4 and S5, so both servers finally delete them.',
+        focus: NEW_ENTRY,
+        since: 'f-repaired',
+      },
       claims: ['conflict-deletes-later-entries'],
     },
   ],

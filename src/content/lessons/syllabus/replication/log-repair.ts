@@ -2,7 +2,21 @@
  * Markers are the labels of steps in the scenario. Those such as `a-repaired` use the letters of Figure 7, whose
  * followers (a) to (f) are S2 to S7. `claims` lists the model checker's claims that support a step's text.
  */
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const NEW_ENTRY: Focus = {
+  views: ['logs'],
+  messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
+};
+const repairOf = (follower: number): Focus => ({
+  views: ['logs'],
+  servers: [1, follower],
+  messages: [
+    { type: 'AppendEntries', fields: ['prevLogIndex'] },
+    { type: 'AppendEntriesResponse', only: 'rejected', fields: ['conflictTerm', 'conflictIndex'] },
+  ],
+});
 
 export const logRepair: Lesson = {
   id: 'log-repair',
@@ -22,25 +36,35 @@ export const logRepair: Lesson = {
   steps: [
     {
       id: 'refusals-tell-more',
-      startMarker: 'elected',
+      startMarker: 'a-repaired',
       jumpsToMarker: true,
-      view: 'logs',
       text:
-        'These are the logs from Figure 7 again, and S1 is the leader of term 8. This run uses an optimization ' +
+        'This run starts from the logs of Figure 7 again, and S1 is the leader of term 8. The servers use an optimization ' +
         'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
         'of its conflicting entry and its first index for that term. If the follower’s log is too short, the ' +
         'follower reports where its log ends, a case that the paper does not describe.',
+      slide: {
+        headline: 'A rejection now says where to continue',
+        caption:
+          'With fast log backtracking, a follower reports where its log ends or where its conflicting term begins. S2 reports that it needs index 10 next.',
+        focus: repairOf(2),
+        since: 'elected',
+      },
       speakerNotes:
         'In the previous lesson, a rejection carried no information about the follower’s log. Ask the class how ' +
         'S1 can use the new information to choose nextIndex.',
     },
     {
       id: 'too-short',
-      startMarker: 'a-repaired',
       text:
         'S1 has repaired S2’s log. Next is S3, whose log ends at index 4. Without fast log backtracking, S3 ' +
         'rejected six AppendEntries RPCs.',
-      highlight: [{ kind: 'log', server: 3 }],
+      slide: {
+        headline: 'S3’s log ends at index 4',
+        caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
+        focus: repairOf(3),
+        since: 'a-repaired',
+      },
       question: {
         text: 'How many times will S3 reject AppendEntries now?',
         prompt: {
@@ -83,6 +107,10 @@ export const logRepair: Lesson = {
         },
         because:
           'S3’s rejection reported that its log ends at index 4, so S1 sent entries 5 to 10 in the next AppendEntries RPC.',
+        answerSlide: {
+          headline: 'One rejection is enough for a short log',
+          caption: 'S3 reports that its log ends before index 5, so S1 sends entries 5 to 10 next.',
+        },
       },
     },
     {
@@ -91,15 +119,23 @@ export const logRepair: Lesson = {
       text:
         'S6 rejected two RPCs. The first rejection reported where S6’s log ends, and the second reported where ' +
         'its entries from term 4 begin.',
-      highlight: [{ kind: 'log', server: 6 }],
+      slide: {
+        headline: 'S6 needs two rejections instead of five',
+        caption:
+          'The first rejection reported where S6’s log ends. The second reported that its entries from term 4 begin at index 4.',
+        focus: repairOf(6),
+        since: 'b-repaired',
+      },
     },
     {
       id: 'what-remains',
       text: 'S1 repairs S7’s log last. S7 has eleven entries, one more than S1. The two logs differ starting at index 4.',
-      highlight: [
-        { kind: 'log', server: 1 },
-        { kind: 'log', server: 7 },
-      ],
+      slide: {
+        headline: 'S7’s log differs from S1’s after index 3',
+        caption: 'S7 has eleven entries, one more than S1.',
+        focus: repairOf(7),
+        since: 'e-repaired',
+      },
       question: {
         text: 'What will S7’s log be after S1 repairs it? Enter the term of each entry.',
         prompt: {
@@ -141,6 +177,10 @@ export const logRepair: Lesson = {
           'S7 rejected one RPC for its entries from term 3 and one for its entries from term 2. The consistency ' +
           'check then succeeded at index 3, and S7 replaced all of its later entries with the leader’s entries ' +
           '(AE-3).',
+        answerSlide: {
+          headline: 'Each rejection skips a whole term',
+          caption: 'S7 rejects one RPC for term 3 and one for term 2. It then replaces everything after index 3.',
+        },
       },
       claims: ['conflict-deletes-later-entries'],
     },
@@ -148,7 +188,12 @@ export const logRepair: Lesson = {
       id: 'who-removes',
       startMarker: 'written',
       text: 'S1 receives its first write of term 8, appends it as entry 11 and sends it to every follower.',
-      highlight: [{ kind: 'entry', server: 1, index: 11 }],
+      slide: {
+        headline: 'S1 sends its first entry of term 8',
+        caption: 'S1 has appended a new write as entry 11.',
+        focus: { ...NEW_ENTRY, entries: [{ server: 1, index: 11 }] },
+        since: 'written',
+      },
       question: {
         text: 'Which servers will delete entries when entry 11 arrives? Select all that apply.',
         prompt: {
@@ -190,15 +235,28 @@ export const logRepair: Lesson = {
         because:
           'S4 and S5 each had a conflicting entry at index 11. They deleted that entry and any entries after it, ' +
           'and then appended the leader’s entry.',
+        answerSlide: {
+          headline: 'Entry 11 conflicts with S4’s and S5’s entries',
+          caption: 'S4 and S5 delete their entry 11 and everything after it, and then append the leader’s entry.',
+        },
       },
       claims: ['conflict-deletes-later-entries', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
+      startMarker: 'f-repaired',
+      jumpsToMarker: true,
       text:
         'Fast log backtracking produced the same logs with 6 rejections instead of 19. With or without this ' +
         'optimization, a leader only appends to its own log (the Leader Append-Only property), and the followers ' +
         'change their logs to match the leader’s.',
+      slide: {
+        headline: 'The repair took 6 rejections instead of 19',
+        caption:
+          'With or without fast log backtracking, the leader only appends to its log, and the followers change their logs to match it.',
+        focus: { views: ['logs'], messages: [{ type: 'AppendEntries', only: 'entries', fields: ['prevLogIndex'] }] },
+        since: 'elected',
+      },
       claims: ['leaders-only-append'],
     },
   ],

@@ -1,4 +1,17 @@
+import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
+
+const WRITE: Focus = {
+  views: ['logs'],
+  clients: [1],
+  messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
+  fields: ['commitIndex'],
+};
+const APPLIED: Focus = { ...WRITE, fields: ['stateMachine', 'commitIndex'] };
+const HEARTBEAT: Focus = {
+  ...APPLIED,
+  messages: [{ type: 'AppendEntries', only: 'heartbeat', fields: ['leaderCommit'] }],
+};
 
 export const logReplication: Lesson = {
   id: 'log-replication',
@@ -19,18 +32,33 @@ export const logReplication: Lesson = {
       id: 'leader',
       startMarker: 's1-leads',
       text: 'This lesson follows one write through log replication, the process by which the leader copies its entries to the followers (§5.3). S1 is the leader of term 1, and all the logs are empty. Messages are delivered one at a time so that you can follow each of them.',
+      slide: {
+        headline: 'S1 is the leader, and every log is empty',
+        caption:
+          'Log replication is how the leader copies its entries to the followers. This lesson follows one write from the client to every server.',
+        focus: WRITE,
+        since: 's1-leads',
+      },
     },
     {
       id: 'appended',
       startMarker: 'appended',
-      view: 'logs',
       text: 'A client sends the write x=1. S1 appends the command to its own log as entry 1 (§5.3, rule LR-1), and then sends the entry to all four followers in AppendEntries RPCs.',
-      highlight: [{ kind: 'entry', server: 1, index: 1 }],
+      slide: {
+        headline: 'The leader appends x=1 and sends it out',
+        caption:
+          'A client sends the write x=1. S1 appends it to its own log as entry 1, and then sends the entry to all four followers.',
+        focus: { ...WRITE, entries: [{ server: 1, index: 1 }] },
+      },
     },
     {
       id: 'when-committed',
       text: 'Four AppendEntries RPCs with entry 1 are in flight. S2 will receive the entry first, followed by S3.',
-      highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 2 } }],
+      slide: {
+        headline: 'Only S1 has stored entry 1 so far',
+        caption: 'S2 will receive the entry first, followed by S3.',
+        focus: WRITE,
+      },
       question: {
         text: 'How many servers must store entry 1 for it to be committed?',
         prompt: {
@@ -76,6 +104,11 @@ export const logReplication: Lesson = {
         },
         because:
           'An entry is committed once the leader that created it has replicated it on a majority (§5.3, rule CM-1), so entry 1 is committed when S3 stores it. S1 uses matchIndex to track the last entry that each follower has acknowledged. When S3’s reply arrives, S1 knows of three copies and advances commitIndex to 1.',
+        answerSlide: {
+          headline: 'Three of five copies commit the entry',
+          caption:
+            'A majority is enough, including the leader’s own copy. When S3’s reply arrives, S1 advances commitIndex to 1.',
+        },
       },
       speakerNotes:
         'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. If only two servers have x=1, the entry could be lost when S1 crashes.',
@@ -85,6 +118,12 @@ export const logReplication: Lesson = {
     {
       id: 'who-applied',
       text: 'S1 has advanced commitIndex to 1 and has sent its response to the client. A server applies an entry by executing the entry’s command on its state machine, and it records the index of the last entry applied in lastApplied.',
+      slide: {
+        headline: 'S1 has sent its response to the client',
+        caption: 'A server applies an entry by executing its command.',
+        focus: WRITE,
+        since: 'committed',
+      },
       question: {
         text: 'Which servers will have applied x=1 when the client receives the response? Select all that apply.',
         prompt: {
@@ -110,15 +149,17 @@ export const logReplication: Lesson = {
         hint: 'Which servers know that entry 1 is committed?',
         decidingMarker: 'answered',
         observationQuestion: {
-          text: 'In which logs has the commitIndex marker reached entry 1?',
-          answers: [
-            { text: 'Only in S1’s log.', right: true },
-            { text: 'In the logs of S1, S2 and S3.' },
-            { text: 'In none of the logs.' },
-          ],
+          text: 'Which servers have a commitIndex of 1?',
+          answers: [{ text: 'Only S1.', right: true }, { text: 'S1, S2 and S3.' }, { text: 'None of the servers.' }],
         },
         because:
           'The leader applies the command and then responds to the client. The followers find out later that the entry is committed.',
+        answerSlide: {
+          headline: 'Only the leader has applied x=1',
+          caption: 'S2 and S3 have stored the entry, but they don’t know yet that it is committed.',
+          focus: APPLIED,
+          since: 'appended',
+        },
       },
       claims: ['followers-learn-of-commits'],
     },
@@ -126,11 +167,24 @@ export const logReplication: Lesson = {
       id: 'still-unknown',
       startMarker: 'everywhere',
       text: 'All five servers have now stored entry 1, but S1 is still the only server that knows the entry is committed.',
+      slide: {
+        headline: 'All five store x=1, but only S1 has applied it',
+        caption:
+          'The followers’ commitIndex is still 0. A server applies an entry only after it learns that the entry is committed.',
+        focus: APPLIED,
+        since: 'answered',
+      },
       claims: [],
     },
     {
       id: 'what-tells-them',
       text: 'S1 is about to send its next heartbeat, an AppendEntries RPC with no entries.',
+      slide: {
+        headline: 'S1 is about to send a heartbeat',
+        caption: 'A heartbeat is an AppendEntries RPC with no entries.',
+        focus: HEARTBEAT,
+        since: 'everywhere',
+      },
       question: {
         text: 'What will the followers do when the heartbeat arrives?',
         prompt: {
@@ -138,15 +192,15 @@ export const logReplication: Lesson = {
           answers: [
             {
               text: 'Nothing',
-              detail: 'A heartbeat has no entries, so it has no effect.',
+              detail: 'It carries no entries.',
               misconception: 'A heartbeat only tells the followers that the leader is alive.',
               because:
                 'A heartbeat also carries the leader’s commitIndex, which is why all four followers applied x=1.',
             },
-            { text: 'Apply x=1', detail: 'The heartbeat carries the leader’s commitIndex.', right: true },
+            { text: 'Apply x=1', detail: 'It carries S1’s commitIndex.', right: true },
             {
               text: 'Send a request to S1',
-              detail: 'They need S1’s permission to apply x=1.',
+              detail: 'They need its permission.',
               misconception: 'Followers ask the leader for permission to apply an entry.',
               because: 'The followers sent no requests to S1. A follower only replies to the RPCs that it receives.',
             },
@@ -159,12 +213,26 @@ export const logReplication: Lesson = {
         },
         because:
           'Every AppendEntries RPC, including a heartbeat, carries the leader’s commitIndex in a field called leaderCommit (§5.3, rule AE-5). The followers advance their own commitIndex to 1 and apply x=1.',
+        answerSlide: {
+          headline: 'leaderCommit tells the followers to apply x=1',
+          caption:
+            'Every AppendEntries carries the leader’s commitIndex, so the followers advance their own and apply x=1.',
+        },
       },
       claims: [],
     },
     {
       id: 'summary',
-      text: 'Storing an entry, committing it, learning that it is committed and applying it are four separate events. A server applies an entry only after it has stored the entry and learned that the entry is committed.',
+      startMarker: 'answered',
+      jumpsToMarker: true,
+      text: 'Look back at the moment when the client received its response. Storing an entry, committing it, learning that it is committed and applying it are four separate events. A server applies an entry only after it has stored the entry and learned that the entry is committed.',
+      slide: {
+        headline: 'An entry is stored, then committed, then applied',
+        caption:
+          'When the client got its response, entry 1 was committed. Three servers had stored it, but only S1 knew that it was committed and had applied it.',
+        focus: APPLIED,
+        since: 'appended',
+      },
       claims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },
   ],
