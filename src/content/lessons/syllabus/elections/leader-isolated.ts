@@ -128,12 +128,17 @@ export const leaderIsolated: Lesson = {
     },
     {
       id: 's1-log',
-      startMarker: 'healed',
+      startMarker: 'repair-sent',
       text: 'The partition heals. Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
       slide: {
         headline: 'The partition heals',
         caption: 'S2’s next AppendEntries carries entries 3 and 4.',
-        focus: { views: ['logs'], servers: [1, 2] },
+        focus: {
+          views: ['logs'],
+          servers: [1, 2],
+          messages: [{ type: 'AppendEntries', from: 2, to: 1, only: 'inFlight' }],
+        },
+        since: 'healed',
       },
       question: {
         text: 'What will S1’s log be after S2’s AppendEntries arrives? Enter the term of each entry.',
@@ -197,8 +202,8 @@ export const leaderIsolated: Lesson = {
         headline: 'The outcome of S1’s three writes is unknown',
         caption:
           'A leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
-        since: 's1-follows',
         focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
+        since: 's1-follows',
       },
       claims: [],
     },

@@ -167,15 +167,15 @@ export const normalElection: Lesson = {
     },
     {
       id: 'next-election',
-      text: 'As leader, S4 sends periodic heartbeats, which are AppendEntries RPCs with no log entries. The cluster will now run for 350 ms without any failures.',
+      text: 'As leader, S4 sends periodic heartbeats, which are AppendEntries RPCs with no log entries. The maximum election timeout is 300 ms, and the cluster will now run for 350 ms without any failures.',
       slide: {
         headline: 'The leader sends periodic heartbeats',
-        caption: 'Nothing fails.',
+        caption: 'No timeout is longer than 300 ms, and nothing fails.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries' }], fields: ['electionTimer'] },
         since: 'all-voted',
       },
       question: {
-        text: 'The maximum election timeout is 300 ms. How many new elections will start in the next 350 ms?',
+        text: 'How many new elections will start in the next 350 ms?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -215,7 +215,14 @@ export const normalElection: Lesson = {
         answerSlide: {
           headline: 'Heartbeats keep the followers from timing out',
           caption: 'Each heartbeat resets a follower’s election timer.',
-          focus: { views: ['timeline'], messages: [{ type: 'AppendEntries' }] },
+          focus: {
+            views: ['timeline'],
+            servers: [4, 1],
+            messages: [{ type: 'AppendEntries' }],
+            fields: ['electionTimer'],
+            spacing: 'time',
+          },
+          since: 'late-votes',
         },
       },
     },
@@ -228,7 +235,11 @@ export const normalElection: Lesson = {
         headline: 'A timeout starts an election, and a majority ends it',
         caption:
           'Election timeouts determine which server becomes a candidate first. A majority vote determines which candidate becomes leader.',
-        focus: { views: ['timeline'], messages: [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }] },
+        focus: {
+          views: ['timeline'],
+          servers: [5, 4, 2],
+          messages: [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }],
+        },
         since: 'nearly',
       },
     },

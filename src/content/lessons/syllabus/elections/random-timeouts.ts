@@ -60,6 +60,16 @@ export const randomTimeouts: Lesson = {
           correctAnswer: [1, 2, 4, 5],
           wrongAnswerFeedback: [
             {
+              answer: 1,
+              misconception: 'The server with the lowest number goes first.',
+              because: 'A server’s number is only an identifier. All four election timers expire at the same instant.',
+            },
+            {
+              answer: [1, 2, 3, 4, 5],
+              misconception: 'Every server takes part in every election.',
+              because: 'S3 is down, so its election timer is not running.',
+            },
+            {
               answer: 3,
               misconception: 'A crashed leader runs for election again.',
               because: 'S3 is down, so it sends no messages. The election timers of the other four servers expire.',
@@ -87,7 +97,7 @@ export const randomTimeouts: Lesson = {
         answerSlide: {
           headline: 'All four followers time out together',
           caption: 'Each one becomes a candidate in term 2 and votes for itself.',
-          focus: { views: ['cluster'], fields: ['votedFor'] },
+          focus: { views: ['cluster'] },
         },
       },
       claims: [],
@@ -98,7 +108,8 @@ export const randomTimeouts: Lesson = {
       slide: {
         headline: 'Four candidates each need three votes',
         caption: 'Every message takes exactly the same time to arrive.',
-        focus: { views: ['cluster'], fields: ['votedFor', 'electionTimer'] },
+        focus: { views: ['cluster'], fields: ['electionTimer'] },
+        since: 'all-ask',
       },
       question: {
         text: 'When will the four remaining servers elect a leader?',
@@ -107,7 +118,7 @@ export const randomTimeouts: Lesson = {
           answers: [
             {
               text: 'In term 2',
-              detail: 'One candidate will win.',
+              detail: 'A candidate wins.',
               misconception: 'A candidate withdraws its vote for itself to support another candidate.',
               because:
                 'Each candidate has already voted for itself in term 2, and a vote is final for its term, so every vote request is denied (§5.2).',
@@ -115,7 +126,7 @@ export const randomTimeouts: Lesson = {
             },
             {
               text: 'In term 3',
-              detail: 'One server times out first.',
+              detail: 'A timer expires first.',
               misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
               because:
                 'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
@@ -123,12 +134,12 @@ export const randomTimeouts: Lesson = {
             },
             {
               text: 'Not with equal timeouts',
-              detail: 'The tie repeats.',
+              detail: 'Ties repeat.',
               right: true,
             },
             {
               text: 'Never',
-              detail: 'The old leader has to take part.',
+              detail: 'S3 has to take part.',
               misconception: 'A cluster cannot hold an election without its old leader.',
               because:
                 'Four of the five servers are up, and a candidate needs only three votes. The elections fail because the votes keep splitting.',
@@ -149,7 +160,7 @@ export const randomTimeouts: Lesson = {
           'With equal timeouts and no variation in timing, no server ever gets a head start, so term 3 starts exactly as term 2 did.',
         answerSlide: {
           headline: 'With equal timeouts, the split vote repeats',
-          caption: 'No server gets a head start, so term 3 starts exactly as term 2 did.',
+          caption: 'No server gets a head start.',
           focus: { views: ['timeline'] },
           since: 'together',
         },
@@ -184,20 +195,22 @@ export const randomTimeouts: Lesson = {
       slide: {
         headline: 'Random timeouts break the tie',
         caption:
-          'One server times out early enough that its RequestVote RPCs arrive while a majority can still vote for it.',
+          'The servers pick different timeouts again. S4 times out first, and its requests arrive while a majority can still vote for it.',
         focus: { views: ['timeline'] },
         since: 'together',
       },
     },
     {
       id: 'how-much',
+      startMarker: 'term-5',
+      jumpsToMarker: true,
       text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
       slide: {
-        headline: 'A wider range trades split votes for waiting',
+        headline: 'Spreading the timeouts also makes them longer',
         caption:
           'A wider timeout range causes fewer split votes, but the average timeout is longer. The experiment in Figure 16 of the paper measures this trade-off.',
-        focus: { views: ['cluster'], fields: ['electionTimer'] },
-        since: 'tie-broken',
+        focus: { views: ['timeline'], servers: [1, 2, 4, 5], fields: ['electionTimer'] },
+        since: 'term-5',
       },
       relatedPage: 'experiment',
       speakerNotes:

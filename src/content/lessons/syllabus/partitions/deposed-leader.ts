@@ -204,7 +204,12 @@ export const deposedLeader: Lesson = {
       slide: {
         headline: 'S2 appends z=3 at index 2',
         caption: '',
-        focus: { views: ['logs'], servers: [2, 3] },
+        focus: {
+          views: ['logs'],
+          servers: [2, 3],
+          messages: [{ type: 'AppendEntries', from: 2, to: 3, only: 'inFlight' }],
+        },
+        since: 's1-steps-down',
       },
       question: {
         text: 'What will S3’s log be after S2’s AppendEntries RPCs arrive? Enter the term of each entry.',

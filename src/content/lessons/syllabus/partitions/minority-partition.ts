@@ -182,12 +182,17 @@ export const minorityPartition: Lesson = {
     },
     {
       id: 'healed',
-      startMarker: 'healed',
+      startMarker: 'repair-sent',
       text: 'The partition heals. S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
       slide: {
         headline: 'The partition heals',
         caption: 'S1 is still the leader of term 1.',
-        focus: { views: ['logs'], servers: [1, 3] },
+        focus: {
+          views: ['logs'],
+          servers: [1, 3],
+          messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'inFlight' }],
+        },
+        since: 'healed',
       },
       question: {
         text: 'Which entry will be deleted when S3’s AppendEntries reaches S1? Select that entry.',
@@ -229,10 +234,12 @@ export const minorityPartition: Lesson = {
       text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
       slide: {
         headline: 'x=2 succeeds, and the outcome of x=1 is unknown',
-        caption: 'S3 confirms its committed write. S1 stepped down before x=1 was committed, so it reports no result.',
-        since: 's1-follows',
+        caption:
+          'S3 confirms its committed write. S1 stepped down before x=1 was committed, so it cannot tell whether a later leader keeps x=1.',
         focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
+        since: 's1-follows',
       },
+      claims: [],
     },
     {
       id: 'summary',
