@@ -80,5 +80,5 @@ export function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAn
 /** Separates the terms of a typed log with single spaces, as in "1 1 4". */
 export const normalizeLogAnswer = (log: string): string => log.trim().split(/\s+/).join(' ');
 
-const isSameSet = (a: readonly number[], b: readonly number[]): boolean =>
+export const isSameSet = (a: readonly number[], b: readonly number[]): boolean =>
   new Set(a).size === new Set(b).size && a.every((item) => b.includes(item));

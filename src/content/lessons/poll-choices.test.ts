@@ -62,8 +62,8 @@ test('a message question lists all possible senders, but only if there is a sing
 });
 
 test.each([
-  [[3], [[1, 3], 1], ['Only S1', 'Only S3 ✓', 'S1, S3']],
-  [[2, 3], [3], ['None', 'Only S3', 'S2, S3 ✓']],
+  [[3], [[1, 3], 1], ['None', 'Only S1', 'Only S3 ✓', 'S1, S3']],
+  [[1, 5], [3], ['Only S1', 'Only S3', 'S1, S5 ✓', 'S1, S3, S5']],
   [
     [1, 2],
     [1, 2, 3, 4, 5],

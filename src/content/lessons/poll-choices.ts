@@ -1,14 +1,14 @@
 /** Turns a lesson question into one that a class can answer by choosing among a few options. */
 import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
-import { feedbackFor } from './grading.ts';
+import { feedbackFor, isSameSet } from './grading.ts';
 import type { AnswerPrompt, LessonAnswer, LessonQuestion } from './types.ts';
 
 type PromptOf<Kind extends AnswerPrompt['kind']> = Extract<AnswerPrompt, { kind: Kind }>;
 
 /** The options have the letters A to E. */
 const MAX_OPTIONS = 5;
-const MIN_NUMBER_OPTIONS = 4;
-const MIN_SERVER_SET_OPTIONS = 3;
+/** A question with fewer anticipated answers gets generated options up to this number. */
+const USUAL_OPTIONS = 4;
 
 /** The full text of the chosen option; empty if the prompt has no such option. */
 export function chosenOptionText(prompt: AnswerPrompt, option: number): string {
@@ -34,7 +34,7 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
         option(allowsSeveralServers(prompt) ? serverSetText(servers) : `S${servers[0]}`, { kind: 'server', servers }),
       );
     case 'number':
-      return fillUp(listedAnswers(prompt), countUpTo(MIN_NUMBER_OPTIONS), MIN_NUMBER_OPTIONS).map((number) =>
+      return fillUp(listedAnswers(prompt), countUpTo(USUAL_OPTIONS), USUAL_OPTIONS).map((number) =>
         option(String(number), { kind: 'number', number }),
       );
     case 'log':
@@ -83,7 +83,11 @@ const fillUp = (numbers: readonly number[], fillers: readonly number[], count: n
 function serverChoices(prompt: PromptOf<'server'>, clusterSize: number): readonly (readonly number[])[] {
   const sets = listedAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
   if (!allowsSeveralServers(prompt)) return fillUp(sets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
-  if (sets.length < MIN_SERVER_SET_OPTIONS) sets.push([]);
+  // Near misses keep the correct set from being the only plausible one.
+  const { correctAnswer } = prompt;
+  const nearMisses = [[...new Set(sets.slice(0, 2).flat())].sort((a, b) => a - b), correctAnswer.slice(0, -1)];
+  for (const nearMiss of nearMisses)
+    if (sets.length < USUAL_OPTIONS && !sets.some((set) => isSameSet(set, nearMiss))) sets.push([...nearMiss]);
   return sets.sort((a, b) => a.length - b.length || a.join().localeCompare(b.join()));
 }
 

@@ -31,9 +31,7 @@ export function SlideHeader({ size, headline, warning = '', details, isViolation
   const isNarrow = form === 'narrow';
   const width = size.width - 2 * MARGIN[form] - (controls && !isNarrow ? CONTROLS_WIDTH : 0);
   const detailWidth =
-    width -
-    (status && !isNarrow ? STATUS_WIDTH : 0) -
-    slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, true);
+    width - (status ? STATUS_WIDTH : 0) - slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, true);
   const detail = details.find((text) => slideTextWidth(text, MIN_TEXT_SIZE) <= detailWidth) ?? details.at(-1) ?? '';
   const hasLongDetail = !isNarrow && slideTextWidth(detail, MIN_TEXT_SIZE) > detailWidth;
   const fontSize =

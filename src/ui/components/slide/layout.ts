@@ -19,7 +19,7 @@ export type SlideForm = 'full' | 'short' | 'narrow';
 export const slideFormOf = ({ width, height }: ElementSize): SlideForm =>
   stacksViews(width) ? 'narrow' : Math.round(height) < SLIDE_SIZE.height ? 'short' : 'full';
 
-export const HEADER_HEIGHT: Readonly<Record<SlideForm, number>> = { full: 108, short: 80, narrow: 216 };
+export const HEADER_HEIGHT: Readonly<Record<SlideForm, number>> = { full: 108, short: 80, narrow: 224 };
 export const MARGIN: Readonly<Record<SlideForm, number>> = { full: 36, short: 20, narrow: 20 };
 
 /** `lineWidth` is about a tenth too wide for ordinary sentences, which would waste lines. */

@@ -5,7 +5,7 @@ import { selectShowsLiveViews, toggleProjectorLogs } from './logs-visibility.ts'
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
-/** The buttons in a presentation's header. The tools below Back and Next fade out while the pointer is idle. */
+/** The buttons in a presentation's header. The tools below Previous and Next fade out while the pointer is idle. */
 export function PresenterButtons({ onOpenNotes }: { readonly onOpenNotes: () => void }) {
   const canShowLogs = useStore((state) => selectShowsLiveViews(state) && state.logs.longestLogLength > 0);
   return (

@@ -206,9 +206,9 @@ export const randomTimeouts: Lesson = {
       jumpsToMarker: true,
       text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
       slide: {
-        headline: 'Spreading the timeouts also makes them longer',
+        headline: 'A wider range means fewer ties but longer waits',
         caption:
-          'A wider timeout range causes fewer split votes, but the average timeout is longer. The experiment in Figure 16 of the paper measures this trade-off.',
+          'These timeouts were picked between 150 and 300 ms. The experiment in Figure 16 of the paper measures the trade-off for six ranges.',
         focus: { views: ['timeline'], servers: [1, 2, 4, 5], fields: ['electionTimer'] },
         since: 'term-5',
       },
