@@ -25,7 +25,7 @@ const [IMAGE_ASCENT, IMAGE_HEIGHT] = [1.1, 1.5];
 /** A word with a character that the PDF's font lacks, such as a Chinese one in a user's note, becomes an image. */
 export function splitTextIntoWords(svg: SVGSVGElement, family: string, hasGlyph: (character: string) => boolean): void {
   const texts = [...svg.querySelectorAll('text')];
-  for (const text of texts) text.style.whiteSpace = 'pre';
+  for (const text of texts) Object.assign(text.style, { whiteSpace: 'pre', fontKerning: 'none' });
   // The shadow root keeps the page's style sheets from overriding the attributes.
   const host = document.createElement('div');
   host.attachShadow({ mode: 'open' }).append(svg);

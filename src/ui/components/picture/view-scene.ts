@@ -1,4 +1,4 @@
-/** Divides a scene between the cluster and the view next to it, so that they don't both draw the same thing. */
+/** Divides a scene between two views, so that they don't both draw the same thing. */
 import type { FocusField, FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 
@@ -6,13 +6,21 @@ import type { Scene } from '../../../workers/simulation/scene/types.ts';
 const TABLE_VIEWS: readonly FocusView[] = ['logs', 'state'];
 const ELECTION_FIELDS: readonly FocusField[] = ['electionTimer', 'votedFor'];
 
-/** The cluster draws the messages and the clients, and a table draws the fields. */
+/** The cluster or the timeline draws the messages and the clients, and a table draws the fields. */
 export function sceneForView(scene: Scene, view: FocusView): Scene {
   const { views, fields = [] } = scene.focus;
+  if (view === 'logs' && views.includes('timeline')) return withoutMessages(scene, fields);
   if (!views.includes('cluster') || !views.some((otherView) => TABLE_VIEWS.includes(otherView))) return scene;
   // A state table consists of nothing but fields, so it keeps all of them.
   const clusterFields = fields.filter((field) => ELECTION_FIELDS.includes(field) && !views.includes('state'));
   if (view === 'cluster') return { ...scene, focus: { ...scene.focus, fields: clusterFields } };
   const tableFields = fields.filter((field) => !clusterFields.includes(field));
-  return { ...scene, messages: [], focus: { ...scene.focus, clients: [], messages: [], fields: tableFields } };
+  return withoutMessages(scene, tableFields);
 }
+
+/** Leaves the messages and the clients to the other view. */
+const withoutMessages = (scene: Scene, fields: readonly FocusField[]): Scene => ({
+  ...scene,
+  messages: [],
+  focus: { ...scene.focus, clients: [], messages: [], fields },
+});
