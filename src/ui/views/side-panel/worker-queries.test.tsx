@@ -232,7 +232,9 @@ describe('branch comparison', () => {
   );
   test('lists the differences in order, followed by what is the same', () => {
     const panelText = text(comparisonView());
-    expect(panelText).toMatch(/Comparison at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
+    expect(panelText).toMatch(
+      /Comparison at 1\.330 s 1 As it was 2 Vote dropped Show side by side 4 differences 1 2 .*leader candidate/,
+    );
     expect(panelText).toMatch(/Same in both branches: .*Switch to branch 1 Swap Stop comparing/);
   });
   test('says where the branches diverge if nothing differs yet', () =>
