@@ -21,6 +21,8 @@ export interface ScenarioSubject {
   readonly isLargeCluster: boolean;
 }
 
+const SERVER_NAME = /\bS(\d+)\b/g;
+
 /** With more servers than this, a picture shows only those that the scenario names. */
 const MAX_SERVERS_IN_FULL = 7;
 
@@ -31,7 +33,7 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
   const isAboutReads = hasCommand(/^read$/) && namedClients.length > 0;
   return {
     mainView: shows === 'logs' ? 'logs' : isAboutReads ? 'timeline' : 'cluster',
-    servers: numbersAfter(/\bS(\d+)\b/g, text),
+    servers: numbersAfter(SERVER_NAME, text),
     clients: namedClients.length > 0 ? namedClients : [1],
     changesMembership: hasCommand(/^(add|remove|replace)Server$|^(changeMembers|promote|demote)$/),
     isLargeCluster: run.options.servers > MAX_SERVERS_IN_FULL,
@@ -45,9 +47,11 @@ const ABOUT_LOGS = /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd
 const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
 const ABOUT_TIME =
   /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
+const ABOUT_ALL_SERVERS = /\b(all|each) (\w+ )?(server|candidate|follower)/i;
 const ABOUT_STATE = /state machines?|votedFor/i;
 /** A tally shows the latest election, so it suits only text about votes that have been cast. */
-const CAST_VOTES = /\bvotes from\b|\bof (the )?\w+ votes\b|[’']s vote\b|\bvote[sd]? for S|their votes|disjoint/;
+const CAST_VOTES =
+  /\bvotes from\b|\bof (the )?\w+ votes\b|(with|and) S\d+[’']s vote\b|Election Safety|\bvote[sd]? for S|their votes|disjoint/;
 /** A tally shows the leader's last entry by default, so it doesn't suit text that goes on to append another one. */
 const COUNTED_REPLICAS = /^(?!.*append)(?=.*(commit|store|entry)).*(\b(two|three|four) of (the )?\w+ |majorit)/i;
 
@@ -73,6 +77,7 @@ const MESSAGE_CUES: Cues<FocusMessageType> = [
   [/InstallSnapshot|\bchunks?\b/, 'InstallSnapshot'],
   [/TimeoutNow/, 'TimeoutNow'],
 ];
+const SENDER = /\bS(\d+)\b(?=[^S]*\b(?:sends?|sending|in flight)\b)/;
 const REPLY_CUE = /\brepl(y|ies|ied)\b|\brejects\b|\bdenies\b|\bdeny\b|\bgrants?\b|acknowledg/;
 const REPLY_TYPES: Readonly<Partial<Record<FocusMessageType, FocusMessageType>>> = {
   RequestVote: 'RequestVoteResponse',
@@ -85,12 +90,12 @@ const REPLY_TYPES: Readonly<Partial<Record<FocusMessageType, FocusMessageType>>>
 export function defaultFocus(note: string, question: string, subject: ScenarioSubject): Focus {
   const text = `${note} ${question}`;
   const views = viewsFor(note, text, subject);
-  const namesServers = subject.isLargeCluster || views.join() === 'timeline';
+  const namesServers = subject.isLargeCluster || (views.join() === 'timeline' && !ABOUT_ALL_SERVERS.test(note));
   const showsClients = /\bclients?\b|\bC\d/i.test(text) || subject.mainView === 'timeline';
   const lists = {
     servers: namesServers ? subject.servers : [],
     clients: showsClients ? subject.clients : [],
-    messages: messagesIn(note),
+    messages: messagesIn(note, views),
     entries: numbersAfter(/\b(?:entry|index) (\d+)\b/gi, note).map((index) => ({ index })),
     // A field that only the last sentence of the question names could be its answer.
     fields: matching(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
@@ -113,10 +118,23 @@ function viewsFor(note: string, text: string, { mainView, changesMembership }: S
   return isAboutLogs ? ['logs'] : ['cluster'];
 }
 
-function messagesIn(note: string): readonly MessagePattern[] {
+/** Selects only delivered messages, unless the note is about sending. Old messages are often still in flight. */
+function messagesIn(note: string, views: readonly FocusView[]): readonly MessagePattern[] {
   const requests = matching(MESSAGE_CUES, note);
-  const replies = REPLY_CUE.test(note) ? requests.flatMap((type) => REPLY_TYPES[type] ?? []) : [];
-  return [...requests, ...replies].map((type) => ({ type }));
+  const [, sender] = SENDER.exec(note) ?? [];
+  if (sender !== undefined) return requests.map((type) => ({ type, from: Number(sender) }));
+  // The logs show the result of a request next to its arrow.
+  const showsReplies = REPLY_CUE.test(note) && !views.includes('logs');
+  const replies = showsReplies ? requests.flatMap((type) => REPLY_TYPES[type] ?? []) : [];
+  const [first, second, third] = numbersAfter(SERVER_NAME, note);
+  const isAboutOneLink = first !== undefined && second !== undefined && third === undefined;
+  const links = isAboutOneLink
+    ? [
+        { from: first, to: second },
+        { from: second, to: first },
+      ]
+    : [{}];
+  return [...requests, ...replies].flatMap((type) => links.map((link) => ({ type, ...link, only: 'delivered' })));
 }
 
 const matching = <Value>(cues: Cues<Value>, text: string): readonly Value[] =>

@@ -18,6 +18,8 @@ describe('the default headline', () => {
     ['S1 wins (§5.4.1). x=1 is safe.', 'S1 wins (§5.4.1)', 'x=1 is safe.'],
     [`S1 waits, because ${LONG_CLAUSE}.`, 'S1 waits', `S1 waits, because ${LONG_CLAUSE}.`],
     [`S1 wins, unless ${LONG_CLAUSE}.`, 'The title', `S1 wins, unless ${LONG_CLAUSE}.`],
+    ['S1 loses. S1 then wins.', 'S1 then wins', 'S1 loses. S1 then wins.'],
+    [`Now ${LONG_CLAUSE}, so S1 applies it.`, 'S1 applies it', `Now ${LONG_CLAUSE}, so S1 applies it.`],
     ['', 'The title', ''],
   ])('of “%s” is “%s”', (note, headline, caption) => {
     expect(slideOf(note)).toMatchObject({ headline, caption });
@@ -48,11 +50,19 @@ describe('the default focus', () => {
   });
 
   test('has the messages, entries and fields that the note names', () => {
-    expect(slideOf('S2 rejects the AppendEntries for entry 4, so S1 lowers nextIndex.').focus).toMatchObject({
-      messages: [{ type: 'AppendEntries' }, { type: 'AppendEntriesResponse' }],
+    expect(slideOf('S2 rejects the AppendEntries for entry 4, so the leader lowers nextIndex.').focus).toMatchObject({
+      messages: [{ type: 'AppendEntries', only: 'delivered' }],
       entries: [{ index: 4 }],
       fields: ['nextIndex'],
     });
+  });
+
+  test('has the messages that a server sends, and the replies if the note mentions them', () => {
+    expect(slideOf('S1 times out and sends RequestVote.').focus.messages).toEqual([{ type: 'RequestVote', from: 1 }]);
+    expect(slideOf('S2 rejects the heartbeat.').focus.messages).toMatchObject([
+      { type: 'AppendEntries' },
+      { type: 'AppendEntriesResponse' },
+    ]);
   });
 
   test('leaves out the field that a question asks for', () => {

@@ -9,8 +9,11 @@ export type NarratedStep = Omit<StoryStep, 'index'>;
 
 /** The longest headline that fits on one line of a slide, in characters. */
 const MAX_HEADLINE_LENGTH = 64;
-/** A clause before one of these words is true by itself. That doesn't hold for "but", "unless" or "if". */
-const END_OF_CLAUSE = /, (?:and|so|because|which|even though|although) /;
+const SENTENCE_BREAK = /(?<=\.)\s+(?=\p{Lu}|\w=)/u;
+const STARTS_WITH_NAME = /^[SC]\d/;
+/** A sentence stays true without such a clause. That doesn't hold for "but", "unless" or "if". */
+const EXPLAINING_CLAUSE = /, (?:because|which|even though|although) .*/;
+const UP_TO_CONSEQUENCE = /^.*, (?:and|so) (?=[SC]\d)/;
 
 /** Returns one slide for each step of the story. */
 export function slidesOfStory(
@@ -25,11 +28,21 @@ export function slidesOfStory(
   }));
 }
 
-/** Uses the note's first sentence as the headline, or its first clause. If both are too long, uses the title. */
+/**
+ * Takes the headline from the last sentence in which a server or a client acts, because the picture shows the state at
+ * the end of the note. If no part of that sentence is short enough, the headline is the title.
+ */
 function splitNote(note: string, title: string): Pick<SlideContent, 'headline' | 'caption'> {
-  const [, sentence = note, rest = ''] = /^(.*?)\.(?:\s+(?=\p{Lu}|\w=)|\s*$)(.*)$/su.exec(note) ?? [];
-  const fits = (text: string) => text !== '' && text.length <= MAX_HEADLINE_LENGTH && !text.includes('\n');
-  if (fits(sentence)) return { headline: sentence, caption: rest };
-  const [clause = ''] = sentence.split(END_OF_CLAUSE);
-  return { headline: fits(clause) ? clause : title, caption: note };
+  const sentences = note.split(SENTENCE_BREAK);
+  const position = Math.max(
+    0,
+    sentences.findLastIndex((sentence) => STARTS_WITH_NAME.test(sentence)),
+  );
+  const sentence = sentences[position]!.replace(/\.$/, '');
+  const mainClause = sentence.replace(EXPLAINING_CLAUSE, '');
+  const headline = [sentence, mainClause, mainClause.replace(UP_TO_CONSEQUENCE, '')].find(
+    (text) => text !== '' && text.length <= MAX_HEADLINE_LENGTH && !text.includes('\n'),
+  );
+  const isFirstSentence = position === 0 && headline === sentence;
+  return { headline: headline ?? title, caption: isFirstSentence ? sentences.slice(1).join(' ') : note };
 }

@@ -4,6 +4,7 @@ import { type Slide, slideAt } from '../../../content/lessons/slides.ts';
 import type { LessonStep } from '../../../content/lessons/types.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import type { State } from '../../store/index.ts';
+import { getRootBranch } from '../../store/run/story.ts';
 
 /** The student watches the outcome of a question in the picture of its answer, which draws the deciding event. */
 const OUTCOME_PHASES: ReadonlySet<LessonPhase> = new Set(['watching', 'observing', 'replaying']);
@@ -19,6 +20,7 @@ export function selectShownSlide({ lesson }: State): Slide | null {
 }
 
 /** Whether the run is at the moment that the slide describes. The student may have moved it elsewhere. */
-export function isRunAtSlide({ lesson, eventCount, branches }: State, { runName, marker }: Slide): boolean {
-  return branches.length < 2 && lesson?.runs[runName]?.momentOf(marker)?.events === eventCount;
+export function isRunAtSlide({ lesson, eventCount, branch, branches }: State, { runName, marker }: Slide): boolean {
+  const isOnLessonBranch = branch === getRootBranch(branches, branch);
+  return isOnLessonBranch && lesson?.runs[runName]?.momentOf(marker)?.events === eventCount;
 }

@@ -50,7 +50,7 @@ export const preVoteRejoin: Lesson = {
       text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
       slide: {
         headline: 'Every timeout increments S5’s term',
-        caption: 'After 16 failed elections, S5 is in term 17. S1 and the other servers are still in term 1.',
+        caption: 'S5 has started 16 elections and is in term 17. S1 and the other servers are still in term 1.',
         focus: { views: ['timeline'], servers: [1, 5] },
         since: 's1-leads',
       },
@@ -191,8 +191,8 @@ export const preVoteRejoin: Lesson = {
         headline: 'With PreVote, S5 is isolated again',
         caption:
           'After a timeout, a server first requests pre-votes. It starts an election once a majority grants them.',
-        focus: { views: ['cluster', 'timeline'], servers: [1, 5] },
-        since: 's1-leads',
+        focus: { views: ['cluster'] },
+        since: 'cut-off',
       },
       question: {
         text: 'What will S5’s term be after its third election timeout?',
@@ -236,11 +236,11 @@ export const preVoteRejoin: Lesson = {
           headline: 'Without pre-votes, S5 stays in term 1',
           caption: 'The partition drops every PreVote request, so S5 gets no majority and does not increment its term.',
           focus: {
-            views: ['cluster', 'timeline'],
+            views: ['timeline'],
             servers: [1, 5],
             messages: [{ type: 'PreVote', from: 5, to: 1, only: 'lost' }],
           },
-          since: 's1-leads',
+          since: 'cut-off',
         },
       },
       claims: [],
@@ -259,7 +259,7 @@ export const preVoteRejoin: Lesson = {
           servers: [1, 5],
           messages: [{ type: 'AppendEntriesResponse', from: 5, to: 1, only: 'delivered', fields: ['term'] }],
         },
-        since: 's1-leads',
+        since: 'cut-off',
         comparison: {
           caption: 'S5 gets no majority of pre-votes, so it stays in term 1 and follows S1 again.',
           enabled: 'preVote',
@@ -274,8 +274,8 @@ export const preVoteRejoin: Lesson = {
       slide: {
         headline: 'PreVote stops an isolated server’s term from growing',
         caption: 'A higher term forces an election, even if it comes from a server with an outdated log.',
-        focus: { views: ['timeline'], servers: [1, 2, 5] },
-        since: 's1-leads',
+        focus: { views: ['timeline'], servers: [1, 5] },
+        since: 'cut-off',
         comparison: { caption: 'S5’s term does not grow, so S5 rejoins without an election.', enabled: 'preVote' },
       },
     },

@@ -22,7 +22,7 @@ export const checkQuorumLesson: Lesson = {
       run: 'isolated',
       startMarker: 'taken',
       jumpsToMarker: true,
-      text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended one client’s write, x=1, to its log.',
+      text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended a client’s write, x=1, to its log.',
       slide: {
         headline: 'An isolated leader still accepts writes',
         caption:
@@ -83,7 +83,7 @@ export const checkQuorumLesson: Lesson = {
     },
     {
       id: 'next-write',
-      text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. Another client is about to write y=2 and will try S1 first.',
+      text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. The client is about to write y=2 and will try S1 first again.',
       slide: {
         headline: 'A client is about to send y=2 to S1',
         caption: 'S1 has stepped down and has reported that the outcome of x=1 is unknown.',

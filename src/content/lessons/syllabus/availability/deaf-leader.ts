@@ -80,14 +80,9 @@ export const oneWayPartitions: Lesson = {
       slide: {
         headline: 'The cluster stays unavailable',
         caption:
-          'Heartbeats keep the followers from timing out, and S1 sees no higher term. Three seconds later, S1’s commitIndex is still 0.',
-        focus: {
-          views: ['cluster'],
-          clients: [1],
-          messages: [{ type: 'AppendEntries', from: 1, only: 'delivered' }],
-          fields: ['commitIndex'],
-        },
-        since: 'no-election',
+          'Heartbeats keep the followers from timing out, and S1 sees no higher term. Three seconds later, S1 is still the leader, and the client has given up.',
+        focus: { views: ['cluster', 'timeline'], servers: [1, 2], clients: [1] },
+        since: 'deaf',
       },
     },
     {
@@ -148,14 +143,14 @@ export const oneWayPartitions: Lesson = {
     {
       // S1 keeps starting elections.
       id: 'restless',
-      startMarker: 'more-leaders',
+      startMarker: 'three-deposed',
       jumpsToMarker: true,
-      text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
+      text: 'The cycle keeps repeating. In just over a second, S1 has deposed three leaders: S3, S4 and S5. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
       slide: {
         headline: 'With CheckQuorum by itself, S1 deposes every leader',
         caption:
           'Each of S1’s elections has a higher term, which forces the current leader to step down. S1 loses each time, because no vote reaches it.',
-        focus: { views: ['timeline'] },
+        focus: { views: ['timeline'], servers: [1, 3, 4, 5] },
         since: 's3-leads',
       },
     },
@@ -211,7 +206,7 @@ export const oneWayPartitions: Lesson = {
           caption:
             'Leader stickiness does not apply to replies. S1 rejects S3’s heartbeat, and its higher term makes S3 step down.',
           focus: {
-            views: ['cluster', 'timeline'],
+            views: ['timeline'],
             servers: [1, 3],
             messages: [{ type: 'AppendEntriesResponse', from: 1, to: 3, only: 'rejected', fields: ['term'] }],
           },
@@ -241,30 +236,24 @@ export const oneWayPartitions: Lesson = {
       slide: {
         headline: 'After the partition heals, S1 simply follows S3',
         caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',
-        focus: {
-          views: ['cluster', 'timeline'],
-          servers: [1, 3],
-          messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }],
-        },
+        focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }] },
         since: 'quiet',
       },
     },
     {
       id: 'summary',
       run: 'checkQuorumOnly',
-      startMarker: 'more-leaders',
+      startMarker: 'three-deposed',
       jumpsToMarker: true,
       text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. With leader stickiness added, there is just one extra election, when the partition heals. PreVote avoids even that election.',
       slide: {
-        headline: 'CheckQuorum needs PreVote to restore availability',
-        caption: 'S1 steps down, but then deposes one leader after another.',
-        focus: { views: ['timeline'], servers: [1, 3, 4] },
+        headline: 'CheckQuorum works best together with PreVote',
+        caption: 'CheckQuorum makes S1 step down, but S1 then deposes one leader after another.',
+        focus: { views: ['timeline'], servers: [1, 3] },
         since: 'deaf',
         comparison: {
           caption: 'S1 steps down and stays in term 1, so the next leader remains in place.',
-          run: 'withPreVote',
-          marker: 'quiet',
-          since: 'deaf',
+          enabled: 'preVote',
         },
       },
     },

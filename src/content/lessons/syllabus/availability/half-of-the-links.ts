@@ -138,25 +138,25 @@ export const partialConnectivity: Lesson = {
     },
     {
       id: 'restless',
-      startMarker: 'more-leaders',
+      startMarker: 'three-deposed',
       jumpsToMarker: true,
-      text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so elections keep occurring. Three seconds into the run, every server is in term 12 or term 13.',
+      text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so elections keep occurring. In just over a second, a leader has been deposed three times.',
       slide: {
         headline: 'No leader lasts, so elections keep occurring',
         caption:
-          'Whichever server leads, S4 or S5 misses its heartbeats and starts an election. After three seconds, the cluster has reached term 13.',
-        focus: { views: ['timeline'] },
+          'Whichever server leads, S4 or S5 misses its heartbeats and starts an election. The higher term then deposes the leader.',
+        focus: { views: ['timeline'], servers: [4, 2, 3, 5] },
         since: 'five-links',
       },
     },
     {
       id: 'with-prevote',
-      startMarker: 'more-leaders',
-      text: 'Compare the same three seconds with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S2 has recently heard from S3, so it denies S4’s PreVote requests. No server increments its term, and S3 is still the leader of term 1.',
+      startMarker: 'three-deposed',
+      text: 'Compare the same period with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S2 has recently heard from S3, so it denies S4’s PreVote requests. No server increments its term, and S3 is still the leader of term 1.',
       slide: {
         headline: 'PreVote keeps S3 in place despite the broken links',
-        caption: 'Each timeout of S4 or S5 increments the term and deposes the leader.',
-        focus: { views: ['timeline'], servers: [2, 3, 4, 5] },
+        caption: 'A timeout of S4 or S5 raises the term, which deposes the leader.',
+        focus: { views: ['timeline'], servers: [4, 2, 3] },
         since: 'five-links',
         comparison: {
           caption: 'S2 still hears from S3, so it denies S4’s PreVote requests. No term grows.',
@@ -212,11 +212,7 @@ export const partialConnectivity: Lesson = {
         answerSlide: {
           headline: 'S2 still hears from S4, so it denies the pre-vote',
           caption: 'S3 grants its pre-vote. Two of five are not a majority, so S1 starts no election.',
-          focus: {
-            views: ['cluster', 'votes'],
-            elections: [{ candidate: 1 }],
-            messages: [{ type: 'AppendEntries', from: 4, to: 2, only: 'delivered' }],
-          },
+          focus: { views: ['votes'], elections: [{ candidate: 1 }] },
         },
       },
       claims: ['commits-with-a-majority'],
@@ -241,7 +237,7 @@ export const partialConnectivity: Lesson = {
       slide: {
         headline: 'CheckQuorum removes the leader that has no majority',
         caption: 'S4’s heartbeats keep reaching S2, so S2 denies every pre-vote.',
-        focus: { views: ['cluster', 'timeline'], servers: [2, 4] },
+        focus: { views: ['cluster'] },
         since: 's5-down',
         comparison: {
           caption: 'S4 steps down and stops sending heartbeats. S2 then wins term 2.',
@@ -255,7 +251,7 @@ export const partialConnectivity: Lesson = {
       slide: {
         headline: 'Use PreVote and CheckQuorum together',
         caption: 'PreVote protects a leader, even one that has lost its majority.',
-        focus: { views: ['timeline'], servers: [1, 2, 3, 4], clients: [1] },
+        focus: { views: ['timeline'], servers: [1, 2, 4] },
         since: 's5-down',
         comparison: {
           caption: 'CheckQuorum makes that leader step down, so that it can be replaced.',

@@ -91,7 +91,7 @@ export const leadershipTransfer: Lesson = {
       startMarker: 's2-leads',
       text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2. The cluster had no leader for about 10 ms, the time that it took for the votes to reach S2.',
       slide: {
-        headline: 'The transfer takes about 10 ms without a leader',
+        headline: 'The transfer leaves no leader for about 10 ms',
         caption:
           'S1 remains the leader until S2’s RequestVote arrives with term 2. S2 wins as soon as the votes reach it.',
         focus: {
@@ -195,7 +195,7 @@ export const leadershipTransfer: Lesson = {
           headline: 'S1 aborts the transfer and remains the leader',
           caption:
             'S1 keeps sending heartbeats. After an election timeout, it gives up the transfer and accepts writes again.',
-          focus: { views: ['cluster', 'timeline'], servers: [1, 2], clients: [1] },
+          focus: { views: ['timeline'], servers: [1, 2], clients: [1] },
           since: 's1-leads',
         },
       },
@@ -225,10 +225,8 @@ export const leadershipTransfer: Lesson = {
         focus: {
           views: ['timeline'],
           servers: [1, 2],
-          messages: [
-            { type: 'TimeoutNow', from: 1, to: 2 },
-            { type: 'AppendEntriesResponse', from: 2, to: 1, only: 'rejected' },
-          ],
+          messages: [{ type: 'AppendEntriesResponse', from: 2, to: 1, only: 'rejected', fields: ['term'] }],
+          spacing: 'time',
         },
         since: 'asked',
       },
