@@ -149,7 +149,7 @@ export const oneWayPartitions: Lesson = {
       slide: {
         headline: 'With CheckQuorum by itself, S1 deposes every leader',
         caption:
-          'Each of S1’s elections has a higher term, which forces the current leader to step down. S1 loses each time, because no vote reaches it.',
+          'S1 keeps timing out, and its rising term forces one leader after another to step down. S1 loses each election, because no vote reaches it.',
         focus: { views: ['timeline'], servers: [1, 3, 4, 5] },
         since: 's3-leads',
       },
@@ -249,7 +249,7 @@ export const oneWayPartitions: Lesson = {
       slide: {
         headline: 'CheckQuorum works best together with PreVote',
         caption: 'CheckQuorum makes S1 step down, but S1 then deposes one leader after another.',
-        focus: { views: ['timeline'], servers: [1, 3] },
+        focus: { views: ['cluster'] },
         since: 'deaf',
         comparison: {
           caption: 'S1 steps down and stays in term 1, so the next leader remains in place.',
