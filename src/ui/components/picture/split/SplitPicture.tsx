@@ -25,6 +25,8 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
   const halves = halvesOf(scene, comparison);
   const isStacked = stacksViews(width);
   const box = isStacked ? { width, height: height / 2 } : { width: width / 2, height };
+  // A term's color depends on the lasting terms, and it must be the same in both halves.
+  const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);
   return (
     // Only one of the runs is open, so a click in a half couldn't select what it points at.
@@ -46,7 +48,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
           )}
           <g transform={`translate(0 ${heading.height})`}>
             <Views
-              scene={halfScene}
+              scene={{ ...halfScene, lastingTerms }}
               width={box.width}
               height={box.height - heading.height}
               hidesVerdicts={hidesVerdicts}
