@@ -1,4 +1,5 @@
 /** Measures, wraps and draws the text that an exported image adds to the views: its caption and its footer. */
+import { fillLines } from '../../geometry/picture/text.ts';
 import { splitAtSubscripts } from '../text/SubscriptText.tsx';
 import { createSvgElement, fixTextWidth, measureText } from './svg.ts';
 
@@ -33,17 +34,6 @@ export function wrapText(text: string, font: Font, maxWidth: number): readonly s
   const words = text.split(' ').filter(Boolean);
   const pieces = words.flatMap((word) => (fits(word) ? word : fillLines([...word], '', fits)));
   return fillLines(pieces, ' ', fits);
-}
-
-/** Puts as many pieces on each line as fit. */
-export function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
-  const lines: string[] = [];
-  for (const piece of pieces) {
-    const lastLine = lines.at(-1);
-    if (lastLine !== undefined && fits(lastLine + separator + piece)) lines[lines.length - 1] += separator + piece;
-    else lines.push(piece);
-  }
-  return lines;
 }
 
 /** Shortens text that doesn't fit on one line, and ends it with an ellipsis. */

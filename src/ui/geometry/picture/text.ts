@@ -24,7 +24,8 @@ export function wrapText(text: string, maxWidth: number, size: number, isBold = 
   return fillLines(words, ' ', fits);
 }
 
-function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
+/** Puts as many pieces on each line as fit. */
+export function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const piece of pieces) {
     const extended = `${lines.at(-1)}${separator}${piece}`;

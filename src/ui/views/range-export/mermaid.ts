@@ -7,7 +7,7 @@ import type { EventId } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 
-import { fillLines } from '../../components/image-export/text.ts';
+import { fillLines } from '../../geometry/picture/text.ts';
 
 /** By default, Mermaid doesn't draw more characters than this. */
 export const MAX_DIAGRAM_LENGTH = 50_000;

@@ -96,7 +96,12 @@ export const failureRecovery: Lesson = {
       slide: {
         headline: 'The client finds the new leader by retrying',
         caption: 'The client sends x=2 to S1 and gets no response. It then retries with S4, and the write succeeds.',
-        focus: { views: ['cluster'], servers: [1, 4], clients: [1], messages: [{ type: 'ClientRequest' }] },
+        focus: {
+          views: ['cluster'],
+          servers: [1, 4],
+          clients: [1],
+          messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
+        },
         since: 'next-leader',
       },
       startMarker: 'writes-again',

@@ -275,7 +275,7 @@ export const unreachableLeader: Lesson = {
         headline: 'Two leaders can coexist in different terms',
         caption:
           'During the partition, S1 was the leader of term 3 and S4 the leader of term 4. Only S4 could get a new write committed.',
-        focus: { views: ['timeline'], servers: [1, 4], clients: [1] },
+        focus: { views: ['timeline'], servers: [1, 4], fields: ['commitIndex'] },
         since: 'cut',
       },
       startMarker: 'whole-again',

@@ -32,7 +32,7 @@ export interface ClusterDrawing {
 type Request = LabelRequest<ClusterLabelLine> & { readonly term?: number };
 
 const CORNER_COUNT = 4;
-/** Below this height, followers are labeled only if there is more to say about them. */
+/** A lower picture leaves out the labels that say little. */
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
 
 export function drawCluster({ scene, width, height, hidesVerdicts }: PictureViewProps): ClusterDrawing {
@@ -51,7 +51,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   });
   const serverRequests = scene.servers.flatMap((server) => {
     if (!isServerInFocus(scene.focus, server.id)) return [];
-    const details = serverDetailLines(scene, server);
+    const details = serverDetailLines(scene, server, height < MIN_HEIGHT_FOR_ALL_LABELS);
     const role = roleLine(server);
     const isCrowded =
       layout.shape === 'grid' || (height < MIN_HEIGHT_FOR_ALL_LABELS && scene.focus.servers === undefined);

@@ -23,15 +23,23 @@ const ROUTINE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
   'alreadyHasEntries',
   'ignores',
 ]);
+/** The arrow of a reply says nearly the same, so a low picture leaves these out. */
+const DISPENSABLE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
+  'storesEntries',
+  'rejectsEntries',
+  'followsLeader',
+]);
+/** An event's outcomes are listed by importance. In time, a new term comes first and a commit last. */
+const TIME_ORDER: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;
 
 /** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
-export function serverDetailLines(scene: Scene, server: ServerState): readonly ClusterLabelLine[] {
+export function serverDetailLines(scene: Scene, server: ServerState, isLow = false): readonly ClusterLabelLine[] {
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
   return [
     ...fieldLines(scene, server),
-    ...actionLines(scene, server),
+    ...actionLines(scene, server, isLow),
     ...timerLines(scene, server),
     ...(server.transferee ? [{ text: `Transferring to S${server.transferee}`, isBold: true }] : []),
     ...voteLines(scene, server),
@@ -68,6 +76,7 @@ function timerLines({ focus, activity }: Scene, { id, role, status }: ServerStat
 function actionLines(
   { focus, activity }: Scene,
   { id, role, status, currentTerm }: ServerState,
+  isLow: boolean,
 ): readonly ClusterLabelLine[] {
   if (status === 'down') return [];
   const isWorthSaying = (outcome: EventOutcome): boolean => {
@@ -78,6 +87,7 @@ function actionLines(
     if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
     if (outcome.what === 'followsLeader') return outcome.previousRole !== 'follower';
     if (outcome.what === 'receivesHeartbeat' && !focus.fields?.includes('electionTimer')) return false;
+    if (outcome.what === 'alreadyHasEntries') return focus.servers !== undefined;
     if (outcome.what === 'learnsCommit') return focus.fields?.includes('commitIndex') === true;
     return outcomeLabel(outcome) !== '';
   };
@@ -89,9 +99,11 @@ function actionLines(
     .map((outcomes) => outcomes.filter(isWorthSaying));
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
-  // Outcomes are listed by importance, but a commit comes last in time.
-  const inOrder = outcomes.slice(0, 2).sort((a, b) => Number(a.what === 'commits') - Number(b.what === 'commits'));
-  return inOrder.map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
+  return outcomes
+    .filter(({ what }) => !isLow || !DISPENSABLE_OUTCOMES.has(what))
+    .slice(0, 2)
+    .sort((a, b) => (TIME_ORDER[a.what] ?? 0) - (TIME_ORDER[b.what] ?? 0))
+    .map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
 }
 
 /** Counts the votes that a candidate has received, if the picture is about votes. */

@@ -1,3 +1,4 @@
+import type { ClientOperationState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { clientStatusLine, selectLatestOperation, wrongResponseLine } from '../../clients/client-status.ts';
 import { capitalize } from '../../text/as-sentence.ts';
@@ -14,7 +15,15 @@ export function clientLabel(scene: Scene, client: number, hidesVerdicts: boolean
   const operation = selectLatestOperation(scene, client);
   const conflict = linearizability?.kind === 'notLinearizable' && !hidesVerdicts ? linearizability.conflict : undefined;
   return {
-    status: capitalize(operation ? clientStatusLine(operation)[0]! : ''),
+    status: operation ? statusText(operation) : '',
     verdict: capitalize(wrongResponseLine(conflict, operation)?.[0] ?? ''),
   };
+}
+
+function statusText(operation: ClientOperationState): string {
+  const { state, command, readMode, remark } = operation;
+  const isPlainWrite = readMode === undefined && remark === undefined;
+  return isPlainWrite && state === 'unknown'
+    ? `Outcome of ${command} unknown`
+    : capitalize(clientStatusLine(operation)[0]!);
 }

@@ -16,8 +16,10 @@ export function partitionBands(sides: readonly (readonly number[])[], layout: Cl
 
 function fenceOf(side: readonly number[], layout: ClusterLayout): readonly PartitionBand[] {
   const { positions, radius, frame, shape } = layout;
-  const inside = positions.filter((_, i) => side.includes(i + 1));
-  const outside = positions.filter((position) => !inside.includes(position));
+  // The bullet of a term makes a symbol reach farther to the lower right.
+  const centers = positions.map(({ x, y }) => ({ x: x + 7, y: y + 5 }));
+  const inside = centers.filter((_, i) => side.includes(i + 1));
+  const outside = centers.filter((center) => !inside.includes(center));
   const band = separatingBand(inside, outside, 1.4 * radius, frame);
   if (band === null) return shape === 'ring' && side.length === 1 ? bentFence(side[0]! - 1, layout) : [];
   // Servers in a row give the band almost no length, so it spans the picture's height instead.

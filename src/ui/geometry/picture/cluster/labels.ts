@@ -120,27 +120,28 @@ function placeLabel<Line extends LabelLine>(
     );
   };
   const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
+  const required = requiredLines(request);
+  const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedLabel<Line> | null => {
+    for (const { lines, size, extent } of text.length > 0 ? formsOf(text, textSize) : []) {
+      if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
+      const centers = candidateCenters(subject, extent).slice(0, placeCount);
+      const box = centers.map((center) => boxInFrame(center, extent, frame)).find(accepts);
+      const omittedCount = Math.max(0, required.length - text.length);
+      if (box) return { box, anchor: anchorOf(box, subject), size, lines, omittedCount };
+    }
+    return null;
+  };
   // A smaller label in the usual place is better than a larger one elsewhere. A message's label has the color of its
   // arrow, so as a last resort it may be just as close to another arrow.
-  const searches = [
-    { accepts: isClear, placeCount: USUAL_PLACE_COUNT },
-    { accepts: isClear, placeCount: Infinity },
-    ...(subject.kind === 'routes' ? [{ accepts: isFree, placeCount: Infinity }] : []),
-  ];
-  const required = requiredLines(request);
-  const shorterTexts = range(required.length, 0, -1).map((count) => required.slice(0, count));
-  for (const text of required.length < request.lines.length ? [request.lines, ...shorterTexts] : shorterTexts)
-    for (const { accepts, placeCount } of searches)
-      for (const { lines, size, extent } of formsOf(text, textSize)) {
-        if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
-        const boxes = candidateCenters(subject, extent)
-          .slice(0, placeCount)
-          .map((center) => boxInFrame(center, extent, frame));
-        const box = boxes.find(accepts);
-        const omittedCount = Math.max(0, required.length - text.length);
-        if (box) return { box, anchor: anchorOf(box, subject), size, lines, omittedCount };
-      }
-  return null;
+  const attemptAnywhere = (text: readonly Line[]): PlacedLabel<Line> | null =>
+    attempt(text, USUAL_PLACE_COUNT) ??
+    attempt(text, Infinity) ??
+    (subject.kind === 'routes' ? attempt(text, Infinity, isFree) : null);
+  if (required.length === 0) return attemptAnywhere(request.lines);
+  let label = required.length < request.lines.length ? attempt(request.lines, USUAL_PLACE_COUNT) : null;
+  for (let count = required.length; label === null && count > 0; count--)
+    label = attemptAnywhere(required.slice(0, count));
+  return label;
 }
 
 /** Yields the ways to set some lines, from wide and large to narrow and small. */
