@@ -1,3 +1,4 @@
+import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
 import { ScaledSlide } from '../../components/slide/ScaledSlide.tsx';
 import { IconButton, icons } from '../../kit/controls/index.ts';
@@ -50,7 +51,10 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
 }
 
 /** A reader answers by choosing an option, which is recorded as a show of hands with one hand. */
-function readerPollOf({ position, handCounts }: OpenLesson): SlidePoll {
+function readerPollOf(openLesson: OpenLesson): SlidePoll | undefined {
+  const { position, handCounts } = openLesson;
+  // A shared question has no correct answer to reveal.
+  if (currentLessonStep(openLesson).question?.isUngraded) return undefined;
   if (position.phase !== 'asking') return { handCounts: [], chosenOption: handCounts.indexOf(1) };
   const onChoose = (chosenOption: number) => {
     handCounts.forEach((_, option) => actions.setHandCount(option, option === chosenOption ? 1 : 0));
