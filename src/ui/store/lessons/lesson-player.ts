@@ -140,8 +140,8 @@ export function createLessonPlayer({
     void syncRun(hasArrived);
   }
 
-  function setPosition({ previousStepTime: _, ...openLesson }: OpenLesson, position: LessonPosition): void {
-    const { lesson, isFromScenario, sourceScenario, handCounts } = openLesson;
+  function setPosition(openLesson: OpenLesson, position: LessonPosition): void {
+    const { lesson, isFromScenario, handCounts } = openLesson;
     const step = lesson.steps[position.step]!;
     const { phase } = position;
     const earlierHandCounts = {
@@ -150,14 +150,10 @@ export function createLessonPlayer({
     };
     const emptyHandCounts =
       phase === 'asking' ? createEmptyHandCounts(step.question?.prompt, getState().serverCount) : [];
-    const previousStoryStep = sourceScenario?.story.find(
-      (_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id,
-    );
     const isNewStep = phase === 'movingToStep' || position.step !== getState().lesson?.position.step;
     setState({
       lesson: {
         ...openLesson,
-        ...(previousStoryStep && { previousStepTime: previousStoryStep.moment.now }),
         position,
         answerDraft: null,
         grade: gradeAnswer(step, position.answer),

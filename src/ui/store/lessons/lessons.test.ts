@@ -38,7 +38,7 @@ test('the recorded answer and the exported results have the text and the detail 
   const { actions, state } = await openTestLesson('s3-is-asked-twice');
   await actions.draftAnswer({ kind: 'choice', option: 0 });
   await actions.submitAnswer();
-  const answerText = 'No. S3 has already voted in term 1.';
+  const answerText = 'No. S3 has already voted.';
   expect(state().progress.answers).toMatchObject([{ given: answerText }]);
   expect(await actions.fetchResultsCsv()).toContain(answerText);
 });
@@ -301,7 +301,6 @@ test('a scenario becomes a lesson of its notes and questions, and no progress is
   expect(state().lesson).toMatchObject({ isFromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
   expect(currentLessonPosition(testStore).step, 'starts at the current step').toBe(1);
-  expect(state().lesson!.previousStepTime, 'has the time of the previous step').toBe(story[0]!.moment.now);
   const questionIndex = story.findIndex(({ question }) => question !== null);
   await actions.goToLessonStep(questionIndex);
   await advanceToPhase(testStore, 'asking');

@@ -2,7 +2,6 @@
 import type { LessonPosition } from '../../../content/lessons/player.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
-import type { Micros } from '../../../sim/state/types.ts';
 import type { OpenScenario } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
@@ -28,8 +27,6 @@ export interface OpenLesson {
   readonly sourceRun?: StoredRun;
   /** For a shared question, the URL hash that opened it. */
   readonly sharedLinkHash?: string;
-  /** For a lesson that was built from a scenario, the simulated time of the previous step. */
-  readonly previousStepTime?: Micros;
   readonly position: LessonPosition;
   /** The answer that the user has chosen but not submitted yet. */
   readonly answerDraft: LessonAnswer | null;

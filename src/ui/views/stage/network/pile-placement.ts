@@ -25,10 +25,9 @@ export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): str
   from < to ? `${from} ${to}` : `${to} ${from}`;
 
 /**
- * Returns the time up to which sent messages count as old, or -1 if the user isn't following a lesson or a scenario.
+ * Returns the time up to which sent messages count as old, or -1 if the user isn't following a scenario's notes.
  */
 export function selectOldMessageCutoff(state: State): number {
-  if (state.lesson !== null) return state.lesson.previousStepTime ?? -1;
   if (state.scenario === null || hasLeftScenario(state)) return -1;
   return state.scenario.story[getCurrentStoryStepIndex(state) - 1]?.moment.now ?? -1;
 }

@@ -1,0 +1,28 @@
+/** @module-tag slow */
+import { screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { press } from '../../testing/input.ts';
+import { button, server } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const isOnQuestionSlide = () => document.querySelector('[data-slide="late-message/question"]') !== null;
+const isOnDetour = () => screen.queryByRole('region', { name: 'Paused presentation' }) !== null;
+
+test('one key leaves a slide for the Playground or the model checker, and one key or button returns', async () => {
+  await renderApp('#lesson/commit-index/late-message');
+  await press('f');
+  await waitUntil(isOnQuestionSlide);
+
+  await press('Shift+P');
+  await waitUntil(isOnDetour);
+  await press('3', 'c');
+  expect(server(3)).toHaveAccessibleName(/down/);
+  await press('f');
+  await waitUntil(isOnQuestionSlide);
+
+  await press('Shift+Q');
+  await waitUntil(() => isOnDetour() && screen.queryByRole('heading', { name: 'Model checker' }) !== null);
+  await user.click(button('Back to the slide'));
+  await waitUntil(isOnQuestionSlide);
+  expect(isOnDetour()).toBe(false);
+});
