@@ -124,7 +124,8 @@ export const commitIndexAndRestarts: Lesson = {
       slide: {
         headline: 'All three servers crash at the same time',
         caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
-        focus: { views: ['logs'] },
+        focus: { views: ['timeline'], fields: ['commitIndex'] },
+        since: 's1-takes',
       },
       question: {
         text: 'What will S1’s commitIndex be after the restart?',
@@ -181,7 +182,7 @@ export const commitIndexAndRestarts: Lesson = {
         since: 's2-leads',
       },
       question: {
-        text: 'To advance commitIndex, S2 counts the replicas of one of its entries. Which one?',
+        text: 'Which entry’s replicas will S2 count to advance commitIndex?',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 2, index: 3 }],

@@ -38,14 +38,14 @@ export const persistentState: Lesson = {
     {
       id: 'vote-lost',
       startMarker: 'restarted',
-      text: 'S2 crashes and restarts, and its disk has lost the vote but nothing else. S2 is still in term 1, but its votedFor is empty. S3 has not heard from S1.',
+      text: 'S2 crashes and restarts, and its disk has lost the vote but nothing else. S2 is still in term 1, but its votedFor is empty. S3 has not heard from S1, and is about to start an election in term 1 and request S2’s vote.',
       slide: {
         headline: 'S2 restarts, and its disk has lost votedFor',
-        caption: '',
+        caption: 'S3 is about to start an election in term 1 and request S2’s vote.',
         focus: STATE_ON_DISK,
       },
       question: {
-        text: 'S3 now starts an election in term 1 and sends RequestVote to S2. Which servers will then be leaders of term 1? Select all that apply.',
+        text: 'Which servers will then be leaders of term 1? Select all that apply.',
         prompt: {
           kind: 'server',
           correctAnswer: [1, 3],
@@ -187,14 +187,14 @@ export const persistentState: Lesson = {
     {
       id: 'what-is-removed',
       startMarker: 's3-commits',
-      text: 'S3 appends x=2 at index 1, and S2 stores the entry. Two of the three servers now have x=2, so S3 advances commitIndex to 1 and applies x=2.',
+      text: 'S3 appends x=2 at index 1, and S2 stores the entry. Two of the three servers now have x=2, so S3 advances commitIndex to 1 and applies x=2. S3’s AppendEntries RPCs are about to reach S1.',
       slide: {
         headline: 'S3 and S2 store x=2 at index 1',
-        caption: 'S3 has applied x=2.',
-        focus: { views: ['logs'], fields: ['stateMachine'] },
+        caption: 'S3 has applied x=2, and its AppendEntries RPCs are about to reach S1.',
+        focus: { views: ['logs'], fields: ['stateMachine'], messages: [{ type: 'AppendEntries', from: 3, to: 1 }] },
       },
       question: {
-        text: 'S3’s AppendEntries RPCs are about to reach S1. Which entry will be deleted?',
+        text: 'Which entry will be deleted?',
         prompt: {
           kind: 'entry',
           correctAnswer: [{ server: 1, index: 1 }],

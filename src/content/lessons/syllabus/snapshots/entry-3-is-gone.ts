@@ -102,7 +102,7 @@ export const catchUpAfterCompaction: Lesson = {
           'compacted entries, the leader sends its snapshot in an InstallSnapshot RPC instead (§7, SN-3).',
         answerSlide: {
           headline: 'S1 sends its snapshot instead of entries 1 to 8',
-          caption: 'S1 has discarded those entries, so it sends InstallSnapshot instead of AppendEntries.',
+          caption: 'S1 has discarded entry 3, so it sends InstallSnapshot instead of AppendEntries.',
           focus: SNAPSHOT_TRANSFER,
         },
       },

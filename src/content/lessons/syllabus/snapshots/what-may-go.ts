@@ -44,8 +44,8 @@ export const takingASnapshot: Lesson = {
         'writing the current state of its state machine to disk. S3 can then discard the entries that the ' +
         'snapshot covers. This is called log compaction (§7).',
       slide: {
-        headline: 'S3 is about to take a snapshot',
-        caption: 'A snapshot saves the state machine to disk, so that S3 can compact its log.',
+        headline: 'S3 is about to compact its log',
+        caption: 'S3 will save its state machine to disk, and then discard the entries that it no longer needs.',
         focus: LOGS_AND_LAST_APPLIED,
         since: 'five-stored',
       },
@@ -103,10 +103,10 @@ export const takingASnapshot: Lesson = {
       startMarker: 'healed',
       text:
         'S3’s recent replies were lost, so the leader, S1, does not know that S3 has any entries after index 2. ' +
-        'S1 is about to send entries 3 to 5 again in an AppendEntries RPC.',
+        'S1 is about to send entries 3 to 5 again in an AppendEntries RPC, but S3 has already discarded entries 3 and 4.',
       slide: {
         headline: 'S1 is about to resend entries 3 to 5',
-        caption: 'S3’s replies were lost.',
+        caption: 'S3’s replies were lost, and S3 has already discarded entries 3 and 4.',
         focus: {
           views: ['logs'],
           servers: [1, 3],
@@ -120,7 +120,7 @@ export const takingASnapshot: Lesson = {
         since: 'healed',
       },
       question: {
-        text: 'S3 has already discarded entries 3 and 4. How will S3 reply to the AppendEntries RPC?',
+        text: 'How will S3 reply to the resent entries?',
         prompt: {
           kind: 'choice',
           answers: [
