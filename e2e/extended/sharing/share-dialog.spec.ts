@@ -236,18 +236,17 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
   expect(PNG.sync.read((await share.save('PNG')).bytes).width).toBeLessThan(width / 2);
   for (const id of [1, 2, 3, 4, 5]) expect(text).toContain(`>S${id}</text>`);
   expect(text).toContain('>Leader</text>');
-});
 
-test('the run can be downloaded as a scenario, a CSV table and a trace', async ({ page }) => {
-  const share = await openShare(page);
-  const scenario = await share.save('Scenario file');
-  expect(scenario.name).toMatch(/\.json$/);
-  expect(JSON.parse(scenario.bytes.toString())).toMatchObject({ raftarium: 1 });
-  const table = (await share.save('Events (CSV)')).bytes.toString().trimEnd().split('\r\n');
-  expect(table.length).toBeGreaterThan(10);
-  const trace = (await share.save('Trace (NDJSON)')).bytes.toString().trimEnd().split('\n');
-  const lines = trace.map((line) => JSON.parse(line) as { readonly n?: number });
-  expect(lines.slice(1).map(({ n }) => n)).toEqual(lines.slice(1).map((_, n) => n));
+  await test.step('the run can also be downloaded as a scenario, a CSV table and a trace', async () => {
+    const scenario = await share.save('Scenario file');
+    expect(scenario.name).toMatch(/\.json$/);
+    expect(JSON.parse(scenario.bytes.toString())).toMatchObject({ raftarium: 1 });
+    const table = (await share.save('Events (CSV)')).bytes.toString().trimEnd().split('\r\n');
+    expect(table.length).toBeGreaterThan(10);
+    const trace = (await share.save('Trace (NDJSON)')).bytes.toString().trimEnd().split('\n');
+    const lines = trace.map((line) => JSON.parse(line) as { readonly n?: number });
+    expect(lines.slice(1).map(({ n }) => n)).toEqual(lines.slice(1).map((_, n) => n));
+  });
 });
 
 test('only the handout is printed, from the dialog or from the browser’s menu', async ({ page }) => {

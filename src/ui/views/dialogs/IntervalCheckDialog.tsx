@@ -54,7 +54,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{labels.intro}</p>
-      <form className={styles.timeRange} onSubmit={(event) => void check(event)}>
+      <form onSubmit={(event) => void check(event)}>
         <TimeRangeFields texts={texts} problems={problems} onChange={setTexts} />
         <div className={styles.foot}>
           <Button variant="primary" type="submit">

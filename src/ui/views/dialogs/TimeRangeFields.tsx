@@ -1,4 +1,5 @@
 import type { Micros } from '../../../sim/state/types.ts';
+import styles from './dialogs.module.css';
 import { DialogField } from './DialogField.tsx';
 import { parseTypedTime } from './GoToTimeDialog.tsx';
 import { dialogText } from './text.ts';
@@ -17,17 +18,21 @@ export function TimeRangeFields(props: {
   readonly onChange: (texts: TimeRangeTexts) => void;
 }) {
   const { texts, problems, onChange } = props;
-  return RANGE_ENDS.map((end) => (
-    <DialogField
-      key={end}
-      label={labels[end]}
-      hasInitialFocus={end === 'from'}
-      value={texts[end]}
-      error={problems[end] ?? ''}
-      onFocus={(event) => event.currentTarget.select()}
-      onChange={(text) => onChange({ ...texts, [end]: text })}
-    />
-  ));
+  return (
+    <div className={styles.timeRange}>
+      {RANGE_ENDS.map((end) => (
+        <DialogField
+          key={end}
+          label={labels[end]}
+          hasInitialFocus={end === 'from'}
+          value={texts[end]}
+          error={problems[end] ?? ''}
+          onFocus={(event) => event.currentTarget.select()}
+          onChange={(text) => onChange({ ...texts, [end]: text })}
+        />
+      ))}
+    </div>
+  );
 }
 
 /** `range` is null if a field has a problem. `tooLateText` is the problem of a time after `latest`. */

@@ -28,9 +28,7 @@ export function GifDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{text.intro(MAX_KEY_EVENTS)}</p>
       <form onSubmit={submit}>
-        <div className={styles.range}>
-          <TimeRangeFields {...fields} />
-        </div>
+        <TimeRangeFields {...fields} />
         <ToggleGroup
           label={text.picture}
           className={styles.pictures}

@@ -29,9 +29,7 @@ export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
       <p>{text.intro}</p>
-      <div className={styles.range}>
-        <TimeRangeFields {...fields} />
-      </div>
+      <TimeRangeFields {...fields} />
       <label className={styles.check}>
         <input
           type="checkbox"

@@ -17,5 +17,5 @@ test('limits the number of frames, and rejects a range with too many key events'
   const writes = (count: number) =>
     Array.from({ length: count }, () => [{ do: 'write', key: 'x', value: '1' }, { after: 300 }]).flat();
   expect(planAnimation(sequenceOfSteps([...ELECTION, ...writes(7)]))!.length).toBeLessThanOrEqual(160);
-  expect(planAnimation(sequenceOfSteps([...ELECTION, ...writes(15)]))).toBeNull();
+  expect(planAnimation(sequenceOfSteps([...ELECTION, ...writes(18)]))).toBeNull();
 });

@@ -14,7 +14,7 @@ export interface AnimationFrame {
   readonly duration: number;
 }
 
-export const MAX_KEY_EVENTS = 80;
+export const MAX_KEY_EVENTS = 100;
 const MAX_FRAMES = 160;
 const DURATIONS = { first: 1000, moving: 80, keyEvent: 1200, last: 2500 };
 
