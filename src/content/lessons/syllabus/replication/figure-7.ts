@@ -44,8 +44,8 @@ export const figure7: Lesson = {
       slide: {
         headline: 'After a series of crashes, all seven logs differ',
         caption:
-          'The number in each entry is its term. S1, whose log ends at index 10 in term 6, is about to start an election for term 8.',
-        focus: LOGS,
+          'The number in each entry is its term. Compared with S1, a log can have missing entries, extra entries or both.',
+        focus: { views: ['logs'] },
       },
       claims: ['figure-7-can-happen'],
     },

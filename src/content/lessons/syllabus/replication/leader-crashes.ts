@@ -147,7 +147,7 @@ export const leaderCrashes: Lesson = {
             { text: 'No, not yet', detail: 'It is from an earlier term.', right: true },
             {
               text: 'No, and it never will be',
-              detail: 'S1 has crashed.',
+              detail: 'Its leader crashed.',
               misconception: 'Entries from an earlier term can never be committed.',
               because:
                 'An entry from an earlier term is committed indirectly, when a later entry from the leader’s current term is committed.',

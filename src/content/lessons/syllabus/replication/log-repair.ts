@@ -9,12 +9,13 @@ const NEW_ENTRY: Focus = {
   views: ['logs'],
   messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
 };
-const repairOf = (follower: number): Focus => ({
+/** `conflict` lists the fields of the rejection to draw. A log that is too short has no conflicting term. */
+const repairOf = (follower: number, conflict = ['conflictTerm', 'conflictIndex']): Focus => ({
   views: ['logs'],
   servers: [1, follower],
   messages: [
     { type: 'AppendEntries', fields: ['prevLogIndex'] },
-    { type: 'AppendEntriesResponse', only: 'rejected', fields: ['conflictTerm', 'conflictIndex'] },
+    { type: 'AppendEntriesResponse', only: 'rejected', fields: conflict },
   ],
 });
 
@@ -47,7 +48,7 @@ export const logRepair: Lesson = {
         headline: 'A rejection now says where to continue',
         caption:
           'With fast log backtracking, a follower reports where its log ends or where its conflicting term begins. S2 reports that it needs index 10 next.',
-        focus: repairOf(2),
+        focus: repairOf(2, ['conflictIndex']),
         since: 'elected',
       },
       speakerNotes:
@@ -62,7 +63,7 @@ export const logRepair: Lesson = {
       slide: {
         headline: 'S3’s log ends at index 4',
         caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
-        focus: repairOf(3),
+        focus: repairOf(3, ['conflictIndex']),
         since: 'a-repaired',
       },
       question: {

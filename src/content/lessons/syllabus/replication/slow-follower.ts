@@ -80,7 +80,7 @@ export const slowFollower: Lesson = {
         answerSlide: {
           headline: 'A write waits only for a majority',
           caption: 'With replies from S2 and S4, S1 knows of three copies out of five. It doesn’t wait for S3 or S5.',
-          focus: { ...CLUSTER, messages: [{ type: 'AppendEntriesResponse', only: 'delivered' }] },
+          focus: { ...CLUSTER, servers: [1, 2, 4], messages: [{ type: 'AppendEntriesResponse', only: 'delivered' }] },
         },
       },
       claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],

@@ -1,6 +1,5 @@
 import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { hasColumn, LABEL_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
-
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { Dimmed } from '../parts/Dimmed.tsx';
@@ -14,7 +13,6 @@ import { FieldCell } from '../state/FieldCell.tsx';
 import { ConflictTag } from './ConflictTag.tsx';
 import { DeletedEntries } from './DeletedEntries.tsx';
 import { deletionLabel, deletionText } from './description.ts';
-
 import type { LogsLayout } from './layout.ts';
 import { type NoteLine, rowNote } from './message-notes.ts';
 import { MessageLane, MIN_LANE_HEIGHT } from './MessageLane.tsx';

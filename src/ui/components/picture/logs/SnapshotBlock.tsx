@@ -5,7 +5,7 @@ import { lineWidth } from '../../../geometry/picture/text.ts';
 import { type Box, boxCenter } from '../../../geometry/plane.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { storeTexts } from '../state/field-values.ts';
-import { entryRangeText } from './entry-text.ts';
+import { entryRangeText } from '../parts/entry-range-text.ts';
 import styles from './logs.module.css';
 
 interface SnapshotBlockProps {

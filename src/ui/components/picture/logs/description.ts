@@ -10,7 +10,8 @@ import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { Tone } from '../parts/tones.ts';
 import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
-import { describeEntry, entryRangeText } from './entry-text.ts';
+import { entryRangeText } from '../parts/entry-range-text.ts';
+import { describeEntry } from './entry-text.ts';
 import { messageSummaries } from './message-notes.ts';
 
 export interface FooterLine {

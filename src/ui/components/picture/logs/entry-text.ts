@@ -1,6 +1,4 @@
 /** The text of log entries in a picture. */
-import { formatCount } from '../../../../narration/index.ts';
-import type { Index } from '../../../../raft/core/types.ts';
 import { fullEntryText, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import type { EntryLook } from './EntryShape.tsx';
 
@@ -18,10 +16,6 @@ export function commandTexts(entry: Pick<LogEntryData, 'command' | 'kind' | 'joi
 
 export const entryLook = ({ committed, isCommitStatusUnknown }: LogEntryData): EntryLook =>
   committed ? 'committed' : isCommitStatusUnknown ? 'unknown' : 'uncommitted';
-
-/** "entry 3" or "entries 3–5" */
-export const entryRangeText = (first: Index, last: Index): string =>
-  first === last ? `entry ${formatCount(first)}` : `entries ${formatCount(first)}–${formatCount(last)}`;
 
 /** Describes an entry for screen readers, such as "entry 2, term 1, x=1, committed". */
 export function describeEntry(entry: LogEntryData, hidesVerdicts: boolean): string {

@@ -1,5 +1,6 @@
 /** The notes beside the logs that say what each message carries and what its recipient did with it. */
 import { groups } from 'd3';
+import type { EventOutcome } from '../../../../history/index.ts';
 import { pluralize } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
@@ -87,7 +88,7 @@ const statusLine = ({ status }: SceneMessage): NoteLine => ({
 
 function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   if (message.status !== 'delivered') return [statusLine(message)];
-  const lineFor = (kinds: readonly string[], tone: Tone): NoteLine[] =>
+  const lineFor = (kinds: readonly EventOutcome['what'][], tone: Tone): NoteLine[] =>
     message.outcomes
       .filter(({ what }) => kinds.includes(what))
       .slice(0, 1)
@@ -98,8 +99,10 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
     ...lineFor(['alreadyHasEntries', 'needsNoSnapshot', 'receivesChunk'], 'ink'),
   ];
   const lines = logLines.length > 0 ? logLines : lineFor(['learnsCommit', 'commits'], 'safe');
-  const isEmptyAppend = message.type === 'AppendEntries' && message.entryCount === 0;
-  const fallback = isEmptyAppend ? titleLine('Left its log unchanged') : statusLine(message);
+  // With a disabled rule, even a heartbeat can delete entries.
+  const isHarmlessHeartbeat =
+    message.kind === 'heartbeat' && message.outcomes.every(({ what }) => what !== 'deletesEntries');
+  const fallback = isHarmlessHeartbeat ? titleLine('Left its log unchanged') : statusLine(message);
   return [...(lines.length > 0 ? lines : [fallback]), ...earlierRejectionLines(scene, message)];
 }
 

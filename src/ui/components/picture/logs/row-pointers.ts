@@ -6,7 +6,7 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { findIncomingSnapshot } from '../../incoming-snapshot.ts';
 import { fieldValue, leaderInFocus, type PrintedField } from '../state/field-values.ts';
-import { entryRangeText } from './entry-text.ts';
+import { entryRangeText } from '../parts/entry-range-text.ts';
 
 export interface RowPointer {
   readonly index: Index;

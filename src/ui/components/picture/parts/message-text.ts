@@ -3,6 +3,7 @@ import { formatEntryRange } from '../../../../narration/index.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
 import type { MessageField } from '../../../../workers/simulation/frame/message-fields.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import { entryRangeText } from './entry-range-text.ts';
 
 export const MESSAGE_STATUS_LABELS = {
   inFlight: 'in flight',
@@ -81,5 +82,5 @@ function fieldText([name, value]: MessageField, message: SceneMessage): string {
 function entriesText({ entries: [first], entryCount }: SceneMessage): string {
   if (first === undefined) return 'no entries';
   if (entryCount === 1) return `entry ${first.index}: ${first.text || 'no-op'}`;
-  return `entries ${first.index}–${first.index + entryCount - 1}`;
+  return entryRangeText(first.index, first.index + entryCount - 1);
 }

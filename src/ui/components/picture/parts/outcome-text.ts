@@ -1,9 +1,7 @@
 /** Short labels for what a server did. They are in the past tense, because the picture may show a later moment. */
 import type { EventOutcome } from '../../../../history/index.ts';
 import type { Facts } from '../../../../raft/core/reports.ts';
-
-const entries = (first: number, last: number): string =>
-  first === last ? `entry ${first}` : `entries ${first}–${last}`;
+import { entryRangeText } from './entry-range-text.ts';
 
 /** Returns '' for an outcome that a picture doesn't label. */
 export function outcomeLabel(outcome: EventOutcome): string {
@@ -36,11 +34,11 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'receivesHeartbeat':
       return outcome.hasNoElectionTimer ? '' : 'Reset its timer';
     case 'storesEntries':
-      return `Appended ${entries(outcome.firstIndex, outcome.lastIndex)}`;
+      return `Appended ${entryRangeText(outcome.firstIndex, outcome.lastIndex)}`;
     case 'appendsCommand':
       return `Appended entry ${outcome.index}`;
     case 'deletesEntries':
-      return `Deleted ${entries(outcome.firstIndex, outcome.lastIndex)}`;
+      return `Deleted ${entryRangeText(outcome.firstIndex, outcome.lastIndex)}`;
     case 'alreadyHasEntries':
       return 'Left its log unchanged';
     case 'rejectsEntries':

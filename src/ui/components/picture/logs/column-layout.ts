@@ -1,0 +1,95 @@
+/** Divides the width of the logs view among the logs, the arrows, the notes and the columns of fields. */
+import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { columnRight, extendColumns, type LogColumns, placeLogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { FIELD_TITLES, fieldValue, type PrintedField } from '../state/field-values.ts';
+import { ARROWS_WIDTH } from './MessageArrows.tsx';
+
+interface Extent {
+  readonly left: number;
+  readonly right: number;
+}
+
+interface FieldColumn extends Extent {
+  readonly field: PrintedField;
+}
+
+export interface ColumnLayout {
+  readonly columns: LogColumns;
+  /** The right edge of the last column of entries. */
+  readonly logsRight: number;
+  readonly hasArrows: boolean;
+  /** The space for notes about messages and deleted entries, or null if there is none. */
+  readonly notes: Extent | null;
+  readonly fieldColumns: readonly FieldColumn[];
+}
+
+interface ColumnContent {
+  readonly servers: readonly ServerState[];
+  readonly fields: readonly PrintedField[];
+  readonly hasArrows: boolean;
+  readonly hasNotes: boolean;
+}
+
+const MIN_NOTES_WIDTH = 270;
+const PREFERRED_NOTES_WIDTH = 370;
+/** Columns of fields leave at least this share of the width to the logs. */
+const MIN_LOGS_SHARE = 0.255;
+const MAX_FIELD_WIDTH = 250;
+const FIELD_GAP = 12;
+
+export const hasDeletedEntries = ({ logDetails }: Scene, servers: readonly ServerState[]): boolean =>
+  servers.some(({ id }) => logDetails[id - 1]!.deletedEntries.length > 0);
+
+export function layOutColumns(scene: Scene, { left, right }: Extent, content: ColumnContent): ColumnLayout {
+  const { servers, fields, hasArrows, hasNotes } = content;
+  const arrowsWidth = hasArrows ? ARROWS_WIDTH : hasNotes ? FIELD_GAP : 0;
+  const minNotesWidth = hasNotes ? MIN_NOTES_WIDTH : 0;
+  const fieldColumns = placeFieldColumns(scene, servers, fields, {
+    left: left + MIN_LOGS_SHARE * (right - left) + arrowsWidth + minNotesWidth,
+    right,
+  });
+  const notesRight = fieldColumns[0] ? fieldColumns[0].left - FIELD_GAP : right;
+  const notesWidth = hasNotes && hasArrows && fieldColumns.length === 0 ? PREFERRED_NOTES_WIDTH : minNotesWidth;
+  const entryColumns = chooseColumns(scene, left, notesRight - notesWidth - arrowsWidth);
+  // Until there is something to note, empty slots fill that space.
+  const canExtend =
+    scene.messages.length === 0 &&
+    !hasDeletedEntries(scene, servers) &&
+    entryColumns.last >= scene.logs.longestLogLength;
+  const columns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
+  const logsRight = columnRight(columns, columns.last);
+  const notes = hasNotes ? { left: logsRight + arrowsWidth, right: notesRight } : null;
+  return { columns, logsRight, hasArrows, notes, fieldColumns };
+}
+
+/** Aligns the columns with the right edge, and leaves out those that don't fit. */
+function placeFieldColumns(
+  scene: Scene,
+  servers: readonly ServerState[],
+  fields: readonly PrintedField[],
+  space: Extent,
+): readonly FieldColumn[] {
+  const columns: FieldColumn[] = [];
+  let used = 0;
+  for (const field of fields) {
+    const titleWidth = lineWidth(FIELD_TITLES[field], MIN_TEXT_SIZE, true) + 8;
+    const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 16);
+    const freeWidth = space.right - space.left - used;
+    if (titleWidth > freeWidth) break;
+    const width = Math.max(titleWidth, Math.min(freeWidth, MAX_FIELD_WIDTH, Math.max(...valueWidths)));
+    columns.push({ field, left: used, right: used + width });
+    used += width + FIELD_GAP;
+  }
+  const offset = space.right - used + FIELD_GAP;
+  return columns.map(({ field, left, right }) => ({ field, left: left + offset, right: right + offset }));
+}
+
+function chooseColumns({ logs, logDetails, focus }: Scene, left: number, right: number): LogColumns {
+  const deletedIndexes = logDetails.flatMap(({ deletedEntries }) => deletedEntries.map(({ index }) => index));
+  const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
+  // If the logs continue after the scene's window, further columns would look empty.
+  const last = logs.last < logs.longestLogLength ? logs.last : Math.max(logs.last, ...deletedIndexes);
+  return placeLogColumns({ left, right }, { first: logs.first, last }, Math.min(...pointedIndexes));
+}
