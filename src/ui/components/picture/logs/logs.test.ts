@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 import { layOutLogs } from './layout.ts';
 import { LogsPicture } from './LogsPicture.tsx';
 

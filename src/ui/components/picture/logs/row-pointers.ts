@@ -38,6 +38,10 @@ function fieldPointer(scene: Scene, server: ServerState, field: PrintedField): R
   const { texts, isEmpty, earlierText } = fieldValue(scene, server, field);
   const common = { isBold: earlierText !== null, draws: `field:${field}:${server.id}` };
   if (field === 'disk') return { ...common, ...diskPointer(server), shape: 'hollowTriangle' };
+  if (server.status === 'down' && (field === 'commitIndex' || field === 'lastApplied')) {
+    const index = server[field];
+    return { ...common, index, shape: 'hollowTriangle', text: `${field} was ${index} before the crash` };
+  }
   if (isEmpty) return null;
   const isLeaderState = field === 'nextIndex' || field === 'matchIndex';
   const owner = isLeaderState ? `S${leaderInFocus(scene.servers, scene)!.id}’s ` : '';

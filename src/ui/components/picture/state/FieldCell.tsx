@@ -1,5 +1,5 @@
 import { type Box } from '../../../geometry/plane.ts';
-import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { fittingTextSize, lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { FieldValue } from './field-values.ts';
 import styles from './state.module.css';
@@ -12,6 +12,7 @@ interface FieldCellProps {
 }
 
 const MAX_TEXT_SIZE = 36;
+const MEDIUM_TEXT_SIZE = 26;
 const MIN_HEIGHT_FOR_NOTE = 68;
 const PADDING = 8;
 
@@ -56,9 +57,11 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
 
 /** Returns the lines of the first text that fits, at the largest size at which it does, or null if none fits. */
 function fitText(texts: readonly string[], width: number, height: number, maxSize: number) {
+  // One line of medium size reads better than two large ones.
+  const oneLineSize = fittingTextSize(texts[0]!, width, Math.min(maxSize, Math.floor(height / 1.25)), true);
+  if (oneLineSize >= MEDIUM_TEXT_SIZE) return { text: [texts[0]!], size: oneLineSize };
   for (const text of texts) {
-    // A text of several words reads as a note, so it doesn't get the size of a number.
-    for (let size = text.length > 12 ? Math.min(26, maxSize) : maxSize; size >= MIN_TEXT_SIZE; size -= 2) {
+    for (let size = Math.min(MEDIUM_TEXT_SIZE, maxSize); size >= MIN_TEXT_SIZE; size -= 2) {
       const lines = wrapText(text, width, size, true);
       const breaksWords = lines.join(' ') !== text;
       if (!breaksWords && lines.length * lineHeightOf(size) <= height) return { text: lines, size };
