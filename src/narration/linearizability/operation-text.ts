@@ -26,9 +26,8 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
     case 'gaveUp':
       return [...withResult('not executed'), 'not executed'];
     case 'unknown': {
-      const reason = bar.sessionExpired ? 'session expired' : 'no response';
-      const labels = [...withResult(reason), `${request}?`];
-      return op === 'get' ? labels : [...withResult(`${reason}, outcome unknown`), ...labels];
+      const labels = [...withResult(op === 'get' ? 'no result' : 'outcome unknown'), `${request}?`];
+      return bar.sessionExpired ? [...withResult('session expired, outcome unknown'), ...labels] : labels;
     }
     case 'done': {
       if (op === 'set' || op === 'delete') return [`${action}${place} completes`, `${action}${place}`, action, request];

@@ -96,7 +96,7 @@ export const readIndexLesson: Lesson = {
         '(RI-3).',
       slide: {
         headline: 'With ReadIndex, S1 first sends heartbeats',
-        caption: 'S1 has recorded its commitIndex as the readIndex for C1’s read.',
+        caption: 'C1’s read has just reached S1.',
         focus: {
           views: ['cluster'],
           clients: [1],

@@ -194,7 +194,7 @@ export const staleRead: Lesson = {
       slide: {
         headline: 'C1 has received a stale value from S1',
         caption: 'Next, the partition heals and S1 learns about term 2.',
-        focus: { views: ['logs'], servers: [1, 3], fields: ['stateMachine'] },
+        focus: { views: ['logs'], servers: [1, 3], clients: [1], fields: ['stateMachine'] },
       },
       question: {
         text: 'Which of Raft’s five safety properties, if any, is violated in this run?',

@@ -88,7 +88,9 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     leases: timeline.leases.filter(({ server }) => server === id),
     y: plot.serverYs[i]!,
   }));
-  const shownOperations = operations.filter(({ client }) => plot.clientIds.includes(client));
+  const shownOperations = operations.filter(({ id }) =>
+    plot.clientLanes.some((lane) => lane.operations.some((other) => other.id === id)),
+  );
 
   const operationLayers = shownOperations.map((operation) => operationLayer(plot, operation, labelSize));
   const symbolLayers = rows.map(({ history, leases, y }) =>
@@ -121,7 +123,7 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     ...bandLayers,
     axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
     ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, detailsOf(server))),
-    ...plot.clientIds.map((client, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
+    ...plot.clientLanes.map(({ client }, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
     ...timeline.linkFaults.flatMap((faults) =>
       linkFaultLayers(plot, faults, showsStateMachines ? plot.x(timeline.now) + 12 : plot.right),
     ),
@@ -146,8 +148,6 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
     },
   );
 
-  const omittedCount =
-    timeline.servers.length + (scene.focus.clients?.length ?? 0) - rows.length - plot.clientIds.length;
   const verdicts = [
     ...overlaps.map(() => LEASE_OVERLAP_LABEL),
     ...operations.filter(({ isWrong }) => isWrong).map(({ client }) => `C${client}’s result is not linearizable`),
@@ -182,8 +182,14 @@ export function TimelinePicture({ scene, width, height, hidesVerdicts }: Picture
           />
         </TermColor>
       ))}
-      {plot.omittedNoteY !== null && omittedCount > 0 && (
-        <PictureText x={plot.margin} y={plot.omittedNoteY} text={`and ${omittedCount} more`} size={22} tone="muted" />
+      {plot.omittedNoteY !== null && plot.omittedCount > 0 && (
+        <PictureText
+          x={plot.margin}
+          y={plot.omittedNoteY}
+          text={`and ${plot.omittedCount} more`}
+          size={22}
+          tone="muted"
+        />
       )}
     </g>
   );

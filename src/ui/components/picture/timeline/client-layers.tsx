@@ -52,8 +52,8 @@ export function clientHeadLayer(
   };
 }
 
-function barBox({ x, timeline, clientPitch, clientYs, clientIds }: TimelinePlot, operation: TimedOperation): Box {
-  const y = clientYs[clientIds.indexOf(operation.client)]!;
+function barBox({ x, timeline, clientPitch, clientYs, clientLanes }: TimelinePlot, operation: TimedOperation): Box {
+  const y = clientYs[clientLanes.findIndex(({ operations }) => operations.some(({ id }) => id === operation.id))]!;
   const halfHeight = Math.min(30, Math.max(16, 0.33 * clientPitch));
   const left = x(operation.requested);
   const right = Math.max(left + MIN_BAR_WIDTH, x(operationEnd(operation, timeline.now)));

@@ -133,11 +133,22 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
   };
 }
 
+/** Returns the lane of the operation that a message begins or ends, and otherwise its client's first lane. */
+function laneOf({ clientLanes }: TimelinePlot, { client, sent, ended }: TimedMessage): number {
+  const lane = clientLanes.findIndex(({ operations }) =>
+    operations.some(
+      (operation) =>
+        operation.client === client && (operation.requested.event === sent.event || operation.event === ended?.event),
+    ),
+  );
+  return lane >= 0 ? lane : clientLanes.findIndex((other) => other.client === client);
+}
+
 function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly Box[]): MessageArrow | null {
-  const { serverYs, serverIds, clientYs, clientIds, timeline, x } = plot;
+  const { serverYs, serverIds, clientYs, timeline, x } = plot;
   // The id 0 stands for a client.
   const [fromY, toY] = [message.from, message.to].map((id) =>
-    id === 0 ? clientYs[clientIds.indexOf(message.client!)] : serverYs[serverIds.indexOf(id)],
+    id === 0 ? clientYs[laneOf(plot, message)] : serverYs[serverIds.indexOf(id)],
   );
   if (fromY === undefined || toY === undefined) return null;
   const direction = Math.sign(toY - fromY);

@@ -1,18 +1,31 @@
 /** The frame of a timeline picture: where each row is, and where each instant is. */
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { Micros } from '../../../../sim/state/types.ts';
-import type { Instant, LinkFaults, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type {
+  Instant,
+  LinkFaults,
+  SceneTimeline,
+  TimedOperation,
+} from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { partitionBandsOf } from '../../timeline/partition-bands.ts';
 import { layOutRows, type TimelineRows } from './rows.ts';
 import { eventScale, type InstantScale, type Stop, timeScale } from './scale.ts';
 import { rowSymbols } from './symbols.ts';
 
+/** A row of operations that don't overlap. A client has several lanes if it has concurrent operations. */
+export interface ClientLane {
+  readonly client: number;
+  readonly operations: readonly TimedOperation[];
+}
+
 export interface TimelinePlot extends TimelineRows {
   readonly timeline: SceneTimeline;
-  /** The ids of the servers and clients that have a row, from top to bottom. */
+  /** The servers and clients that have a row, from top to bottom. */
   readonly serverIds: readonly ServerId[];
-  readonly clientIds: readonly number[];
+  readonly clientLanes: readonly ClientLane[];
+  /** The number of servers and client lanes that don't fit. */
+  readonly omittedCount: number;
   readonly margin: number;
   /** The radius of the symbols that head the server rows, or null if there is room only for their names. */
   readonly serverRadius: number | null;
@@ -46,9 +59,9 @@ const MAX_LABEL_SHARE = 0.4;
 export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotOptions): TimelinePlot {
   const { width, height, detailsWidth, lastTime, trailingLabels } = options;
   const allServers = timeline.servers.map(({ server }) => server);
-  const allClients = scene.focus.clients ?? [];
+  const allLanes = (scene.focus.clients ?? []).flatMap((client) => lanesOf(client, timeline));
   const rowsFor = (hasLinkLane: boolean) =>
-    layOutRows(height, { servers: allServers.length, clients: allClients.length, hasLinkLane });
+    layOutRows(height, { servers: allServers.length, clients: allLanes.length, hasLinkLane });
   const idsFor = ({ serverYs }: TimelineRows) => chooseServers(scene, allServers, serverYs.length);
   const plainIds = idsFor(rowsFor(false));
   const rows = rowsFor(
@@ -59,11 +72,11 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= 58;
   const serverRadius = !hasSymbols ? null : rows.serverPitch < 92 ? 21 : 30;
   const serverHeadWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
-  const clientHeadWidth = allClients.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
+  const clientHeadWidth = allLanes.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
   const left = margin + Math.max(serverHeadWidth, clientHeadWidth);
   const right = width - margin;
 
-  const endTime = showsTime(scene, timeline) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
+  const endTime = showsTime(scene, timeline, width) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
   const scale: InstantScale = endTime === null ? eventScale(stopsOf(timeline)) : timeScale(timeline.start.at, endTime);
   const fullWidth = right - left - LEAD_IN;
   const widths = trailingLabels
@@ -77,7 +90,8 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
     ...rows,
     timeline,
     serverIds: idsFor(rows),
-    clientIds: allClients.slice(0, rows.clientYs.length),
+    clientLanes: allLanes.slice(0, rows.clientYs.length),
+    omittedCount: allServers.length + allLanes.length - rows.serverYs.length - rows.clientYs.length,
     margin,
     serverRadius,
     left,
@@ -90,11 +104,24 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   };
 }
 
+function lanesOf(client: number, { operations }: SceneTimeline): readonly ClientLane[] {
+  const lanes: TimedOperation[][] = [[]];
+  for (const operation of operations.filter((other) => other.client === client)) {
+    const freeLane = lanes.find((lane) => (lane.at(-1)?.to ?? 0) <= operation.from);
+    if (freeLane) freeLane.push(operation);
+    else lanes.push([operation]);
+  }
+  return lanes.map((lane) => ({ client, operations: lane }));
+}
+
 /** Leases and timers are lengths of time. Messages take so little time that they need the room of an event each. */
-function showsTime({ focus }: Scene, { isClockManual, leases, servers }: SceneTimeline): boolean {
+function showsTime({ focus }: Scene, { isClockManual, leases, servers }: SceneTimeline, width: number): boolean {
   if (isClockManual) return false;
   if (focus.spacing !== undefined) return focus.spacing === 'time';
-  return !focus.messages?.length || leases.length > 0 || servers.some(({ timer }) => timer !== null);
+  if (leases.length > 0 || servers.some(({ timer }) => timer !== null)) return true;
+  // In a narrow picture, the first few of many timeouts would be on top of each other.
+  const isCrowded = width < MIN_WIDE_PLOT && servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
+  return !focus.messages?.length && !isCrowded;
 }
 
 function stopsOf({ start, now, servers, linkFaults, messages, operations }: SceneTimeline): readonly Stop[] {

@@ -1,0 +1,75 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test } from 'vitest';
+import type { Focus } from '../../../../formats/focus.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { TimelinePicture } from './TimelinePicture.tsx';
+
+const timelineScene = (name: string, since: string, marker: string, focus: Omit<Focus, 'views'>): Promise<Scene> =>
+  sceneOfScenario(name, marker, { since, focus: { views: ['timeline'], ...focus } });
+
+function textsOf(scene: Scene, { width = 1280, height = 460, hidesVerdicts = false } = {}): readonly string[] {
+  const markup = renderToStaticMarkup(createElement(TimelinePicture, { scene, width, height, hidesVerdicts }));
+  expect(markup).not.toMatch(/NaN|Infinity|="-[\d.]+" height/);
+  return [...markup.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text!);
+}
+
+describe('leases', () => {
+  const focus = { servers: [1, 3], clients: [2, 1] };
+
+  test('a slow clock stretches a lease into the next one, and the stale read is labeled', async () => {
+    const scene = await timelineScene('lease-slow-clock', 'parted', 'stale', focus);
+    expect(textsOf(scene)).toEqual(
+      expect.arrayContaining([
+        '25% speed',
+        'S1’s lease: 136 ms on its slow clock',
+        '136 ms in real time',
+        'The leases overlap',
+        'Partition',
+        'Write x=2 at S3 completes',
+        'Read at S1 returns x=1',
+      ]),
+    );
+    expect(describePicture(scene)).toContain('The leases overlap. C1’s result is not linearizable.');
+
+    const question = [...textsOf(scene, { hidesVerdicts: true }), describePicture(scene, true)].join();
+    expect(question).toContain('S1’s lease on an accurate clock');
+    expect(question).not.toMatch(/overlap|slow clock|S1 holds a lease|linearizable|!/);
+  });
+
+  test('with accurate clocks, leader stickiness outlasts the lease', async () => {
+    const scene = await timelineScene('lease-read', 'parted', 'expired', focus);
+    const { leases, servers } = scene.timeline!;
+    expect(servers[1]!.timer!.until).toBeGreaterThan(leases[0]!.until);
+    expect(textsOf(scene)).not.toContain('The leases overlap');
+  });
+
+  test('a lease that a stopped clock keeps valid runs to the edge', async () => {
+    expect(textsOf(await timelineScene('lease-paused', 'stands', 'asked', focus))).toContain('The leases overlap');
+  });
+});
+
+test('without servers, the picture shows the linearization points, unless a question is open', async () => {
+  const scene = await timelineScene('stale-read', 'overlap', 'x-is-1', { servers: [], clients: [1, 2] });
+  expect(textsOf(scene)).toEqual(expect.arrayContaining(['Takes effect first', 'Takes effect second']));
+  expect(textsOf(scene, { hidesVerdicts: true }).join()).not.toContain('Takes effect');
+});
+
+test('messages are spaced by their order, without a time axis', async () => {
+  const messages = [{ type: 'ClientRequest' }, { type: 'ClientResponse' }] as const;
+  const texts = textsOf(
+    await timelineScene('retry-twice', 'sent', 'twice', { servers: [1, 2], clients: [1], messages }),
+  );
+  expect(texts).toEqual(expect.arrayContaining(['Order of events', 'Response: x=1 (lost)', 'Crashed']));
+  expect(texts).not.toContain('Time (ms)');
+});
+
+test('more than four timeouts collapse, and rows that don’t fit are counted', async () => {
+  const query = { focus: { views: ['timeline'], servers: [1, 5] } } as const;
+  const scene = await sceneOfScenario('back-with-term-17', 'healed', query);
+  const terms = textsOf(scene, { width: 640, height: 160 }).filter((text) => /^\d+$/.test(text));
+  expect(terms).toEqual(expect.arrayContaining(['2', '3', '4', '17']));
+  expect(terms).not.toContain('9');
+  expect(textsOf(scene, { width: 640, height: 80 })).toContain('and 1 more');
+});
