@@ -22,7 +22,7 @@ export interface SceneTimeline {
   readonly leases: readonly SceneLease[];
   /** The length of a lease on its leader's own clock. */
   readonly leaseDuration: Micros;
-  /** The latest periods in which no running server of the whole cluster was a leader, after one had been. */
+  /** The periods in which no running server of the whole cluster was a leader, after one had been. */
   readonly leaderlessPeriods: readonly { readonly from: Instant; readonly until: Instant }[];
   readonly linkFaults: readonly LinkFaults[];
   readonly messages: readonly TimedMessage[];

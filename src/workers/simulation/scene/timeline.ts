@@ -35,7 +35,6 @@ const MAX_LINK_CHANGES = 8;
 /** The number of events that are described for each server, and the number of outcomes that are kept. */
 const MAX_DESCRIBED_EVENTS = 400;
 const MAX_OUTCOMES = 60;
-const MAX_LEADERLESS_PERIODS = 2;
 
 const ELECTION_OUTCOMES: readonly EventOutcome['what'][] = [
   'startsElection',
@@ -135,7 +134,7 @@ function leaderlessPeriodsOf(history: History, start: Instant, now: Instant): Sc
       leaders.add(id);
     } else if (leaders.delete(id) && leaders.size === 0) periods.push({ from: { at, event }, until: now });
   }
-  return periods.slice(-MAX_LEADERLESS_PERIODS);
+  return periods;
 }
 
 function outcomesOf(

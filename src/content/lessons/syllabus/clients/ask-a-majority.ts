@@ -72,7 +72,7 @@ export const readIndexLesson: Lesson = {
           'The entry for C2’s read is committed, so S3 returns 2. S1 does not respond at all, so it does not ' +
           'return a stale value. The drawback is that every read adds a log entry that must be written to disk.',
         answerSlide: {
-          headline: 'Only S3 can commit the entry for its read',
+          headline: 'The entry for S3’s read is committed, but S1’s isn’t',
           caption: 'S1’s entry reaches just two of the five logs, so S1 does not respond at all.',
           focus: {
             views: ['logs'],
@@ -134,7 +134,7 @@ export const readIndexLesson: Lesson = {
           'already in term 2 and would reject S1’s heartbeats.',
         answerSlide: {
           headline: 'Without a majority, the read waits',
-          caption: 'Only S2 acknowledges the heartbeats, so S1 cannot confirm that it is still the leader.',
+          caption: 'S1 and S2 are not a majority, so S1 fails to confirm that it is still the leader.',
           focus: { views: ['acknowledgments'], clients: [1] },
         },
       },

@@ -93,7 +93,7 @@ export const leases: Lesson = {
       slide: {
         headline: 'S1’s lease expires before S3 is elected',
         caption:
-          'S1 falls back to ReadIndex for the second read. It cannot reach a majority, so C1 waits instead of getting a stale value.',
+          'S1 falls back to ReadIndex for the second read. It reaches no majority, so C1 waits instead of getting a stale value.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
         since: 'parted',
       },
@@ -212,7 +212,7 @@ export const leases: Lesson = {
         'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
       slide: {
         headline: 'S1 uses a lease without leader stickiness',
-        caption: 'All clocks are accurate. S3 cannot reach S1 and starts an election.',
+        caption: 'All clocks are accurate. S3 has lost its link to S1 and starts an election.',
         focus: {
           views: ['timeline'],
           servers: [1, 2, 3],

@@ -187,8 +187,8 @@ export const followerReads: Lesson = {
           'S3 confirmed its leadership and sent readIndex 4 to S4, which responded once it had applied entry 4. S2 ' +
           'received no readIndex from S1, so C1 is still waiting.',
         answerSlide: {
-          headline: 'Only S4 gets a readIndex',
-          caption: 'S3 can confirm its leadership with a majority, but S1 cannot.',
+          headline: 'S4 gets a readIndex, but S2 does not',
+          caption: 'A majority confirms S3’s leadership, but not S1’s.',
           focus: {
             views: ['timeline'],
             servers: [1, 2, 3, 4],

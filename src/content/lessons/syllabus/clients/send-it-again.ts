@@ -214,7 +214,7 @@ export const retriesAndSessions: Lesson = {
         'session.',
       slide: {
         headline: 'C2’s new session has evicted C1’s session',
-        caption: 'The servers keep only one session. The response to C1 was lost.',
+        caption: 'The servers have room for a single session. The response to C1 was lost.',
         focus: {
           views: ['timeline'],
           servers: [1],
@@ -256,7 +256,7 @@ export const retriesAndSessions: Lesson = {
           'The servers reject a command whose session has expired (CL-4). The command is not executed twice, but ' +
           'C1 does not find out whether it was executed at all.',
         answerSlide: {
-          headline: 'Without its session, C1 cannot learn the outcome',
+          headline: 'Without its session, C1 does not learn the outcome',
           caption: 'S1 rejects the retry, so the command is not executed twice.',
           focus: {
             views: ['timeline'],
@@ -281,7 +281,7 @@ export const retriesAndSessions: Lesson = {
       slide: {
         headline: 'With a session, a retry is safe',
         caption:
-          'If the client receives a result, the command was executed exactly once. Without a result, it was or will be executed at most once.',
+          'If the client receives a result, the command was executed exactly once. Without a result, it may have been executed, but not twice.',
         focus: {
           views: ['timeline'],
           servers: [1, 2],

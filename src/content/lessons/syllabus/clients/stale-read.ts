@@ -269,7 +269,7 @@ export const staleRead: Lesson = {
       slide: {
         headline: 'A read must reflect every completed write',
         caption:
-          'A leader may have been replaced without knowing it, so it cannot safely serve reads from its state machine without further checks.',
+          'A leader may have been replaced without knowing it, so reading from its state machine without further checks is not safe.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
         since: 'parted',
       },

@@ -60,8 +60,8 @@ function barBox({ x, timeline, clientPitch, clientYs, clientLanes }: TimelinePlo
   return { left, right, top: y - halfHeight, bottom: y + halfHeight };
 }
 
-export const operationLabelSize = (hasServerRows: boolean, width: number): number =>
-  width < MIN_WIDE_PLOT ? 22 : hasServerRows ? 24 : 28;
+const pointXOf = ({ x }: TimelinePlot, { left, right }: Box, at: number): number =>
+  Math.min(right - 5, Math.max(left + 5, x(instantAt(at))));
 
 export function operationLayer(plot: TimelinePlot, operation: ShownOperation, size: number): Layer {
   const { outcome, isWrong, linearizationPoint } = operation;
@@ -69,10 +69,7 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
   const { left, right, top, bottom } = box;
   const y = (top + bottom) / 2;
   const isOpen = outcome === 'pending' || outcome === 'unknown';
-  const pointX =
-    linearizationPoint === undefined
-      ? null
-      : Math.min(right - 5, Math.max(left + 5, plot.x(instantAt(linearizationPoint))));
+  const pointX = linearizationPoint === undefined ? null : pointXOf(plot, box, linearizationPoint);
   const markX = right - Math.min(22, (right - left) / 2);
   const hasMark = isWrong || (outcome === 'done' && pointX === null && right - left >= 32);
   const inside = { ...box, right: pointX ?? (hasMark ? markX - 16 : right - 4) };
@@ -135,11 +132,11 @@ export function linearizationLayer(plot: TimelinePlot, operations: readonly Show
     .toSorted((a, b) => a.linearizationPoint! - b.linearizationPoint!);
   return {
     labels: ordered.map((operation, i) => {
-      const { left, right, bottom } = barBox(plot, operation);
-      const x = Math.min(right - 5, Math.max(left + 5, plot.x(instantAt(operation.linearizationPoint!))));
+      const box = barBox(plot, operation);
+      const x = pointXOf(plot, box, operation.linearizationPoint!);
       const spots = (['middle', 'start', 'end'] as const).map((anchor): LabelSpot => ({
         x,
-        y: bottom + 15,
+        y: box.bottom + 15,
         anchor,
         verticalAnchor: 'top',
       }));

@@ -17,6 +17,7 @@ import { linkFaultLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 const BAND_HEIGHT = 14;
+const MIN_PITCH_FOR_LABEL = 54;
 const SIZE = 22;
 
 /** The band is closer to the row above it, because the row below has its labels on that side. */
@@ -35,7 +36,8 @@ export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults, ongoingE
   const isOngoing = faults.until.event === plot.timeline.now.event;
   const right = isOngoing ? ongoingEnd : plot.x(faults.until);
   const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
-  const text = texts.find((candidate) => lineWidth(candidate, SIZE, true) + 44 <= right - left);
+  const hasRoom = borders.length === 0 || plot.serverPitch >= MIN_PITCH_FOR_LABEL;
+  const text = texts.find((candidate) => hasRoom && lineWidth(candidate, SIZE, true) + 44 <= right - left);
   const gap = { left: left + 22, right: left + 22 + (text ? lineWidth(text, SIZE, true) + 12 : 0) };
   const pieces = text
     ? [
@@ -89,6 +91,8 @@ interface MessageArrow {
 const IN_FLIGHT_WIDTH = 36;
 /** Equal labels are repeated only if their arrows are at least this far apart. */
 const REPEAT_DISTANCE = 320;
+/** The cross of a blocked message stays this far from the middle of the band, which may have its label there. */
+const CROSS_CLEARANCE = 22;
 const WRAP_WIDTH = 220;
 
 /** An arrow ends at the edge of any of the `obstacles` that lies on its row. */
@@ -97,9 +101,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
   const isDense = arrows.length > 16;
   return {
     lines: arrows.map(({ from, to }) => [from, to]),
-    boxes: arrows
-      .filter(({ message }) => message.status === 'lost')
-      .map(({ to }) => boxAround(to, { width: 22, height: 22 })),
+    boxes: arrows.map(({ to }) => boxAround(to, { width: 22, height: 22 })),
     labels: groupArrows(arrows).map((group) => labelOf(plot, group)),
     shapes: arrows.map(({ message, from, to }) => {
       const isLost = message.status === 'lost';
@@ -166,7 +168,9 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
       (faults) => faults.until.event > message.sent.event && faults.from.event <= (message.ended ?? timeline.now).event,
     )
     .flatMap((faults) => partitionBorders(faults, serverIds).map((row) => bandY(plot, row)));
-  const shares = bandYs.map((y) => (y - from.y) / (to.y - from.y)).filter((share) => share > 0 && share < 1);
+  const shares = bandYs
+    .map((y) => (y - direction * CROSS_CLEARANCE - from.y) / (to.y - from.y))
+    .filter((share) => share > -0.2 && share < 1);
   // The cross stays clear of the rows in between, where it would look like an arrival.
   const lossShare =
     message.lossReason === 'down' ? 0.85 : Math.min(0.6, (0.45 * plot.serverPitch) / Math.abs(to.y - from.y));
@@ -174,7 +178,7 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
   return {
     message,
     from,
-    to: pointBetween(from, to, isBlocked ? Math.min(...shares) : lossShare),
+    to: pointBetween(from, to, isBlocked ? Math.max(0.1, Math.min(...shares)) : lossShare),
   };
 }
 

@@ -1,12 +1,17 @@
 /** Draws a server's row: its name, its roles and terms, and what it did. */
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
-import type { Instant, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
 import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
 import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
-import { dropCrowdedSymbols, type RowSymbol, rowSymbols } from '../../../geometry/picture/timeline/symbols.ts';
+import {
+  dropCrowdedSymbols,
+  isTimeout,
+  type RowSymbol,
+  rowSymbols,
+} from '../../../geometry/picture/timeline/symbols.ts';
 import { boxAround } from '../../../geometry/plane.ts';
 import { FaultShape, TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { PictureServer } from '../parts/PictureServer.tsx';
@@ -15,11 +20,14 @@ import { describeServer } from '../parts/server-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { FAULT_LABELS, outcomeLabels, stateMachineText } from './text.ts';
+import { FAULT_LABELS, outcomeLabels, stateMachineText, withServerName } from './text.ts';
 import styles from './timeline.module.css';
 
 /** Half the thickness of a leader's line. */
-export const LEADER_HALF_HEIGHT = 10;
+const LEADER_HALF_HEIGHT = 10;
+
+/** Between closer rows, a label could belong to either row, so it names its server. */
+const MIN_PITCH_WITHOUT_NAMES = 100;
 
 const STATE_MACHINE_TITLE = 'State machine';
 const STATE_MACHINE_OFFSET = 26;
@@ -27,14 +35,15 @@ const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, 22);
 /** The room that `stateMachineLayer` needs after the current time. */
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
 
-/** Text next to a server's symbol. */
-export interface RowDetails {
-  readonly lines: readonly string[];
-  readonly isWarning: boolean;
-}
-
-export function rowHeadLayer(plot: TimelinePlot, server: ServerState, y: number, details: RowDetails | null): Layer {
+/** `clockLines` is the text next to the server's symbol. */
+export function rowHeadLayer(
+  plot: TimelinePlot,
+  server: ServerState,
+  y: number,
+  clockLines: readonly string[] | undefined,
+): Layer {
   const { margin, serverRadius } = plot;
+  const hasDrift = server.clockRate !== undefined;
   if (serverRadius === null) {
     const box = boxAround({ x: margin + 16, y }, { width: 52, height: 38 });
     return {
@@ -49,14 +58,14 @@ export function rowHeadLayer(plot: TimelinePlot, server: ServerState, y: number,
     shapes: (
       <>
         <PictureServer server={server} x={margin + serverRadius + 4} y={y} radius={serverRadius} />
-        {details && (
+        {clockLines && (
           <PictureText
             x={margin + serverRadius + 60}
             y={y}
-            text={details.lines}
+            text={clockLines}
             size={22}
-            isBold={details.isWarning}
-            tone={details.isWarning ? 'danger' : 'muted'}
+            isBold={hasDrift}
+            tone={hasDrift ? 'danger' : 'muted'}
           />
         )}
       </>
@@ -117,8 +126,8 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
   };
 }
 
-/** `barHalfHeight` is half the height of the thickest bar on the row, which the labels must clear. */
-export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, barHalfHeight: number): Layer {
+/** `leaseHalfHeight` is half the height of the leases on the row, which the labels must clear, or 0. */
+export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, leaseHalfHeight: number): Layer {
   const { x, serverPitch, serverRadius, left } = plot;
   const { server, segments, outcomes } = history;
   const first = segments[0]!;
@@ -126,8 +135,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
   // A color needs its number. The symbol at the head of the row has only the current term.
   const needsFirstTerm = serverRadius === null || first.term !== segments.at(-1)!.term;
   const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
-  const radiusOf = ({ kind }: RowSymbol) =>
-    kind === 'election' || kind === 'preVote' ? Math.min(28, serverPitch / 2) : 19;
+  const radiusOf = (symbol: RowSymbol) => (isTimeout(symbol) ? Math.max(22, Math.min(28, serverPitch / 2 - 13)) : 19);
   const symbols = dropCrowdedSymbols([
     ...(needsFirstTerm ? [firstTerm] : []),
     ...allSymbols.map((symbol) => ({ ...symbol, x: x(symbol), radius: radiusOf(symbol) })),
@@ -136,15 +144,17 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
   const label = (texts: readonly string[], instant: Instant): TimelineLabel => {
     const symbol = symbols.find(({ event }) => event === instant.event);
     // The result of an election soon follows its start, so the start is labeled on the left.
-    const side = symbol?.kind === 'election' || symbol?.kind === 'preVote' ? 'end' : 'middle';
+    const side = symbol && isTimeout(symbol) ? 'end' : 'middle';
 
     const spots = spotsAround(
       { x: x(instant), y },
-      [LEADER_HALF_HEIGHT + 4, 21, 30, barHalfHeight + 2].toSorted((a, b) => a - b),
+      [LEADER_HALF_HEIGHT + 4, 21, Math.max(30, leaseHalfHeight + 2)],
       side,
     );
     return {
-      texts: texts.flatMap(lineBreaksOf),
+      texts: texts
+        .map((text) => (serverPitch < MIN_PITCH_WITHOUT_NAMES ? withServerName(server, text) : text))
+        .flatMap(lineBreaksOf),
       spots,
       size: 22,
       isBold: false,
@@ -202,33 +212,33 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
   };
 }
 
-/** Shades the time between two leaders. Its length is left out under the manual clock, where it means nothing. */
-export function leaderlessLayer(
-  plot: TimelinePlot,
-  { from, until }: SceneTimeline['leaderlessPeriods'][number],
-): Layer {
-  const [left, right] = [plot.x(from), plot.x(until)];
-  const hasLength = !plot.timeline.isClockManual && until.at > from.at;
-  const texts = hasLength ? [`No leader: ${formatDuration(until.at - from.at)}`] : [];
+/** A period without a leader that has only just begun is not shaded until it is this wide. */
+const MIN_ONGOING_WIDTH = 60;
+const MAX_LABELED_PERIODS = 2;
+
+/** Shades the times between leaders. Their lengths are left out under the manual clock, where they mean nothing. */
+export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot): Layer {
+  const bands = timeline.leaderlessPeriods
+    .map(({ from, until }) => ({
+      left: x(from),
+      right: x(until),
+      length: until.at - from.at,
+      isOver: until.event < timeline.now.event,
+    }))
+    .filter(({ left, right, isOver }) => isOver || right - left >= MIN_ONGOING_WIDTH);
+  // Of many periods, one is enough to say what the shading means.
+  const labeledBands = bands.length > MAX_LABELED_PERIODS ? bands.slice(-1) : bands;
   return {
-    labels: [
-      {
-        texts: singleLines([...texts, 'No leader']),
-        spots: spotsInBand(left, right, plot.top, plot.clientsTop),
-        size: 24,
-        isBold: true,
-        tone: 'ink',
-      },
-    ],
-    shapes: (
-      <rect
-        className={styles.leaderless}
-        x={left}
-        y={plot.top}
-        width={right - left}
-        height={plot.clientsTop - plot.top}
-      />
-    ),
+    labels: labeledBands.map(({ left, right, length }) => ({
+      texts: singleLines([...(timeline.isClockManual ? [] : [`No leader: ${formatDuration(length)}`]), 'No leader']),
+      spots: spotsInBand(left, right, top, clientsTop),
+      size: 24,
+      isBold: true,
+      tone: 'ink',
+    })),
+    shapes: bands.map(({ left, right }) => (
+      <rect key={left} className={styles.leaderless} x={left} y={top} width={right - left} height={clientsTop - top} />
+    )),
   };
 }
 

@@ -60,6 +60,12 @@ function waitingReadLabels(read: Extract<EventOutcome, { what: 'queuesRead' }>):
   }[waitsFor];
 }
 
+/** Turns "Crashed" into "S1 crashed", and "commitIndex 3" into "S1: commitIndex 3". */
+export const withServerName = (server: number, label: string): string =>
+  /^([A-Z]\w+ed|Began)\b/.test(label)
+    ? `S${server} ${label[0]!.toLowerCase()}${label.slice(1)}`
+    : `S${server}: ${label}`;
+
 export const FAULT_LABELS = { crash: 'Crashed', restart: 'Restarted', pause: 'Paused', resume: 'Resumed' } as const;
 
 export function timerLabels({ kind, at, until }: TimerPeriod): readonly string[] {
@@ -81,9 +87,14 @@ export function stateMachineText({ store, storeSize }: ServerState, width: numbe
   return store.length === storeSize && lineWidth(text, 24, true) <= width ? text : pluralize(storeSize, 'key', 'keys');
 }
 
+const MAX_NAMED_LINKS = 3;
+
 /** Returns alternative labels for cut or slow links, longest first. */
 export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): readonly string[] {
   if (sides.length > 0) return [`Partition: ${sides.map(serversText).join(' | ')}`, 'Partition'];
+  const [[, recipient] = []] = cuts;
+  if (cuts.length > 1 && cuts.every(([, to]) => to === recipient))
+    return [`Links cut toward S${recipient}`, 'Links cut'];
   const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to);
   const links = [
     ...cuts.flatMap(([from, to]) => {
@@ -92,7 +103,8 @@ export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): rea
     }),
     ...degradedLinks.map(({ from, to, delay }) => `S${from} to S${to} ${delay > 0 ? 'slow' : 'lossy'}`),
   ];
-  return [links.join(', '), cuts.length > 0 ? 'Links cut' : 'Degraded links'];
+  const summary = cuts.length > 0 ? 'Links cut' : 'Degraded links';
+  return links.length > MAX_NAMED_LINKS ? [summary] : [links.join(', '), summary];
 }
 
 /** Describes everything that the picture draws. `verdicts` are the conclusions that it shows. */
@@ -105,7 +117,9 @@ export function describeTimeline(
     ...segments
       .slice(-8)
       .map(({ role, status, term, at }) => timelineText.lifelineSegment(server, role, status, term, at)),
-    ...outcomes.slice(-8).map(({ outcome, at }) => timelineText.mark(`S${server}: ${outcomeLabels(outcome)[0]}`, at)),
+    ...outcomes
+      .slice(-8)
+      .map(({ outcome, at }) => timelineText.mark(withServerName(server, outcomeLabels(outcome)[0]!), at)),
     ...(timer ? [`S${server}: ${timerLabels(timer)[0]}.`] : []),
   ]);
   return [

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { describePicture, sceneOfScenario } from '../testing/tally-scenes.ts';
+import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 import { TimelinePicture } from './TimelinePicture.tsx';
 
 const timelineScene = (name: string, since: string, marker: string, focus: Omit<Focus, 'views'>): Promise<Scene> =>

@@ -114,13 +114,18 @@ function lanesOf(client: number, { operations }: SceneTimeline): readonly Client
   return lanes.map((lane) => ({ client, operations: lane }));
 }
 
+/** Whether the timeline has a lease or a timer. */
+export const hasPeriods = ({ leases, servers }: SceneTimeline): boolean =>
+  leases.length > 0 || servers.some(({ timer }) => timer !== null);
+
 /** Leases and timers are lengths of time. Messages take so little time that they need the room of an event each. */
-function showsTime({ focus }: Scene, { isClockManual, leases, servers }: SceneTimeline, width: number): boolean {
-  if (isClockManual) return false;
+function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): boolean {
+  if (timeline.isClockManual) return false;
   if (focus.spacing !== undefined) return focus.spacing === 'time';
-  if (leases.length > 0 || servers.some(({ timer }) => timer !== null)) return true;
+  if (hasPeriods(timeline)) return true;
   // In a narrow picture, the first few of many timeouts would be on top of each other.
-  const isCrowded = width < MIN_WIDE_PLOT && servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
+  const isCrowded =
+    width < MIN_WIDE_PLOT && timeline.servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
   return !focus.messages?.length && !isCrowded;
 }
 

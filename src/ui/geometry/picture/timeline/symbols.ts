@@ -7,10 +7,14 @@ export interface RowSymbol extends Instant {
   /** An `ellipsis` stands for timeouts that are left out. */
   readonly kind: 'election' | 'preVote' | 'ellipsis' | 'term' | 'crash' | 'restart' | 'pause' | 'resume';
   readonly term: Term;
+  /** Set for a timeout that the ellipsis can stand for as well, if space is short. */
+  readonly isOptional?: boolean;
 }
 
 /** Of more timeouts than this, only the first three and the last one are drawn. */
 const MAX_TIMEOUTS = 4;
+
+export const isTimeout = ({ kind }: RowSymbol): boolean => kind === 'election' || kind === 'preVote';
 
 /** Returns the symbols in the order of their events. */
 export function rowSymbols({ segments, outcomes }: ServerHistory): readonly RowSymbol[] {
@@ -24,21 +28,36 @@ export function rowSymbols({ segments, outcomes }: ServerHistory): readonly RowS
     const kind = faultMarkBetween(before.status, status) ?? (term === before.term ? null : 'term');
     return kind === null || timeouts.some((timeout) => timeout.event === event) ? [] : [{ at, event, kind, term }];
   });
-  return collapseRepeats([...timeouts, ...changes].sort((a, b) => a.event - b.event));
+  const wins = outcomes.filter(({ outcome }) => outcome.what === 'becomesLeader');
+  return collapseTimeouts(
+    [...timeouts, ...changes].sort((a, b) => a.event - b.event),
+    wins,
+  );
 }
 
-/** Collapses each unbroken series of timeouts, or of new terms. */
-function collapseRepeats(symbols: readonly RowSymbol[]): readonly RowSymbol[] {
+/** Collapses each series of timeouts that neither another symbol nor a won election interrupts. */
+function collapseTimeouts(symbols: readonly RowSymbol[], wins: readonly Instant[]): readonly RowSymbol[] {
   const allSeries: RowSymbol[][] = [];
   for (const symbol of symbols) {
     const series = allSeries.at(-1);
-    if (series?.[0]!.kind === symbol.kind) series.push(symbol);
+    const previous = series?.at(-1);
+    const continuesSeries =
+      isTimeout(symbol) &&
+      previous?.kind === symbol.kind &&
+      !wins.some(({ event }) => event >= previous.event && event < symbol.event);
+    if (continuesSeries) series!.push(symbol);
     else allSeries.push([symbol]);
   }
   return allSeries.flatMap((series) => {
     if (series.length <= MAX_TIMEOUTS) return series;
     const middle = series[Math.floor((series.length + 1) / 2)]!;
-    return [...series.slice(0, MAX_TIMEOUTS - 1), { ...middle, kind: 'ellipsis' }, series.at(-1)!];
+    const [first, ...following] = series.slice(0, MAX_TIMEOUTS - 1);
+    return [
+      first!,
+      ...following.map((symbol) => ({ ...symbol, isOptional: true })),
+      { ...middle, kind: 'ellipsis' },
+      series.at(-1)!,
+    ];
   });
 }
 
@@ -47,7 +66,7 @@ const PRIORITIES: Readonly<Record<RowSymbol['kind'], number>> = {
   election: 3,
   preVote: 2,
   term: 2,
-  ellipsis: 2,
+  ellipsis: 1,
   pause: 1,
   resume: 1,
   restart: 1,
@@ -58,7 +77,14 @@ export function dropCrowdedSymbols<Placed extends RowSymbol & { readonly x: numb
   symbols: readonly Placed[],
 ): readonly Placed[] {
   const kept: Placed[] = [];
-  for (const symbol of symbols.toSorted((a, b) => PRIORITIES[b.kind] - PRIORITIES[a.kind] || b.event - a.event))
-    if (kept.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.85 * (radius + symbol.radius))) kept.push(symbol);
+  const hasRoom = (symbol: Placed): boolean =>
+    kept.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.85 * (radius + symbol.radius));
+  const required = symbols.filter(({ isOptional }) => !isOptional);
+  for (const symbol of required.toSorted((a, b) => PRIORITIES[b.kind] - PRIORITIES[a.kind] || b.event - a.event))
+    if (hasRoom(symbol)) kept.push(symbol);
+  // The terms before an ellipsis have no gaps.
+  symbols.forEach((symbol, i) => {
+    if (symbol.isOptional && kept.includes(symbols[i - 1]!) && hasRoom(symbol)) kept.push(symbol);
+  });
   return kept;
 }

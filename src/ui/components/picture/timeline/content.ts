@@ -1,0 +1,92 @@
+/** Decides what a timeline picture shows, and how much room that takes. */
+import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
+import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
+import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { hasPeriods, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
+import type { PictureViewProps } from '../types.ts';
+import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layers.tsx';
+import { isStretched } from './lease-layers.tsx';
+import { STATE_MACHINE_ROOM } from './server-layers.tsx';
+import { clockLines } from './text.ts';
+
+/** While a question is open, there is no conflict, overlap or wrong result, and a stretched lease's end is hidden. */
+export interface TimelineContent {
+  readonly plot: TimelinePlot;
+  readonly operations: readonly ShownOperation[];
+  readonly operationLabelSize: number;
+  readonly conflict: LinearizabilityConflict | null;
+  /** The leases that are drawn with their real end. */
+  readonly revealedLeases: readonly SceneLease[];
+  readonly overlaps: readonly LeaseOverlap[];
+  /** The speed of each server's clock, by server id. Empty if all clocks in the picture are accurate. */
+  readonly clockLabels: ReadonlyMap<number, readonly string[]>;
+  readonly showsStateMachines: boolean;
+}
+
+/** The height of a row that has room for the two lines of a state machine. */
+const MIN_STATE_MACHINE_PITCH = 56;
+
+export function timelineContent({ scene, width, height, hidesVerdicts }: PictureViewProps): TimelineContent {
+  const { focus, linearizability } = scene;
+  const timeline = scene.timeline!;
+  const servers = timeline.servers.map(({ server }) => scene.servers[server - 1]!);
+  const hasServers = servers.length > 0;
+  const isWide = width >= MIN_WIDE_PLOT;
+
+  const conflict = !hidesVerdicts && linearizability?.kind === 'notLinearizable' ? linearizability.conflict : null;
+  const showsPoints = !hasServers && !hidesVerdicts && conflict === null;
+  const operations = timeline.operations.map(({ linearizationPoint, isStale, ...operation }): ShownOperation => ({
+    ...operation,
+    ...(linearizationPoint !== undefined && showsPoints && { linearizationPoint }),
+    isWrong: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
+  }));
+  const operationLabelSize = !isWide ? 22 : hasServers ? 24 : 28;
+  const operationLabels = operations
+    .filter(({ outcome, retries }) => isWide && hasServers && outcome === 'done' && retries === undefined)
+    .map((operation) => ({
+      barStart: operation.requested,
+      after: operationEnd(operation, timeline.now),
+      width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, operationLabelSize, operation.isWrong) + 16,
+    }));
+
+  const revealedLeases = timeline.leases.filter((lease) => !hidesVerdicts || !isStretched(lease, timeline));
+  const hasClockDrift = servers.some(({ clockRate }) => clockRate !== undefined);
+  const clockLabels = new Map(hasClockDrift ? servers.map((server) => [server.id, clockLines(server, !isWide)]) : []);
+  // Leases and timers extend past the current time, where the state machine would be written.
+  const showsStateMachines =
+    focus.fields?.includes('stateMachine') === true &&
+    !hasPeriods(timeline) &&
+    height / (servers.length + (focus.clients?.length ?? 0) + 1) >= MIN_STATE_MACHINE_PITCH;
+
+  const plot = layOutPlot(scene, timeline, {
+    width,
+    height,
+    detailsWidth: Math.max(0, ...[...clockLabels.values()].flat().map((line) => lineWidth(line, 22, true))),
+    lastTime: lastTimeOf(timeline, revealedLeases.includes(timeline.leases[0]!)),
+    trailingLabels: [
+      ...operationLabels,
+      ...(showsStateMachines ? [{ after: timeline.now, width: STATE_MACHINE_ROOM }] : []),
+    ],
+  });
+  const idsInLanes = plot.clientLanes.flatMap((lane) => lane.operations.map(({ id }) => id));
+  return {
+    plot,
+    operations: operations.filter(({ id }) => idsInLanes.includes(id)),
+    operationLabelSize,
+    conflict,
+    revealedLeases,
+    overlaps: hidesVerdicts ? [] : leaseOverlaps(timeline.leases),
+    clockLabels,
+    showsStateMachines,
+  };
+}
+
+/** The picture extends past the current time to the end of the first lease, and of the timers that it depends on. */
+function lastTimeOf({ now, leases: [lease], servers }: SceneTimeline, showsLease: boolean): number {
+  const timers = servers.flatMap(({ timer }) =>
+    timer && (timer.kind === 'electionTimer' || timer.at < (lease?.until ?? 0)) ? [timer.until] : [],
+  );
+  return Math.max(now.at, ...[...timers, showsLease ? lease!.until : 0].filter(Number.isFinite));
+}
