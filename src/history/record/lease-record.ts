@@ -1,6 +1,6 @@
 /** Records the periods in which each leader may serve lease reads. A renewal extends a period instead of adding one. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
-import { leaseEndOf } from '../../sim/analysis/lease.ts';
+import { leaseEndOf } from '../../sim/engine/lease.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
 import { nodeOf, type World } from '../../sim/state/world.ts';
 import { type BoundedList, pushBounded } from './bounded-list.ts';

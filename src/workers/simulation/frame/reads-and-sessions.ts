@@ -1,7 +1,7 @@
 /** The client-related part of a server's state. Each field is absent if it doesn't apply. */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import type { Index, WaitingRead } from '../../../raft/core/types.ts';
-import { leaseEndOf } from '../../../sim/analysis/lease.ts';
+import { leaseEndOf } from '../../../sim/engine/lease.ts';
 import type { Micros, SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { leaseDuration, realDuration } from '../../../sim/engine/server-clock.ts';

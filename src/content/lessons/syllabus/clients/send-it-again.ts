@@ -225,7 +225,7 @@ export const retriesAndSessions: Lesson = {
         since: 'sent',
       },
       question: {
-        text: 'C1 retries x+1. What will C1 learn about its command?',
+        text: 'What will C1 learn about its command when it retries?',
         prompt: {
           kind: 'choice',
           answers: [

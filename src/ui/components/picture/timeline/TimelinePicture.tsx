@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import { type PlacedLabel, placeLabels } from '../../../geometry/picture/timeline/labels.ts';
-import { hasPeriods } from '../../../geometry/picture/timeline/plot.ts';
+import { hasPeriods } from './plot.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { LEASE_OVERLAP_LABEL } from '../../timeline/lease-text.ts';
 import { Description } from '../parts/Description.tsx';

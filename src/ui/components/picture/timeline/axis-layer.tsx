@@ -1,7 +1,7 @@
 import { ticks } from 'd3';
 import { lineWidth } from '../../../geometry/picture/text.ts';
-import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
-import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
+import type { TimelinePlot } from './plot.ts';
+import { instantAt } from './scale.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { Layer } from './layer.ts';

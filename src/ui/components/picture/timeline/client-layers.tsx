@@ -3,8 +3,8 @@ import type { LinearizabilityConflict } from '../../../../history/client-verdict
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
-import { MIN_WIDE_PLOT, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
-import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
+import { MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
+import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';

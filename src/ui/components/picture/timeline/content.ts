@@ -3,7 +3,7 @@ import type { LinearizabilityConflict } from '../../../../history/client-verdict
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
-import { hasPeriods, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { hasPeriods, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
 import { type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
 import type { PictureViewProps } from '../types.ts';
 import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layers.tsx';

@@ -4,8 +4,8 @@ import type { ServerState } from '../../../../workers/simulation/frame/types.ts'
 import type { SceneLease, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { fittingTextSize, lineWidth } from '../../../geometry/picture/text.ts';
 import { type LabelSpot, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
-import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
-import { instantAt } from '../../../geometry/picture/timeline/scale.ts';
+import type { TimelinePlot } from './plot.ts';
+import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import type { LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
 import { LEASE_OVERLAP_LABEL, leaseName } from '../../timeline/lease-text.ts';
@@ -23,6 +23,7 @@ interface BarRow {
 }
 
 const THIN_BAR_HEIGHT = 34;
+const MIN_LABELED_BAR = 150;
 /** A shorter timer may have its label above it. */
 const MIN_LABELED_TIMER = 260;
 /** Rounding in the clocks can make a lease this much longer than its duration. */
@@ -133,9 +134,9 @@ export function leaseLayer(
     : [`${name}: ${duration} from its last renewal`, `${name}: ${duration}`];
   const renewedTexts = lease.at < renewedAt ? [`${name}, renewed by heartbeats`] : [];
   const texts = [...(showsRenewal ? lengthTexts : renewedTexts), name, 'Lease'];
-  const main = showsRenewal ? renewal : whole;
+  const main = showsRenewal && renewal.right - renewal.left >= MIN_LABELED_BAR ? renewal : whole;
   const bars: [Box, string | undefined][] = [[whole, styles.lease]];
-  const labels = [label(texts, [...spotsOn(main, symbols), ...spotsOn(whole, symbols)], 'onTerm')];
+  const labels = [label(texts, spotsOn(main, symbols), 'onTerm')];
   if (showsRenewal) bars.push([renewal, styles.lease]);
   if (stretched && serverPitch >= 100) {
     const box = { ...accurateSpan, top: band.top - THIN_BAR_HEIGHT - 5, bottom: band.top - 5 };
@@ -150,11 +151,17 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, is
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
   const { bottom, clientsTop } = plot;
-  const size = fittingTextSize(LEASE_OVERLAP_LABEL, right - left - 8, plot.serverPitch >= 100 ? 28 : 22, true);
+  const size = fittingTextSize(LEASE_OVERLAP_LABEL, right - left + 8, plot.serverPitch >= 100 ? 28 : 22, true);
   const spotBefore: LabelSpot = { x: left - 8, y: top + 3, anchor: 'end', verticalAnchor: 'top' };
   const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, true) > right - left + 16;
   const spots = [...(isNarrow ? [spotBefore] : []), ...spotsInBand(left, right, top, clientsTop)];
   return {
+    lines: [
+      [
+        { x: left, y: top + 40 },
+        { x: left, y: clientsTop },
+      ],
+    ],
     labels: isLabeled ? [{ texts: [[LEASE_OVERLAP_LABEL]], spots, size, isBold: true, tone: 'danger' }] : [],
     shapes: (
       <>

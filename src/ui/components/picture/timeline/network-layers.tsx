@@ -2,7 +2,7 @@
 import type { LinkFaults, TimedMessage } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
 import { spotsAlong } from '../../../geometry/picture/timeline/labels.ts';
-import { partitionBorders, type TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
+import { partitionBorders, type TimelinePlot } from './plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { Arrow } from '../parts/Arrow.tsx';

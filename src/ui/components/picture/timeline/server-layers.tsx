@@ -5,13 +5,8 @@ import type { Instant, ServerHistory } from '../../../../workers/simulation/scen
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
 import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
 import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
-import type { TimelinePlot } from '../../../geometry/picture/timeline/plot.ts';
-import {
-  dropCrowdedSymbols,
-  isTimeout,
-  type RowSymbol,
-  rowSymbols,
-} from '../../../geometry/picture/timeline/symbols.ts';
+import type { TimelinePlot } from './plot.ts';
+import { dropCrowdedSymbols, isTimeout, type RowSymbol, rowSymbols } from './symbols.ts';
 import { boxAround } from '../../../geometry/plane.ts';
 import { FaultShape, TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { PictureServer } from '../parts/PictureServer.tsx';
@@ -28,6 +23,9 @@ const LEADER_HALF_HEIGHT = 10;
 
 /** Between closer rows, a label could belong to either row, so it names its server. */
 const MIN_PITCH_WITHOUT_NAMES = 100;
+
+/** A crash and a restart that are closer than this share a label. */
+const MIN_LABEL_DISTANCE = 80;
 
 const STATE_MACHINE_TITLE = 'State machine';
 const STATE_MACHINE_OFFSET = 26;
@@ -166,11 +164,14 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     kind === 'pause' && plot.timeline.leases.length > 0
       ? [history.stalls.includes(event) ? 'Stalled, clock running' : 'Paused, clock stopped']
       : [];
-  const faultLabels = allSymbols.flatMap((symbol) =>
-    symbol.kind in FAULT_LABELS
-      ? [label([...pauseLabels(symbol), FAULT_LABELS[symbol.kind as keyof typeof FAULT_LABELS]], symbol)]
-      : [],
-  );
+  const isQuickRestart = (crash?: RowSymbol, restart?: RowSymbol): boolean =>
+    crash?.kind === 'crash' && restart?.kind === 'restart' && x(restart) - x(crash) < MIN_LABEL_DISTANCE;
+  const faultLabels = allSymbols.flatMap((symbol, i) => {
+    if (!(symbol.kind in FAULT_LABELS) || isQuickRestart(allSymbols[i - 1], symbol)) return [];
+    const text = FAULT_LABELS[symbol.kind as keyof typeof FAULT_LABELS];
+    const combined = isQuickRestart(symbol, allSymbols[i + 1]) ? ['Crashed and restarted'] : [];
+    return [label([...combined, ...pauseLabels(symbol), text], symbol)];
+  });
   const stepDowns = segments.filter(
     ({ role, status, event }, i) =>
       segments[i - 1]?.role === 'leader' &&

@@ -1,7 +1,7 @@
 /** Lists the symbols on a server's row in a timeline picture: timeouts, new terms and faults. */
 import type { Term } from '../../../../raft/core/types.ts';
 import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { faultMarkBetween } from '../../timeline/role-bars.ts';
+import { faultMarkBetween } from '../../../geometry/timeline/role-bars.ts';
 
 export interface RowSymbol extends Instant {
   /** An `ellipsis` stands for timeouts that are left out. */
@@ -74,11 +74,18 @@ const PRIORITIES: Readonly<Record<RowSymbol['kind'], number>> = {
 
 /** Where symbols would overlap, keeps the more important one, and otherwise the later one. */
 export function dropCrowdedSymbols<Placed extends RowSymbol & { readonly x: number; readonly radius: number }>(
-  symbols: readonly Placed[],
+  allSymbols: readonly Placed[],
 ): readonly Placed[] {
+  // An ellipsis moves aside for the last timeout.
+  const symbols = allSymbols.map((symbol, i) => {
+    const next = allSymbols[i + 1];
+    return symbol.kind === 'ellipsis' && next
+      ? { ...symbol, x: Math.min(symbol.x, next.x - next.radius - symbol.radius) }
+      : symbol;
+  });
   const kept: Placed[] = [];
   const hasRoom = (symbol: Placed): boolean =>
-    kept.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.85 * (radius + symbol.radius));
+    kept.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.8 * (radius + symbol.radius));
   const required = symbols.filter(({ isOptional }) => !isOptional);
   for (const symbol of required.toSorted((a, b) => PRIORITIES[b.kind] - PRIORITIES[a.kind] || b.event - a.event))
     if (hasRoom(symbol)) kept.push(symbol);

@@ -1,7 +1,7 @@
 /** Converts a leader's lease from its own clock to simulated time. */
 import { hasCommittedInOwnTerm } from '../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf, usesLeases } from '../../raft/replication/heartbeat-rounds.ts';
-import { realDuration, serverTime } from '../engine/server-clock.ts';
+import { realDuration, serverTime } from './server-clock.ts';
 import type { SimNode } from '../state/node.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';

@@ -8,8 +8,8 @@ import type {
   TimedOperation,
 } from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { partitionBandsOf } from '../../timeline/partition-bands.ts';
-import { layOutRows, type TimelineRows } from './rows.ts';
+import { partitionBandsOf } from '../../../geometry/timeline/partition-bands.ts';
+import { layOutRows, type TimelineRows } from '../../../geometry/picture/timeline/rows.ts';
 import { eventScale, type InstantScale, type Stop, timeScale } from './scale.ts';
 import { rowSymbols } from './symbols.ts';
 
