@@ -61,10 +61,10 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   const hasDetails = ({ lines }: Request): boolean => lines.some(({ isOptional }) => !isOptional);
   const requests: readonly Request[] = [
     ...notes.map((lines) => noteRequest(lines, layout)),
-    ...serverRequests.filter(hasDetails),
     ...[...clients].map(([id, { y }]) =>
       symbolRequest(`C${id}`, clientLines(scene, id, hidesVerdicts), { x: 0, y: y < layout.center.y ? 1 : -1 }),
     ),
+    ...serverRequests.filter(hasDetails),
     ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group)),
     ...faultRequests(bands, linkFaults),
     ...serverRequests.filter((request) => !hasDetails(request)),
@@ -144,7 +144,14 @@ function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLin
   const points = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5].flatMap((fraction) =>
     bands.map(({ a, b }) => pointBetween(a, b, fraction)),
   );
-  const bandRequest: Request = { subject: { kind: 'points', points }, lines: [faultLine('Partition')] };
+  // If no place on a band is free, the label goes just beyond one of its ends.
+  const nearbyPoints = bands
+    .flatMap(({ a, b }) => [a, b])
+    .flatMap(({ x, y }) => [-56, 56].flatMap((dx) => [0, -30, 30].map((dy) => ({ x: x + dx, y: y + dy }))));
+  const bandRequest: Request = {
+    subject: { kind: 'points', points: [...points, ...nearbyPoints] },
+    lines: [faultLine('Partition')],
+  };
   return [
     ...(bands.length > 0 ? [bandRequest] : []),
     ...groups(links, ({ label }) => label).map(([label, group]): Request => {

@@ -128,7 +128,7 @@ export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean
   const status = latestMessage?.type === 'ClientResponse' && latestMessage.status === 'delivered' ? '' : fullStatus;
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
-    { text: 'Client', tone: 'muted' },
+    { text: 'Client', tone: 'muted', isOptional: true },
     { text: status, isBold: true },
     { text: verdict, isBold: true, tone: 'danger' },
     { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
