@@ -1,4 +1,5 @@
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
+import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { useStore } from '../../store/index.ts';
 import { TaskSettings } from '../../views/lesson-player/reading-phases.tsx';
 import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
@@ -22,14 +23,20 @@ export function LiveViews() {
         <div className={showsSpaceTime ? styles.larger : styles.stage}>
           {showsSpaceTime ? <SpaceTime isEmbedded /> : <Stage />}
         </div>
-        {showsLogs && (
-          <div className={styles.logs}>
-            <ProjectorLogs />
-          </div>
-        )}
-        {task?.settings && (
-          <div className={styles.settings}>
-            <TaskSettings ids={task.settings} />
+        {(showsLogs || task) && (
+          <div className={styles.side}>
+            {showsLogs && (
+              <div className={styles.logs}>
+                <ProjectorLogs />
+              </div>
+            )}
+            {task?.settings && (
+              <div className={styles.settings}>
+                <TaskSettings ids={task.settings} />
+              </div>
+            )}
+            {/* A task's instruction names these buttons. */}
+            {task && !task.settings && <SelectionActions />}
           </div>
         )}
       </div>
