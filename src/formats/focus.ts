@@ -57,7 +57,7 @@ export interface Focus {
   readonly fields?: readonly FocusField[];
   /**
    * Whether distances on the timeline stand for `time`, or only show the order of `events`. The default is `events` if
-   * the timeline has messages but no leases or timers. The manual clock always uses `events`.
+   * the timeline has messages, or more timeouts than fit, but no leases or timers. The manual clock always uses `events`.
    */
   readonly spacing?: (typeof FOCUS_SPACINGS)[number];
 }

@@ -21,6 +21,7 @@ export const timelineText = {
   configuration: (members: string) => `Configuration ${members}`,
   serversAdded: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
+  leaseName: (id: number) => `S${id}’s lease`,
   lease: (id: number, from: number, until: number) =>
     `S${id} holds a lease from ${seconds(from)}${until === Infinity ? ', and its clock is stopped' : ` to ${seconds(until)}`}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,

@@ -57,6 +57,8 @@ export const BAR_ARROW_WIDTH = 10;
 const MAX_HEIGHT = 24;
 const MIN_WIDTH = 3;
 const GAP = 5;
+/** A label next to its bar clears the focus ring. */
+const OUTSIDE_GAP = 8;
 /** The gap between a label and another bar. It is larger than the gap to the label's own bar. */
 const OTHER_BAR_GAP = 12;
 /**
@@ -167,8 +169,8 @@ function labelOf(bar: PlacedClientBar, occupiedSpans: readonly Span[], rightLimi
     [Math.max(innerLeft, markX + markRadius), innerRight, 'start'],
   ] as const;
   const outsidePositions = [
-    [freeLeft, ownExtent.left - GAP, 'end'],
-    [ownExtent.right + GAP, freeRight, 'start'],
+    [freeLeft, ownExtent.left - OUTSIDE_GAP, 'end'],
+    [ownExtent.right + OUTSIDE_GAP, freeRight, 'start'],
   ] as const;
   // A label would overflow a bar in a thin lane, so try the outside positions first.
   const positions =

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
-import { LEASE_OVERLAP_LABEL, leaseName } from '../../components/timeline/lease-text.ts';
+import { timelineText } from '../../components/timeline/text.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { leasesOf } from '../../components/timeline/tiles.ts';
 import { textWidth } from '../../geometry/text-width.ts';
@@ -34,16 +34,15 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
       {leases.map(({ server, term, at, until, event }) => {
         const y = timelineRowY(ids, rowHeight, server);
         if (y === undefined) return null;
-        const isOverlapping = showsVerdicts && leases.some((other) => other.event < event && other.until > at);
-        const texts = isOverlapping
-          ? [`${leaseName(server)}. ${LEASE_OVERLAP_LABEL}`, leaseName(server)]
-          : [leaseName(server)];
+        const name = timelineText.leaseName(server);
+        const rival = showsVerdicts ? leases.find((other) => other.event < event && other.until > at) : undefined;
+        const texts = [...(rival ? [`${name} overlaps S${rival.server}’s`] : []), name];
         const fits = (text: string, left: number) =>
           left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <= x(until);
         const text = texts.find((candidate) => fits(candidate, x(at)));
         // The start of a long lease scrolls out of view, so its name is repeated in every other tile.
         const repeatXs = tiles
-          .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + 280 && fits(leaseName(server), x(from)))
+          .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + 280 && fits(name, x(from)))
           .map(({ from }) => x(from));
         return (
           <g key={event} data-term={termColorSlot(term)} transform={`translate(0 ${y})`}>
@@ -62,7 +61,7 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
             )}
             {repeatXs.map((left) => (
               <text key={left} className={styles.name} x={left + LABEL_INSET} y={4.5}>
-                {leaseName(server)}
+                {name}
               </text>
             ))}
           </g>

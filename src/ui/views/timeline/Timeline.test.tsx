@@ -7,6 +7,7 @@ import { DEFAULT_ZOOM_LEVEL } from '../../geometry/time-axis/zoom-steps.ts';
 import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { TimelineData, TimelineMark } from '../../store/index.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
+import { LeaseBars } from './LeaseBars.tsx';
 import { TimelineCommitFlags } from './overlays.tsx';
 import { configurationLabel, TimelineHeader, markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { Timeline } from './Timeline.tsx';
@@ -211,6 +212,22 @@ test('commits are drawn as flags below the leader, with the index if there is ro
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
   expect(html.match(/<text[^>]*>\d+/g)!.map((text) => text.slice(-1))).toEqual(['5', '7']);
   expect(renderToStaticMarkup(<TimelineCommitFlags {...flagProps} rowHeight={27} />)).not.toContain('<text');
+});
+
+test('leases are bars on their leaders’ rows, with a band where they overlap, and the grid describes them', () => {
+  const lease = { server: 1, term: 3, at: 1100 * MS, until: 1290 * MS, event: 1, lastEvent: 1 };
+  const leases = [lease, { ...lease, server: 4, term: 4, at: 1200 * MS, event: 2 }];
+  const tiles = [{ ...tile, timeline: { ...timeline, leases } }];
+  const html = renderToStaticMarkup(
+    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.002} ids={IDS} rowHeight={39} height={195} />,
+  );
+  expect(html).toContain('S4’s lease overlaps S1’s');
+  expect(html.match(/_overlap_/g)).toHaveLength(1);
+  expect(
+    renderToStaticMarkup(
+      <TimelineGrid rows={rows} tiles={tiles} showsSideLetters={false} onFocusRingChange={() => {}} />,
+    ),
+  ).toContain('S1 holds a lease from 1.100 s to 1.290 s.');
 });
 
 describe('the grid', () => {

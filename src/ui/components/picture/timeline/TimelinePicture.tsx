@@ -2,7 +2,6 @@ import { Fragment } from 'react';
 import { type PlacedLabel, placeLabels } from '../../../geometry/picture/timeline/labels.ts';
 import { hasPeriods } from './plot.ts';
 import type { Box } from '../../../geometry/plane.ts';
-import { LEASE_OVERLAP_LABEL } from '../../timeline/lease-text.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
@@ -14,7 +13,7 @@ import type { Layer, TimelineLabel } from './layer.ts';
 import { leaseHalfHeight, leaseLayer, overlapLayer, timerLayer } from './lease-layers.tsx';
 import { linkFaultLayers, messageLayer } from './network-layers.tsx';
 import { leaderlessLayer, lifelineLayer, rowHeadLayer, stateMachineLayer, symbolLayer } from './server-layers.tsx';
-import { describeTimeline } from './text.ts';
+import { describeTimeline, LEASE_OVERLAP_LABEL } from './text.ts';
 import styles from './timeline.module.css';
 
 /** One row for each server and client in the focus, with time running to the right. */

@@ -8,10 +8,10 @@ import type { TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import type { LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
-import { LEASE_OVERLAP_LABEL, leaseName } from '../../timeline/lease-text.ts';
+import { timelineText } from '../../timeline/text.ts';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { timerLabels } from './text.ts';
+import { LEASE_OVERLAP_LABEL, timerLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 /** A server's row, and the boxes of the symbols on it. */
@@ -88,7 +88,7 @@ export function leaseLayer(
   const halfHeight = leaseHalfHeight(plot);
   const band = { top: y - halfHeight, bottom: y + halfHeight };
   const duration = formatDuration(timeline.leaseDuration);
-  const name = leaseName(server.id);
+  const name = timelineText.leaseName(server.id);
   const label = (
     texts: readonly string[],
     spots: readonly LabelSpot[],

@@ -20,6 +20,8 @@ import { timelineText } from '../../timeline/text.ts';
 import { describeMessage } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
 
+export const LEASE_OVERLAP_LABEL = 'The leases overlap';
+
 /** Returns alternative labels for something that a server did, longest first. */
 export function outcomeLabels(outcome: EventOutcome): readonly string[] {
   switch (outcome.what) {

@@ -104,7 +104,11 @@ export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoic
         })),
       ),
     );
-  return [...spotsOn(-1), ...spotsOn(1), { x: x + 44, y, anchor: 'start', verticalAnchor: 'middle' }];
+  const lastResorts: readonly LabelSpot[] = [
+    { x: x + 44, y, anchor: 'start', verticalAnchor: 'middle' },
+    { x: x + 100, y: y + gaps[0]!, anchor: 'start', verticalAnchor: 'top' },
+  ];
+  return [...spotsOn(-1), ...spotsOn(1), ...lastResorts];
 }
 
 /** Returns the places on both sides of an arrow, starting near its middle. */
