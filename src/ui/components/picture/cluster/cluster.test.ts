@@ -52,6 +52,21 @@ describe('messages', () => {
     expect(labelsOf(scene).filter((label) => label.includes('Heartbeat'))).toEqual(['Heartbeat ×4 term 1 in flight']);
   });
 
+  test('names a message even if there is no room next to its arrows', () => {
+    const steps = [
+      {
+        do: 'partition',
+        sides: [
+          ['S1', 'S2'],
+          ['S3', 'S4', 'S5'],
+        ],
+      },
+      { do: 'timeout', server: 'S4' },
+    ];
+    const { labels } = drawCluster(propsOf(sceneAfter(steps, { messages: [{ type: 'RequestVote' }] }), 640, 440));
+    expect(labels.flatMap(({ lines }) => lines.map(({ text }) => text)).join(' ')).toContain('RequestVote ×4 from S4');
+  });
+
   test('narrows the choice by the focus’s servers and by a condition', () => {
     const steps = [write('1'), DELIVER_ALL, HEARTBEAT];
     const { messages } = sceneAfter(steps, { servers: [1, 3], messages: [{ type: 'AppendEntries', only: 'entries' }] });

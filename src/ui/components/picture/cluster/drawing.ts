@@ -125,11 +125,22 @@ function messageRequest(group: readonly DrawnMessage[]): Request {
     return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
   });
   const tone = client === undefined ? 'term' : 'ink';
+  const [nameLine, ...otherLines] = [...texts.map((text) => ({ text, isBold: true, tone }) as const), ...statusLines];
   return {
     subject: { kind: 'routes', routes: group.map(({ route }) => route) },
-    lines: [...texts.map((text) => ({ text, isBold: true, tone }) as const), ...statusLines],
+    lines: [nameLine!, ...otherLines],
+    detachedLines: [nameLine!, { text: endpointsText(messages), tone }, ...otherLines],
     term: colorTermOfMessage(kind, term),
   };
+}
+
+/** Names the ends that all the messages have in common, such as "from S4" for a broadcast. */
+function endpointsText(messages: readonly SceneMessage[]): string {
+  const commonEnd = (preposition: string, end: 0 | 1): readonly string[] => {
+    const names = new Set(messages.map((message) => endpointNames(message)[end]));
+    return names.size === 1 ? [preposition, ...names] : [];
+  };
+  return [...commonEnd('from', 0), ...commonEnd('to', 1)].join(' ');
 }
 
 const faultLine = (text: string): ClusterLabelLine => ({ text, isBold: true, tone: 'danger' });
@@ -144,14 +155,8 @@ function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLin
   const points = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5].flatMap((fraction) =>
     bands.map(({ a, b }) => pointBetween(a, b, fraction)),
   );
-  // If no place on a band is free, the label goes just beyond one of its ends.
-  const nearbyPoints = bands
-    .flatMap(({ a, b }) => [a, b])
-    .flatMap(({ x, y }) => [-56, 56].flatMap((dx) => [0, -30, 30].map((dy) => ({ x: x + dx, y: y + dy }))));
-  const bandRequest: Request = {
-    subject: { kind: 'points', points: [...points, ...nearbyPoints] },
-    lines: [faultLine('Partition')],
-  };
+  const lines = [faultLine('Partition')];
+  const bandRequest: Request = { subject: { kind: 'points', points }, lines, detachedLines: lines };
   return [
     ...(bands.length > 0 ? [bandRequest] : []),
     ...groups(links, ({ label }) => label).map(([label, group]): Request => {

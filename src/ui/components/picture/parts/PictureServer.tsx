@@ -38,7 +38,7 @@ export function PictureServer({ server, x, y, radius = 36, hidesTerm = false }: 
     <Target
       target={{ kind: 'server', server: id }}
       label={describeServer(server)}
-      box={insetBox(serverBox({ x, y }, radius), -4)}
+      box={insetBox(serverBox({ x, y }, radius), -1)}
     >
       <g
         transform={`translate(${x} ${y})`}

@@ -1,5 +1,5 @@
 /** Places the labels of the cluster picture next to the things they name, where they cover nothing. */
-import { range, sum } from 'd3';
+import { cross, range, sort, sum } from 'd3';
 import {
   type Box,
   boxAround,
@@ -30,6 +30,8 @@ export interface LabelRequest<Line extends LabelLine> {
   readonly subject: LabelSubject;
   /** Most important first. If space is short, the last lines are left out. */
   readonly lines: readonly Line[];
+  /** Lines that make sense anywhere. They go in the nearest free place if there is none next to the subject. */
+  readonly detachedLines?: readonly Line[];
 }
 
 export interface PlacedLabel<Line extends LabelLine> {
@@ -76,12 +78,7 @@ export function placeLabels<Line extends LabelLine>(
   const placeInOrder = (orderedRequests: readonly LabelRequest<Line>[]) => {
     const labels = new Map<LabelRequest<Line>, PlacedLabel<Line>>();
     for (const request of orderedRequests) {
-      // The margin keeps two labels from reading as one.
-      const label = placeLabel(
-        request,
-        surroundings,
-        [...labels.values()].map(({ box }) => insetBox(box, -9)),
-      );
+      const label = placeLabel(request, surroundings, takenBoxesOf(labels));
       if (label !== null) labels.set(request, label);
     }
     const omittedCount = sum(
@@ -95,7 +92,29 @@ export function placeLabels<Line extends LabelLine>(
   const second =
     first.omittedCount === 0 ? first : placeInOrder(requests.toSorted((a, b) => isForRoute(b) - isForRoute(a)));
   const { labels } = second.omittedCount < first.omittedCount ? second : first;
+  for (const request of requests) {
+    if (labels.has(request) || request.detachedLines === undefined) continue;
+    const subject = { kind: 'points', points: pointsNear(request.subject, surroundings.frame) } as const;
+    const routes = [...surroundings.routes, ...surroundings.barriers];
+    const label = placeLabel(
+      { subject, lines: request.detachedLines },
+      { ...surroundings, routes },
+      takenBoxesOf(labels),
+    );
+    if (label !== null) labels.set(request, label);
+  }
   return requests.map((request) => labels.get(request) ?? null);
+}
+
+/** The margin keeps two labels from reading as one. */
+const takenBoxesOf = (labels: ReadonlyMap<unknown, { readonly box: Box }>): readonly Box[] =>
+  [...labels.values()].map(({ box }) => insetBox(box, -9));
+
+/** Returns points all over the frame, nearest to the subject first. */
+function pointsNear(subject: LabelSubject, { left, top, right, bottom }: Box): readonly Point[] {
+  const origin = candidateCenters(subject, { width: 0, height: 0 })[0]!;
+  const points = cross(range(left, right, 32), range(top, bottom, 24), (x, y) => ({ x, y }));
+  return sort(points, (point) => distance(point, origin));
 }
 
 const requiredLines = <Line extends LabelLine>({ lines }: LabelRequest<Line>): readonly Line[] =>
