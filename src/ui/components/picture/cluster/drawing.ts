@@ -125,11 +125,14 @@ function messageRequest(group: readonly DrawnMessage[]): Request {
     return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
   });
   const tone = client === undefined ? 'term' : 'ink';
-  const [nameLine, ...otherLines] = [...texts.map((text) => ({ text, isBold: true, tone }) as const), ...statusLines];
+  const textLines = texts.map((text) => ({ text, isBold: true, tone }) as const);
   return {
     subject: { kind: 'routes', routes: group.map(({ route }) => route) },
-    lines: [nameLine!, ...otherLines],
-    detachedLines: [nameLine!, { text: endpointsText(messages), tone }, ...otherLines],
+    lines: [...textLines, ...statusLines],
+    detachedLines: [
+      textLines[0]!,
+      { text: [endpointsText(messages), ...statusLines.map(({ text }) => text)].join(', '), tone },
+    ],
     term: colorTermOfMessage(kind, term),
   };
 }

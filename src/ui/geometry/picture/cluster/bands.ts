@@ -20,13 +20,14 @@ function fenceOf(side: readonly number[], layout: ClusterLayout): readonly Parti
   const centers = positions.map(({ x, y }) => ({ x: x + 7, y: y + 5 }));
   const inside = centers.filter((_, i) => side.includes(i + 1));
   const outside = centers.filter((center) => !inside.includes(center));
-  const band = separatingBand(inside, outside, 1.4 * radius, frame);
-  if (band === null) return shape === 'ring' && side.length === 1 ? bentFence(side[0]! - 1, layout) : [];
+  const canBend = shape === 'ring' && side.length === 1;
+  const band = separatingBand(inside, outside, (canBend ? 1.9 : 1.4) * radius, frame);
+  if (band === null) return canBend ? bentFence(side[0]! - 1, layout) : [];
   // Servers in a row give the band almost no length, so it spans the picture's height instead.
   return shape === 'row' ? [{ a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } }] : [band];
 }
 
-/** On a flat ring, no straight band fits between a server and the others. Two bands in a V do. */
+/** A straight band is a tight fit between one server and the others, so two bands form a V instead. */
 function bentFence(position: number, { positions, center, radius, frame }: ClusterLayout): readonly PartitionBand[] {
   const server = positions[position]!;
   const apex = pointBetween(server, center, (1.3 * radius + 42) / distance(server, center));
