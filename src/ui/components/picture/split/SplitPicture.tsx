@@ -7,6 +7,7 @@ import { PictureText } from '../parts/PictureText.tsx';
 import { TargetContext } from '../parts/Target.tsx';
 import type { PictureViewProps } from '../types.ts';
 import { type Half, halvesOf } from './halves.ts';
+import { OtherHalfContext } from './other-half.ts';
 import styles from './SplitPicture.module.css';
 
 interface Props extends PictureViewProps {
@@ -47,12 +48,14 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
             />
           )}
           <g transform={`translate(0 ${heading.height})`}>
-            <Views
-              scene={{ ...halfScene, lastingTerms }}
-              width={box.width}
-              height={box.height - heading.height}
-              hidesVerdicts={hidesVerdicts}
-            />
+            <OtherHalfContext value={halves[1 - i]!.scene}>
+              <Views
+                scene={{ ...halfScene, lastingTerms }}
+                width={box.width}
+                height={box.height - heading.height}
+                hidesVerdicts={hidesVerdicts}
+              />
+            </OtherHalfContext>
           </g>
         </g>
       ))}
