@@ -9,10 +9,12 @@ import { expect, test } from '../support/test.ts';
 class Lesson {
   readonly page: Page;
   readonly panel: Locator;
+  readonly picture: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.panel = page.getByRole('complementary', { name: 'Lesson' });
+    this.picture = page.getByRole('group', { name: 'Picture' });
   }
 
   async open(step = ''): Promise<void> {
@@ -55,7 +57,7 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   await expect(lesson.submit).toHaveAttribute('aria-disabled', 'true');
   await lesson.button('Show hint').click();
   await expect(lesson.panel).toContainText('S1 appends each write to the end of its log when the write arrives.');
-  await lesson.option(/^x=1, then x=2, on every server/).check({ force: true });
+  await lesson.option(/^x=1 first on every server/).check({ force: true });
   await lesson.button('Poll the class').click();
   await expectAccessible(page);
   await lesson.button('Close').click();
@@ -68,17 +70,17 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   await lesson.expectPhase('What did you see?');
   await lesson.panel.getByRole('button', { name: 'x=2' }).click();
   await lesson.expectPhase('Explanation');
-  await expect(lesson.panel).toContainText('Your answer: x=1, then x=2, on every server');
-  await expect(lesson.panel).toContainText('Correct answer: x=2, then x=1, on every server');
+  await expect(lesson.panel).toContainText('Your answer: x=1 first on every server');
+  await expect(lesson.panel).toContainText('Correct answer: x=2 first on every server');
   await expect(lesson.panel).toContainText('Writes are ordered by the time they were sent.');
   await lesson.button('Show why my answer is wrong').click();
   await expect(lesson.panel.getByRole('region', { name: 'Event details' })).toContainText('x=2');
   await expectAccessible(page);
   await lesson.button('Continue').click();
 
-  // This question is answered by clicking a log entry.
+  // This question is answered by clicking a log entry in the picture.
   await lesson.expectPhase('Predict');
-  await page.getByRole('gridcell', { name: /^Entry 2 on S3/ }).click();
+  await lesson.picture.getByRole('button', { name: /^S3, entry 2/i }).click();
   await expect(lesson.panel.getByRole('button', { name: /^Entry 2 on S3/ })).toHaveAttribute('aria-pressed', 'true');
   await lesson.submit.click();
   // A correct answer skips the observation question.
@@ -94,7 +96,7 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
   await keyboard.press('Enter');
   await lesson.expectPhase('Predict');
   await keyboard.press('2');
-  await expect(lesson.option(/^x=2, then x=1/)).toBeChecked();
+  await expect(lesson.option(/^x=2 first/)).toBeChecked();
   await keyboard.press('Enter');
   await lesson.expectPhase('Explanation');
   await expect(lesson.panel.getByRole('heading', { name: 'Explanation' })).toBeFocused();
@@ -169,18 +171,19 @@ test('an open question blocks playback, and the submit button is visible at ever
     });
 });
 
-test('the cluster view shows neither the scenario title nor the replica counts while a question is open', async ({
-  page,
-}) => {
+test('neither the picture nor the full cluster shows the replica counts while a question is open', async ({ page }) => {
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
   await lesson.expectPhase('Predict');
+  await expect(lesson.picture).toContainText('? of 3');
+  await expect(lesson.picture).not.toContainText('1 of 3');
+  await page.getByRole('button', { name: 'Full cluster' }).click();
   const replicaCount = page.getByText(/^Cnew: 1 of 3/);
   await expect(replicaCount).toBeAttached();
   await expect(replicaCount).toBeHidden();
   await expect(page.getByText('Replacing two servers through joint consensus')).toHaveCount(0);
   await page.goto('./#lesson/both-must-agree/both');
-  await expect(page.getByText(/^Cnew: /)).toBeVisible();
+  await expect(lesson.picture).toContainText('1 of 3');
 });
 
 test('a link to a question reveals nothing about the run while the lesson panel is still loading', async ({ page }) => {

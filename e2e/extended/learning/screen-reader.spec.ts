@@ -24,7 +24,8 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   const tree = await screenReader.accessibilityTree();
   expect(tree).toMatch(/heading "Replacing an unreachable leader" \[level=2\]/);
   expect(tree).toContain('Step 1 of 8');
-  expect(tree).toMatch(/button "S1, leader, term 3, /);
+  expect(tree).toMatch(/img "Cluster\. S1, leader, term 3\. S2, follower/);
+  expect(tree).toMatch(/button "S1, leader, term 3"/);
 
   /** Presses the keys and returns everything announced until `pattern` matches. */
   const pressAndListen = async (keys: readonly string[], pattern: RegExp) => {
@@ -60,7 +61,7 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   await pressAndListen(['Enter'], /is about to reach S5/);
 
   const writeQuestion = await pressAndListen(['Enter'], /Predict\./);
-  expect(writeQuestion).toMatch(/a client sends the write x=8 to S1\. What happens to x=8\?/);
+  expect(writeQuestion).toMatch(/a client will send the write x=8 to S1\. What happens to x=8\?/);
   const afterWrite = await pressAndListen(
     [numberKeyForOption(writeQuestion, /stored but not committed/), 'Enter'],
     /Events since you submitted/,

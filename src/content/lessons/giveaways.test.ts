@@ -56,18 +56,17 @@ test('the correct option is not a single short word among longer phrases', () =>
   expect(namesOf(revealingQuestions)).toEqual([]);
 });
 
-test('a step does not highlight exactly the servers or entries that answer its question', () => {
-  const revealingQuestions = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
+test('a question's picture does not single out exactly the servers or entries that answer its question', () => {
+  const revealingQuestions = LESSON_QUESTIONS.filter(({ step, prompt }) => {
+    const { servers = [], entries = [] } = step.slide!.focus;
     if (prompt.kind === 'server') {
-      const servers = new Set(highlight.flatMap((target) => ('server' in target ? target.server : [])));
       return (
-        servers.size === prompt.correctAnswer.length && prompt.correctAnswer.every((server) => servers.has(server))
+        servers.length === prompt.correctAnswer.length && prompt.correctAnswer.every((server) => servers.includes(server))
       );
     }
     if (prompt.kind !== 'entry') return false;
-    const entries = highlight.filter((target) => target.kind === 'entry');
     const isAnswer = ({ server, index }: (typeof entries)[number]): boolean =>
-      prompt.correctAnswer.some((right) => right.server === server && right.index === index);
+      prompt.correctAnswer.some((right) => right.server === (server ?? right.server) && right.index === index);
     return entries.length > 0 && entries.every(isAnswer);
   });
   expect(namesOf(revealingQuestions)).toEqual([]);

@@ -124,17 +124,16 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
     }
   });
 
-  test('its highlights refer to things that exist, and its comparisons change something', () => {
+  test('its focuses refer to things that exist, and its comparisons change something', () => {
     for (const { step, i, name } of steps) {
       const lessonRun = runOfStep(i);
       const world = lessonRun.worldAt(markerOfStep(lesson, i));
-      for (const target of step.highlight ?? []) {
-        const message = `${name}: ${JSON.stringify(target)}`;
-        if (target.kind === 'message') expect(isInFlight(world, target.message), message).toBe(true);
-        else expect(target.server, message).toBeLessThanOrEqual(lessonRun.serverCount);
-        if (target.kind === 'entry')
-          expect(target.index, message).toBeLessThanOrEqual(logLengthOf(world, target.server));
-      }
+      const { servers = [], entries = [] } = step.slide?.focus ?? {};
+      for (const server of [...servers, ...entries.flatMap((entry) => entry.server ?? [])])
+        expect(server, `${name}: S${server}`).toBeLessThanOrEqual(lessonRun.serverCount);
+      for (const { server, index } of entries)
+        if (server !== undefined)
+          expect(index, `${name}: entry ${index}`).toBeLessThanOrEqual(logLengthOf(world, server));
       const comparison = step.slide?.comparison;
       if (comparison && 'enabled' in comparison)
         expect(isEnabled(world, comparison.enabled), `${name}: the comparison must change something`).toBe(false);

@@ -71,7 +71,7 @@ export interface LessonStep {
   readonly id: string;
   /** Mentions of servers (S3), terms (term 4) and rules (RV-3) get special formatting. */
   readonly text: string;
-  /** The step's slide. Self-study shows its picture next to `text`. */
+  /** Self-study shows the slide's headline and picture next to `text`. Only the tour has steps without a slide. */
   readonly slide?: SlideContent;
   /** A key of the lesson's `runs`. The default is the run of the previous step. */
   readonly run?: string;
@@ -79,13 +79,8 @@ export interface LessonStep {
   readonly startMarker?: RunMarker;
   /** Jumps to `startMarker` instead of playing there, to skip a long and uninteresting part of the run. */
   readonly jumpsToMarker?: boolean;
-  readonly highlight?: readonly LessonHighlight[];
   /** The control that the step's text or task mentions. The page draws a ring around it. */
   readonly pointsAt?: TourTarget;
-  /** The view to show. The default is the previous step's view, or `timeline` in the first step. */
-  readonly view?: LessonView;
-  /** Set if the text refers to the timeline's rows, which start closed in a small window. */
-  readonly opensTimeline?: true;
   /** A prediction that the student must make before the run continues. */
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */
@@ -132,8 +127,6 @@ export type SlideComparison = { readonly caption: string } &
       }
   );
 
-export type LessonView = 'timeline' | 'spaceTime' | 'logs';
-
 /** `overview` is the strip in the playback controls that shows the whole run, and `learn` is the link to that page. */
 export type TourTarget =
   | 'play'
@@ -145,13 +138,6 @@ export type TourTarget =
   | 'overview'
   | 'share'
   | 'learn';
-
-export type LessonHighlight =
-  | { readonly kind: 'server'; readonly server: ServerId }
-  /** The message must be in flight. */
-  | { readonly kind: 'message'; readonly message: MessageRef }
-  | { readonly kind: 'entry'; readonly server: ServerId; readonly index: Index }
-  | { readonly kind: 'log'; readonly server: ServerId };
 
 export interface LessonQuestion {
   readonly text: string;

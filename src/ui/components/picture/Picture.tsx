@@ -33,7 +33,7 @@ export const countPictureParts = (scene: Scene): number => (scene.comparison ? 2
 export function Picture(props: PictureViewProps) {
   const { scene, width, height } = props;
   return (
-    <svg className={styles.picture} viewBox={`0 0 ${width} ${height}`} data-picture="">
+    <svg className={styles.picture} viewBox={`0 0 ${width} ${height}`} role="presentation" data-picture="">
       {scene.comparison ? (
         <SplitPicture {...props} comparison={scene.comparison} Views={Views} />
       ) : (

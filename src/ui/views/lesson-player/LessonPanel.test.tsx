@@ -107,7 +107,7 @@ describe('the lesson panel', () => {
   });
   test('shows the results of a class poll', () => {
     renderPanel(lessonInPhase('explaining', { kind: 'classPoll', voteCounts: [6, 11] }));
-    expect(screen.getByText(/No: 11 of 17 votes/)).toBeVisible();
+    expect(screen.getByText(/No: 11 of 17 answers/)).toBeVisible();
   });
 });
 

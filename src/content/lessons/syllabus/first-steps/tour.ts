@@ -89,13 +89,11 @@ export const tour: Lesson = {
     {
       id: 'log',
       text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. An entry is filled in once it is committed. The vertical bar in the leader’s row is its `commitIndex`: the last entry that it knows is committed.',
-      view: 'logs',
       pointsAt: 'logs',
     },
     {
       id: 'back',
       text: 'The run records every event. To go back in time, drag along the strip in the playback controls, or use the step buttons next to Play.',
-      view: 'timeline',
       pointsAt: 'overview',
     },
     {
