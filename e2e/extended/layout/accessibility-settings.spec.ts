@@ -31,6 +31,8 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
             // The Back and Continue buttons do the same job as the step list (the "equivalent" exception of WCAG
             // 2.5.8).
             element.closest('[aria-label="Lesson steps"]') === null &&
+            // The same exception covers a step's picture, because the panel has a button for every possible answer.
+            element.closest('[aria-label="Picture"] svg') === null &&
             // The skip link is visible only while it has the keyboard focus.
             !(element.matches('[href="#transport"]') && document.activeElement !== element),
         )

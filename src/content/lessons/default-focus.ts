@@ -21,7 +21,7 @@ export interface ScenarioSubject {
   readonly isLargeCluster: boolean;
 }
 
-const SERVER_NAME = /\bS(\d+)\b/g;
+const SERVER_NAME = /\bS(\d\d?)\b/g;
 
 /** With more servers than this, a picture shows only those that the scenario names. */
 const MAX_SERVERS_IN_FULL = 7;
@@ -29,7 +29,7 @@ const MAX_SERVERS_IN_FULL = 7;
 /** @param text The notes and questions of all steps. */
 export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioSubject {
   const hasCommand = (pattern: RegExp) => run.commands.some(({ name }) => pattern.test(name));
-  const namedClients = numbersAfter(/\bC(\d+)\b/g, text);
+  const namedClients = numbersAfter(/\bC(\d\d?)\b/g, text);
   const isAboutReads = hasCommand(/^read$/) && namedClients.length > 0;
   return {
     mainView: shows === 'logs' ? 'logs' : isAboutReads ? 'timeline' : 'cluster',
@@ -42,6 +42,7 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
 
 type Cues<Value> = readonly (readonly [pattern: RegExp, value: Value])[];
 
+// Each pattern below matches the words that call for one view, field or message.
 const ABOUT_LOGS = /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
 /** The logs and the timeline can draw a partition, but not single links. */
 const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
@@ -96,7 +97,7 @@ export function defaultFocus(note: string, question: string, subject: ScenarioSu
     servers: namesServers ? subject.servers : [],
     clients: showsClients ? subject.clients : [],
     messages: messagesIn(note, views),
-    entries: numbersAfter(/\b(?:entry|index) (\d+)\b/gi, note).map((index) => ({ index })),
+    entries: numbersAfter(/\b(?:entry|index) (\d{1,9})\b/gi, note).map((index) => ({ index })),
     // A field that only the last sentence of the question names could be its answer.
     fields: matching(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
   };
@@ -108,7 +109,7 @@ function viewsFor(note: string, text: string, { mainView, changesMembership }: S
   const isAboutLogs = ABOUT_LOGS.test(text);
   if (mainView === 'timeline') {
     if (ABOUT_LINKS.test(note)) return ['cluster', 'timeline'];
-    return ABOUT_STATE.test(text) ? ['state', 'timeline'] : ['timeline'];
+    return ABOUT_STATE.test(note) ? ['state', 'timeline'] : ['timeline'];
   }
   if (CAST_VOTES.test(note)) return isAboutLogs ? ['logs', 'votes'] : ['votes'];
   if (changesMembership && COUNTED_REPLICAS.test(note)) return ['replicas'];

@@ -56,12 +56,13 @@ test('the correct option is not a single short word among longer phrases', () =>
   expect(namesOf(revealingQuestions)).toEqual([]);
 });
 
-test('a question's picture does not single out exactly the servers or entries that answer its question', () => {
+test('a picture does not single out exactly the servers or entries that answer its question', () => {
   const revealingQuestions = LESSON_QUESTIONS.filter(({ step, prompt }) => {
     const { servers = [], entries = [] } = step.slide!.focus;
     if (prompt.kind === 'server') {
       return (
-        servers.length === prompt.correctAnswer.length && prompt.correctAnswer.every((server) => servers.includes(server))
+        servers.length === prompt.correctAnswer.length &&
+        prompt.correctAnswer.every((server) => servers.includes(server))
       );
     }
     if (prompt.kind !== 'entry') return false;
