@@ -23,7 +23,7 @@ test('a link without them has only the 13 fields that earlier releases read', ()
   expect(JSON.parse(encodeStory(NOTE))).toHaveLength(13);
 });
 
-test.each([
+test.each<object>([
   { headline: 7 },
   { focus: {} },
   { focus: { views: [] } },
