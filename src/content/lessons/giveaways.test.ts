@@ -60,6 +60,9 @@ test('a picture does not single out exactly the servers or entries that answer i
   const revealingQuestions = LESSON_QUESTIONS.filter(({ step, prompt }) => {
     const { servers = [], entries = [] } = step.slide!.focus;
     if (prompt.kind === 'server') {
+      // If the wrong options are also made of the servers in the focus, then the focus favors no option.
+      const wrongServers = prompt.wrongAnswerFeedback?.flatMap(({ answer }) => answer) ?? [];
+      if (wrongServers.length > 0 && wrongServers.every((server) => servers.includes(server))) return false;
       return (
         servers.length === prompt.correctAnswer.length &&
         prompt.correctAnswer.every((server) => servers.includes(server))
