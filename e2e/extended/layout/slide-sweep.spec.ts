@@ -34,10 +34,16 @@ for (const { id: topic } of SYLLABUS_TOPICS)
     expect(lessons.flatMap(({ slides }) => slides).length).toBeGreaterThan(10);
     const problems: string[] = [];
     for (const { id, slides } of lessons) {
+      const previousTitle = await page.title();
       // The sweep goes backward, because going forward plays an animation before each slide.
       await page.goto(`./#lesson/${id}/${slides.at(-1)!.split('/')[0]}`);
+      await expect(page).not.toHaveTitle(previousTitle);
       await expect(page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
       await page.keyboard.press('F');
+      if (slides.at(-1)!.endsWith('/answer')) {
+        await page.waitForSelector('[data-slide$="/question"]');
+        await page.keyboard.press('PageDown');
+      }
       for (const [i, slide] of slides.toReversed().entries()) {
         if (i > 0) await page.keyboard.press('PageUp');
         await page.waitForSelector(`[data-slide="${slide}"]`);
